@@ -34,21 +34,33 @@ namespace cli {
 
 /// In memory that the switch shares with the rehearsal.
 struct PacketSwitch::Shared {
+  struct Setting {
+    std::atomic<float> delay_ms, loss, jitter_ms, mbit;
+    std::atomic<int> line;
+
+    Passage load() const { return {delay_ms, loss, jitter_ms, mbit, line}; }
+  };
   static constexpr std::size_t kSteps = 1000;                 // of a tenth of a millisecond
   std::array<std::atomic<std::uint64_t>, kSteps + 1> late{};  // frames by how late they left; the last: later
   std::atomic<std::uint64_t> lost{0};
   std::atomic<std::uint64_t> peak{0};        // most frames in one second
-  std::atomic<Passage>* passages = nullptr;  // a row for each port
+  Setting* passages = nullptr;  // a row for each port
 };
 
 namespace {
 
 using Clock = std::chrono::steady_clock;
 
-static_assert(std::atomic<Passage>::is_always_lock_free, "two processes share it");
+static_assert(std::atomic<float>::is_always_lock_free, "two processes share it");
 
 constexpr std::size_t kMostWaiting = 100'000;    // frames: 150 MB
 constexpr std::size_t kAddress = 6, kHead = 14;  // bytes of a frame: destination, source, type
+
+constexpr auto kLongestQueue = std::chrono::milliseconds(250);  // of a full line; a router drops what comes then
+
+Clock::duration after_ms(float ms) {
+  return std::chrono::duration_cast<Clock::duration>(std::chrono::duration<float, std::milli>(ms));
+}
 
 bool is_arp(std::string_view frame) { return frame.substr(2 * kAddress, 2) == "\x08\x06"; }
 
@@ -71,6 +83,8 @@ struct Switch {
   std::minstd_rand dice{1};
   Clock::time_point second = {};  // when the current one began
   std::uint64_t in_second = 0;
+  std::map<int, Clock::time_point> line_free = {};
+  std::map<std::pair<std::size_t, std::size_t>, Clock::time_point> last_due = {};  // of passages with jitter
 
   void wait() {
     if (waiting.empty()) {
@@ -93,8 +107,16 @@ struct Switch {
       ++shared.lost;
       return;
     }
-    const auto ms = static_cast<double>(passage.delay_ms);
-    const auto due = now + std::chrono::duration_cast<Clock::duration>(std::chrono::duration<double, std::milli>(ms));
+    if (passage.mbit > 0) {
+      Clock::time_point& free = line_free[passage.line];
+      if (free > now + kLongestQueue) return;
+      now = free = std::max(free, now) + after_ms(static_cast<float>(frame.size()) * 8 / (passage.mbit * 1000));
+    }
+    Clock::time_point due = now + after_ms(passage.delay_ms);
+    if (passage.jitter_ms > 0) {
+      Clock::time_point& last = last_due[{from, to}];
+      due = last = std::max(last, due + after_ms(std::uniform_real_distribution<float>(0, passage.jitter_ms)(dice)));
+    }
     waiting.push_back({due, arrived++, to, std::string(frame)});
     std::ranges::push_heap(waiting, is_later);
   }
@@ -206,7 +228,7 @@ double processor_seconds(pid_t process) {
 }  // namespace
 
 PacketSwitch::PacketSwitch(std::size_t ports) : ports_(ports), shared_(share<Shared>(1)) {
-  shared_->passages = share<std::atomic<Passage>>(ports * ports);
+  shared_->passages = share<Shared::Setting>(ports * ports);
   std::vector<int> taps;
   for (std::size_t port = 0; port < ports; ++port) taps.push_back(open_tap(device_of(port)));
   process_ = fork();
@@ -218,7 +240,12 @@ PacketSwitch::PacketSwitch(std::size_t ports) : ports_(ports), shared_(share<Sha
 std::string PacketSwitch::device_of(std::size_t port) { return fmt::format("far{}", port); }
 
 void PacketSwitch::set(std::size_t from, std::size_t to, Passage passage) {
-  shared_->passages[from * ports_ + to] = passage;
+  Shared::Setting& setting = shared_->passages[from * ports_ + to];
+  setting.delay_ms = passage.delay_ms;
+  setting.loss = passage.loss;
+  setting.jitter_ms = passage.jitter_ms;
+  setting.mbit = passage.mbit;
+  setting.line = passage.line;
 }
 
 planner::drills::SwitchSeen PacketSwitch::figures() const {

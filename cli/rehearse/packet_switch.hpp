@@ -9,9 +9,12 @@
 namespace cli {
 
 /// What happens to frames from one port to another.
-struct alignas(8) Passage {
+struct Passage {
   float delay_ms = 0;
-  float loss = 0;  // 0 … 1; 1: nothing passes
+  float loss = 0;       // 0 … 1; 1: nothing passes
+  float jitter_ms = 0;  // each frame takes up to this much longer, but overtakes no other
+  float mbit = 0;       // a second; 0: no limit
+  int line = 0;         // passages with the same number share their `mbit`
 };
 
 /// The switch runs until the process that made it ends.

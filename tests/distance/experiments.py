@@ -1,13 +1,16 @@
 """experiments.py STEERED_SWITCH CASE: runs one case of measure.py, given as JSON, within with_engines. Prints it with its results."""
+import contextlib
 import itertools
 import json
+import os
+import pathlib
 import random
 import subprocess
 import sys
 import threading
 import time
 
-from far_swarm import Refused, Swarm, address_of, ask, change, ip, now, socket_of, wait_for
+from far_swarm import Refused, Swarm, address_of, ask, change, ip, log_of, now, socket_of, wait_for
 
 
 def summary(times):
@@ -31,27 +34,86 @@ def service_update(engine):
     return (now() - start) * 1000 if done.returncode == 0 else None
 
 
+def rest_for(swarm):
+    """A pause until the queues are empty, and then to any moment between two heartbeats."""
+    commit = sorted(swarm.rtt[0][:len(swarm.managers)])[len(swarm.managers) // 2] / 1000
+    return lambda: 0.02 + commit / max(0.2, 1 - commit) * random.uniform(2, 4.5)
+
+
+def in_turn(swarm, first, act):
+    """Managers that are equally far from the leader share a series."""
+    turn = itertools.cycle([i for i in swarm.managers[1:] if swarm.rtt[0][i] == swarm.rtt[0][first]] if first else [0])
+    return lambda: act(next(turn))
+
+
+@contextlib.contextmanager
+def every(seconds, act):
+    over = threading.Event()
+
+    def repeat():
+        while not over.wait(seconds):
+            with contextlib.suppress(Refused):
+                act()
+
+    threading.Thread(target=repeat, daemon=True).start()
+    yield
+    over.set()
+
+
+@contextlib.contextmanager
+def false_alarms(swarm, case):
+    """Notes all leaders, and the nodes that are not Ready at some time."""
+    down = set()
+    with every(3, lambda: down.update(i for i, state in swarm.states(0).items() if state != "ready")):
+        yield
+    case.update(leaders=swarm.leaders(), down=sorted(down))
+
+
+def form(swarm, case):
+    swarm.spread(**case.get("line", {}))
+    case["formed_s"] = swarm.form()
+    case["joined_s"] = swarm.joined_s
+
+
+def lose_leader(swarm, case):
+    time.sleep(20 + random.random())
+    term, leader = swarm.terms()[-1]
+    ip(f"link set p{leader} down\n")
+    start = now()
+    case["elected_s"] = wait_for(200, lambda: swarm.terms()[-1][0] != term, 0.25)
+    if case["elected_s"] and wait_for(120, lambda: change(swarm.leaders()[-1])) is not None:
+        case.update(led_s=round(now() - start, 1), terms=swarm.terms()[-1][0] - term, new_leader=swarm.leaders()[-1])
+
+
 def changes(swarm, case):
     """Forms at distance; times changes alone, by the client, and in a row; then n0, the leader, is lost."""
-    swarm.spread()
-    case["formed_s"] = swarm.form()
-    commit = sorted(swarm.rtt[0])[len(swarm.rtt) // 2] / 1000
-    # Until the queues are empty, and then to any moment between two heartbeats.
-    rest = lambda: 0.02 + commit / max(0.2, 1 - commit) * random.uniform(2, 4.5)
+    form(swarm, case)
+    rest = rest_for(swarm)
     swarm.create_service("idle", {"Replicated": {"Replicas": 0}})
-    time.sleep(5 + 20 * commit)
+    time.sleep(5 + 10 * rest())
     asked, count, limit = case["asked"], case["count"], case["limit_s"]
-    case["alone"] = [series(lambda: change(i), count, limit, rest) for i in asked]
-    case["update"] = [series(lambda: service_update(i), 5, limit, rest) for i in asked]
-    case["row"] = [series(lambda: change(i), count if i == 0 else 21, limit) for i in asked]
-    case["leaders"] = swarm.leaders()
-    case["down"] = [i for i, state in swarm.states(case["leaders"][-1]).items() if state != "ready"]
-    time.sleep(20 + random.random())
-    ip(f"link set p{case['leaders'][-1]} down\n")
+    with false_alarms(swarm, case):
+        case["alone"] = [series(in_turn(swarm, i, change), count, limit, rest) for i in asked]
+        case["update"] = [series(in_turn(swarm, i, service_update), 5, limit, lambda: 3 * rest()) for i in asked]
+        case["row"] = [series(in_turn(swarm, i, change), 21, limit) for i in asked]
+    lose_leader(swarm, case)
+
+
+def rolling(swarm, case):
+    """Times changes while a service of 100 replicas rolls. The Swarm forms and starts it nearby."""
+    swarm.form()
+    swarm.run_service({"Replicated": {"Replicas": 100}}, 100)
+    swarm.spread()
+    time.sleep(5)
+    old = {task["ID"] for task in ask(0, "/tasks")}
+    swarm.keep_rolling()
     start = now()
-    case["elected_s"] = wait_for(150, lambda: swarm.leaders() != case["leaders"], 0.25)
-    if case["elected_s"] and wait_for(60, lambda: change(swarm.leaders()[-1])) is not None:
-        case["led_s"] = round(now() - start, 1)
+    with false_alarms(swarm, case), every(3, swarm.keep_rolling):
+        case["rolling"] = [series(in_turn(swarm, i, change), case["count"], case["limit_s"], lambda: random.uniform(0, 0.4))
+                           for i in case["asked"]]
+    new = [(task["Slot"], task["Spec"]["ForceUpdate"]) for task in ask(0, "/tasks") if task["ID"] not in old]
+    planned = {each for each in new if each[1] > 0}
+    case.update(rolled=len(planned), restarted=len(new) - len(planned), rolled_s=round(now() - start))
 
 
 def watch(swarm, seconds):
@@ -126,8 +188,8 @@ def links(swarm, case):
 
 def switch(swarm, case):
     """What ping says of the delay, with more and more packets under way."""
-    swarm.spread()
-    ping = subprocess.run(["nsenter", "--net=/run/netns/e0", "ping", "-n", *case["ping"].split(), address_of(1)],
+    swarm.spread(**case.get("line", {}))
+    ping = subprocess.run(["chrt", "1", "nsenter", "--net=/run/netns/e0", "ping", "-n", *case["ping"].split(), address_of(1)],
                           capture_output=True, text=True)
     times = sorted(float(rest.split()[0]) for rest in ping.stdout.split("time=")[1:])
     case.update(answers=len(times), best=times[0], median=times[len(times) // 2], p99=times[len(times) * 99 // 100])
@@ -138,10 +200,12 @@ def main(program, text):
     swarm = Swarm(program, case["rtt"], case["managers"])
     case["engine"] = ask(0, "/version")["Version"].split("+")[0]
     try:
-        {each.__name__: each for each in (changes, heartbeat, links, switch)}[case["experiment"]](swarm, case)
+        {each.__name__: each for each in (form, changes, rolling, heartbeat, links, switch)}[case["experiment"]](swarm, case)
     except Refused as error:
         case["failed"] = str(error)
     case["switch"] = swarm.steer(0, 0, 0)
+    for engine in swarm.engines if "LOGS" in os.environ else []:
+        pathlib.Path(os.environ["LOGS"], f"{case['case']}-{case['engine']}-n{engine}.log").write_text(log_of(engine))
     print(json.dumps(case, separators=(",", ":")))
 
 

@@ -85,19 +85,19 @@ class Swarm:
         ip("".join(f"link add b{i} type bridge\nlink set b{i} up\nlink set p{i} master b{i}\nlink set far{i} master b{i} up\n"
                    for i in self.engines))
 
-    def steer(self, source, target, rtt, loss=0):
+    def steer(self, source, target, rtt, loss=0, jitter=0, mbit=0):
         """One direction. Returns the figures of the switch."""
-        print(source, target, rtt / 2, loss, file=self.switch.stdin, flush=True)
+        print(source, target, rtt / 2, loss, jitter / 2, mbit, file=self.switch.stdin, flush=True)
         return json.loads(self.switch.stdout.readline())
 
-    def spread(self, loss=0, share=1):
+    def spread(self, loss=0, share=1, **line):
         """Gives all pairs this share of their round trip."""
         for a, b in itertools.permutations(self.engines, 2):
-            self.steer(a, b, self.rtt[a][b] * share, loss)
+            self.steer(a, b, self.rtt[a][b] * share, loss, **line)
 
     def form(self, heartbeat=5):
         """Joins one engine after another. Returns seconds."""
-        start = now()
+        start, self.joined_s = now(), []
         ask(0, "/swarm/init", {"ListenAddr": address_of(0), "Spec": {"Dispatcher": {"HeartbeatPeriod": heartbeat * 10**9}}})
         tokens = ask(0, "/swarm")["JoinTokens"]
         for engine in self.engines[1:]:
@@ -110,17 +110,20 @@ class Swarm:
             going_on = not said or "background" in said
             if not going_on or wait_for(120, lambda: self.states(0).get(engine) == "ready", 0.2) is None:
                 raise Refused(f"n{engine} did not join: {said}")
+            self.joined_s.append(round(now() - start, 1))
         return round(now() - start, 1)
 
     def states(self, asked):
         return {int(node["Description"]["Hostname"][1:]): node["Status"]["State"]
                 for node in ask(asked, "/nodes", limit=3) if node["Description"].get("Hostname")}
 
+    def terms(self):
+        """(term, leader) so far. From the logs, since a question might have to cross a broken link."""
+        return sorted((int(rest.split('"')[0]), manager)
+                      for manager in self.managers for rest in log_of(manager).split("became leader at term ")[1:])
+
     def leaders(self):
-        """All leaders so far, by term. From the logs, since a question might have to cross a broken link."""
-        terms = [(int(rest.split('"')[0]), manager)
-                 for manager in self.managers for rest in log_of(manager).split("became leader at term ")[1:]]
-        return [manager for _, manager in sorted(terms)]
+        return [manager for _, manager in self.terms()]
 
     def is_whole(self):
         return set(self.states(self.leaders()[-1]).values()) == {"ready"} and all(change(i, 2) for i in self.managers)
@@ -128,6 +131,7 @@ class Swarm:
     def create_service(self, name, mode):
         ask(0, "/services/create", {"Name": name, "Mode": mode, "TaskTemplate": {
             "ContainerSpec": {"Image": "sleep:1", "Command": ["/sleep", "9999"], "StopSignal": "SIGKILL"},
+            "LogDriver": {"Name": "none"},
             "Networks": [{"Target": "host"}] if mode != {"Replicated": {"Replicas": 0}} else []}})
 
     def run_service(self, mode, tasks):
@@ -137,5 +141,12 @@ class Swarm:
         for engine in self.engines:
             ask(engine, "/images/create?fromSrc=-&repo=sleep&tag=1", archive.getvalue())
         self.create_service("app", mode)
-        if wait_for(600, lambda: sum(task["Status"]["State"] == "running" for task in ask(0, "/tasks")) == tasks, 3) is None:
+        if wait_for(1200, lambda: sum(task["Status"]["State"] == "running" for task in ask(0, "/tasks")) == tasks, 3) is None:
             raise Refused("the service does not run")
+
+    def keep_rolling(self):
+        """Begins a rolling update of the service, with Swarm's defaults, unless one is under way."""
+        service = ask(0, "/services/app")
+        if service.get("UpdateStatus", {}).get("State") != "updating":
+            service["Spec"]["TaskTemplate"]["ForceUpdate"] += 1
+            ask(0, f"/services/app/update?version={service['Version']['Index']}", service["Spec"])

@@ -4,8 +4,10 @@ usage: measure.py STEERED_SWITCH RESULTS ENGINE [PATTERN [AT-ONCE]]
 
 Runs the cases whose names match PATTERN, a regular expression, and adds a line of JSON for each to RESULTS. Skips those
 that RESULTS has for this engine. ENGINE is a folder of tests/swarm/newer_engine, or / for the system's engine.
+With LOGS=FOLDER in the environment it keeps the logs of the engines.
 """
 import concurrent.futures
+import itertools
 import json
 import math
 import os
@@ -38,7 +40,7 @@ def scattered(seed):
     return [[round(math.dist(a, b)) for b in places] for a in places]
 
 
-def changes(rtt, asked, count=200, limit=750):
+def changes(rtt, asked, count=200, limit=1500):
     return dict(experiment="changes", rtt=rtt, managers=len(rtt), asked=list(range(asked)), count=count, limit_s=limit)
 
 
@@ -48,15 +50,15 @@ def links(engines, troubles):
 
 def cases():
     """The longest first."""
-    yield "even-3-400", changes(even(3, 400), 2)
+    for ms, count in itertools.product((400, 200, 100, 1), (3, 5, 7)):
+        yield f"even-{count}-{ms}", changes(even(count, ms), 2)
+        yield f"rolling-even-{count}-{ms}", {**changes(even(count, ms), 2), "experiment": "rolling"}
     yield "links-cut", links(6, [dict(where=where, loss=1) for where in ("followers", "leader", "from leader", "to leader")] +
                              [dict(where="leader", flap_s=seconds) for seconds in (2, 8, 20)])
     yield "links-poor", links(6, [dict(where="leader", loss=loss) for loss in (0.05, 0.3)] +
                               [dict(where="leader", rtt=ms) for ms in (400, 1000, 2000, 6000)])
     yield "links-all", links(3, [dict(where="all", flap_s=2), dict(where="all", loss=0.05)] +
                              [dict(where="all", rtt=ms) for ms in (400, 600, 800, 1000, 1500, 2500)])
-    for ms in (200, 100, 1):
-        yield f"even-3-{ms}", changes(even(3, ms), 2)
     for ms in (500, 600, 800, 1000):
         yield f"even-3-{ms}", changes(even(3, ms), 1, limit=100)
     far = [0, 100, 200, 500, 1000, 2000, 4000, 6000]
@@ -64,15 +66,20 @@ def cases():
         yield f"heartbeat-{seconds}", dict(experiment="heartbeat", rtt=[[0 if a == b else max(a, b) for b in far] for a in far],
                                            managers=1, heartbeat_s=seconds, losses=[0, 0.01, 0.05], limit_s=150)
     for count in (3, 5, 7):
-        yield f"uneven-{count}", changes(uneven(count), 3)
+        yield f"uneven-{count}", changes(uneven(count), min(count, 4))
+        yield f"rolling-uneven-{count}", {**changes(uneven(count), min(count, 4)), "experiment": "rolling"}
     for first in (1, 2):
         yield f"uneven-3-leader-{first}", changes(uneven(3, first), 3, count=21)
-    for count in (5, 7):
-        yield f"even-{count}-100", changes(even(count, 100), 2)
-    for seed in range(1, 31):
+    for name, line in (("jitter", dict(jitter=40)), ("loss", dict(loss=0.01)), ("narrow", dict(mbit=1))):
+        yield f"line-{name}", {**changes(uneven(3), 1), "line": line}
+    yield "thirty", dict(experiment="form", rtt=uneven(30), managers=5)
+    for seed in range(1, 61):
         yield f"random-{seed}", changes(scattered(seed), len(scattered(seed)), count=21)
     for ahead, options in ((1, "-i 0.01 -c 2000"), (100, "-i 0 -l 100 -w 5"), (5000, "-i 0 -l 5000 -w 5")):
         yield f"switch-{ahead}", dict(experiment="switch", rtt=even(2, 20), managers=0, ping=options)
+    for name, options, line in (("jitter", "-i 0.04 -c 500", dict(jitter=10)), ("loss", "-i 0.01 -c 2000", dict(loss=0.05)),
+                                ("narrow", "-i 0.05 -c 200 -s 1208", dict(mbit=1))):
+        yield f"switch-{name}", dict(experiment="switch", rtt=even(2, 20), managers=0, ping=options, line=line)
 
 
 def main(program, results, engine, pattern=".*", at_once=2):
@@ -89,7 +96,7 @@ def main(program, results, engine, pattern=".*", at_once=2):
             time.sleep(12)
         done = subprocess.run([HERE / "with_engines", str(len(case["rtt"])), sys.executable, "-B", HERE / "experiments.py",
                                program, json.dumps({"case": name, **case})], stdout=subprocess.PIPE, text=True,
-                              env={**os.environ, "NO_TASKS": "" if case["experiment"] == "heartbeat" else "1"})
+                              env={**os.environ, "NO_TASKS": "" if case["experiment"] in ("heartbeat", "rolling") else "1"})
         with results.open("a") as file:
             file.write(done.stdout)
         print(version, name, "measured" if done.returncode == 0 else "FAILED", flush=True)

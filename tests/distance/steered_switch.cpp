@@ -1,4 +1,4 @@
-// steered_switch PORTS: the switch of `rehearse --distance`, for measurements. Reads lines "FROM TO DELAY_MS LOSS".
+// steered_switch PORTS: the switch of `rehearse --distance`, for measurements. Reads lines "FROM TO DELAY_MS LOSS JITTER_MS MBIT".
 // Prints its figures as a line of JSON at its start and after each line.
 #include <iostream>
 #include <string>
@@ -15,8 +15,9 @@ int main(int count, char** words) {
               << R"(,"peak":)" << seen.peak << R"(,"processor_s":)" << seen.processor << "}" << std::endl;
     std::size_t from = 0, to = 0;
     cli::Passage passage;
-    if (!(std::cin >> from >> to >> passage.delay_ms >> passage.loss)) return 0;
+    if (!(std::cin >> from >> to >> passage.delay_ms >> passage.loss >> passage.jitter_ms >> passage.mbit)) return 0;
     if (from >= ports || to >= ports) return 2;
+    passage.line = static_cast<int>(from * ports + to);
     between.set(from, to, passage);
   }
 }
