@@ -6,6 +6,8 @@
 #include <charconv>
 #include <string>
 
+#include "planner/text/shell_word.hpp"
+
 namespace planner::docker {
 
 std::optional<Subnet> parse_subnet(std::string_view text) {
@@ -56,10 +58,11 @@ std::string manager_endpoint(std::string_view address) {
   return (v6 ? "[" : "") + std::string(address) + (v6 ? "]" : "") + ":2377";
 }
 
-std::string force_command(std::string_view address) {
-  const std::string_view host = address.empty() ? std::string_view("ITS-IP") : address;
-  return "docker swarm init --force-new-cluster --advertise-addr " + manager_endpoint(host);
+std::vector<std::string> force_words(std::string_view address) {
+  return {"docker", "swarm", "init", "--force-new-cluster", "--advertise-addr", manager_endpoint(address.empty() ? "ITS-IP" : address)};
 }
+
+std::string force_command(std::string_view address) { return text::shell_command(force_words(address)); }
 
 bool is_private(const Subnet& address) {
   constexpr std::array<std::string_view, 9> kPrivate{"10.0.0.0/8",    "172.16.0.0/12", "192.168.0.0/16",

@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace planner::docker {
 
@@ -36,5 +37,7 @@ std::string manager_endpoint(std::string_view address);
 
 /// "docker swarm init --force-new-cluster --advertise-addr 10.0.0.1:2377". Writes ITS-IP if the address is empty.
 std::string force_command(std::string_view address);
+/// The same as words, not quoted.
+std::vector<std::string> force_words(std::string_view address);
 
 }  // namespace planner::docker

@@ -4,10 +4,11 @@
 
 #include "planner/report/outlook.hpp"
 #include "planner/rules/facts.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
 /// Sections 4 to 6 of the runbook.
-std::string after_takeover(const rules::Facts& facts, const report::Outlook& outlook);
+Markdown after_takeover(const rules::Facts& facts, const report::Outlook& outlook);
 
 }  // namespace planner::emit

@@ -15,6 +15,7 @@
 #include "planner/text/text_layout.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
+#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -62,7 +63,7 @@ std::string unpublished(const model::Topology& topology, const AnswersTo& asked)
 
 }  // namespace
 
-std::string answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
+Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
   const model::Topology& topology = cluster.topology;
   const std::vector<geodns::Choice>& choices = asked.order.choices;
   const auto region = [&](const geodns::Choice& choice) -> const geodns::Entrance& {
@@ -78,9 +79,9 @@ std::string answers_text(const model::Cluster& cluster, const AnswersTo& asked) 
   if (by_country && !asked.nearest_country.empty())
     out += fmt::format("\n(counted as clients in {}, where the nearest large city is)", asked.nearest_country);
   if (choices.empty() && !asked.entrances.regions.empty())
-    return out + "\n\nNO ANSWER: residency.users keeps these clients in " +
-           text::join(ids_of(topology, cluster.residency->places), " and ") + ", where no load balancer is up.\n";
-  if (choices.empty()) return out + "\n\nNO ANSWER: no region with a location has a load balancer that is up.\n";
+    return terminal_lines(out + "\n\nNO ANSWER: residency.users keeps these clients in " +
+           text::join(ids_of(topology, cluster.residency->places), " and ") + ", where no load balancer is up.\n");
+  if (choices.empty()) return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that is up.\n");
   std::size_t width = 6;
   const std::span shown = std::span(choices).first(std::min(choices.size(), kMostRows));
   for (const geodns::Choice& choice : shown) width = std::max(width, topology.places[region(choice).region].id.size());
@@ -110,10 +111,10 @@ std::string answers_text(const model::Cluster& cluster, const AnswersTo& asked) 
                          text::folded(ids_of(topology, asked.entrances.without_location), kMostRows));
   out += "\n";
   for (const std::string& line : text::wrap(notes, text::page_width)) out += line + "\n";
-  return out;
+  return terminal_lines(out);
 }
 
-std::string answers_json(const model::Cluster& cluster, const AnswersTo& asked) {
+JsonText answers_json(const model::Cluster& cluster, const AnswersTo& asked) {
   const model::Topology& topology = cluster.topology;
   Json answers = Json::array();
   for (const geodns::Choice& choice : asked.order.choices) {

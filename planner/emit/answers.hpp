@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "planner/geodns/decision_table.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
@@ -17,7 +18,7 @@ struct AnswersTo {
   std::string nearest_country = {};  // of coordinates: the spec's words on this country count
 };
 
-std::string answers_text(const model::Cluster& cluster, const AnswersTo& asked);
-std::string answers_json(const model::Cluster& cluster, const AnswersTo& asked);
+Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked);
+JsonText answers_json(const model::Cluster& cluster, const AnswersTo& asked);
 
 }  // namespace planner::emit

@@ -5,7 +5,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kBootstrapHead = R"sh(#
+constexpr char kBootstrapHead[] = R"sh(#
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `bootstrap.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -53,7 +53,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kDocker = R"sh(
+constexpr char kDocker[] = R"sh(
 if [[ $- == *x* ]]; then
   set +x
   complain 'tracing would print the join tokens: it is off from here'
@@ -64,7 +64,7 @@ docker_on() { on "${public_of[$1]:-${address_of_machine[$1]:-$1}}" docker "${@:2
 swarm() { docker_on "$control" "$@"; }
 )sh";
 
-constexpr std::string_view kMachines = R"sh(
+constexpr char kMachines[] = R"sh(
 # Filled by `machines_of_plan`, in the order in which the machines join.
 machines=()
 declare -A role=() wanted=() address_of_machine=() listen_address=()
@@ -125,7 +125,7 @@ check_addresses() {
 }
 )sh";
 
-constexpr std::string_view kCheck = R"sh(
+constexpr char kCheck[] = R"sh(
 step() {
   at=$((at + 1))
   say "[$at/$total] $*"
@@ -240,13 +240,13 @@ compare_network() {
 
 }  // namespace
 
-void append_bootstrap_head(std::string& script) {
+void append_bootstrap_head(Shell& script) {
   script += kBootstrapHead;
   append_remote_functions(script, "bootstrap.sh");
   script += kDocker;
 }
 
-void append_bootstrap_checks(std::string& script) {
+void append_bootstrap_checks(Shell& script) {
   script += kMachines;
   script += kCheck;
 }

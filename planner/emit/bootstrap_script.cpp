@@ -17,7 +17,7 @@ namespace planner::emit {
 namespace {
 
 /// Appends the machines, grouped by role and availability: "  machines_are worker active a=10.0.0.1 b= …".
-void append_machines(std::string& script, const model::Topology& topology, model::Role role) {
+void append_machines(Shell& script, const model::Topology& topology, model::Role role) {
   constexpr std::size_t kWidth = 110;
   std::size_t line_start = 0;
   std::optional<model::Availability> run;
@@ -26,30 +26,19 @@ void append_machines(std::string& script, const model::Topology& topology, model
     for (const model::NodeIndex index : model::nodes_of(pool)) {
       const model::Node& node = topology.nodes[index];
       if (run != pool.availability) {
-        if (run) script += '\n';
+        if (run) script += "\n";
         run = pool.availability;
         line_start = script.size();
-        script += role == model::Role::manager ? "  machines_are manager " : "  machines_are worker ";
-        script += model::name_of(*run);
+        script += Shell("  machines_are {} {}", role == model::Role::manager ? "manager" : "worker", model::name_of(*run));
       } else if (script.size() - line_start > kWidth) {
         line_start = script.size();
         script += " \\\n   ";
       }
-      script += ' ';
-      append_shell_word(script, node.id + "=" + node.address);
+      script += " ";
+      script += Shell::of(node.id + "=" + node.address);
     }
   }
-  if (run) script += '\n';
-}
-
-void append_array(std::string& script, std::string_view name, const std::vector<std::string>& words) {
-  script += name;
-  script += "=(";
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    if (i != 0) script += ' ';
-    append_shell_word(script, words[i]);
-  }
-  script += ")\n";
+  if (run) script += "\n";
 }
 
 /// Docker ignores the mask without a pool, so if either is set, both are passed.
@@ -86,29 +75,29 @@ std::string described(const model::Network& network) {
          std::to_string(network.data_path_port.value_or(docker::default_data_path_port));
 }
 
-void append_plan(std::string& script, const model::Cluster& cluster) {
+void append_plan(Shell& script, const model::Cluster& cluster) {
   append_label_plan(script, cluster.topology);
   script += "\n# The machines, in the order in which they join.\nmachines_of_plan() {\n";
   for (const model::Role role :
        {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service})
     append_machines(script, cluster.topology, role);
   script += "}\n\n# Given at init, never changed later.\n";
-  append_array(script, "address_pools", cluster.network.address_pools);
-  append_array(script, "init_options", init_options(cluster));
-  script += "network=" + shell_word(described(cluster.network)) + "\n";
+  script += Shell("address_pools=({})\n", Shell::join(cluster.network.address_pools, " "));
+  script += Shell("init_options=({})\n", Shell::join(init_options(cluster), " "));
+  script += "network=" + Shell::of(described(cluster.network)) + "\n";
   const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
-  script += fmt::format("ingress_mtu={}\n", mtu && *mtu < docker::default_mtu ? std::to_string(*mtu) : "");
+  script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::default_mtu ? Shell("{}", *mtu) : "");
 }
 
 /// The operator's machine is outside of the tunnels, in which the nodes' addresses are.
-void append_way_in(std::string& script, const model::Topology& topology) {
+void append_way_in(Shell& script, const model::Topology& topology) {
   script += "\n# ssh goes to the public addresses: those of the plan are inside the tunnels.\ndeclare -A public_of=(";
   for (const model::Node& node : topology.nodes) {
     if (!topology.pools[node.pool].in_swarm || node.public_address.empty()) continue;
     script += "\n  [";
-    append_shell_word(script, node.id);
+    script += Shell::of(node.id);
     script += "]=";
-    append_shell_word(script, node.public_address);
+    script += Shell::of(node.public_address);
   }
   script += "\n)\n";
 }
@@ -119,18 +108,18 @@ bool has_manager(const model::Topology& topology) {
   });
 }
 
-std::string refusing(std::string script, std::string_view reason) {
+Shell refusing(Shell script, std::string_view reason) {
   script += "printf 'bootstrap.sh: %s\\n' ";
-  append_shell_word(script, reason);
+  script += Shell::of(reason);
   script += " >&2\nexit 2\n";
   return script;
 }
 
 }  // namespace
 
-std::string emit_bootstrap_script(const report::Report& report) {
+Shell emit_bootstrap_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::string script = "#!/usr/bin/env bash\n# Makes the Swarm " + shell_comment(cluster.name) + ".\n";
+  Shell script = "#!/usr/bin/env bash\n# Makes the Swarm " + shell_comment(cluster.name) + ".\n";
   if (!has_manager(cluster.topology))
     return refusing(script, "the plan has no manager, and a Swarm needs one: add a manager to at least one zone");
   if (cluster.network.address_pools.empty())

@@ -4,7 +4,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kJoin = R"sh(
+constexpr char kJoin[] = R"sh(
 # wait_until SECONDS WHAT COMMAND...
 wait_until() {
   local limit=$((SECONDS + $1)) what=$2
@@ -119,7 +119,7 @@ set_availability() {
 }
 )sh";
 
-constexpr std::string_view kBootstrapMain = R"sh(
+constexpr char kBootstrapMain[] = R"sh(
 # Autoscaled nodes have no name in the plan: they join by themselves.
 explain_pools() {
   local index
@@ -193,7 +193,7 @@ main "$@"
 
 }  // namespace
 
-void append_bootstrap_steps(std::string& script) {
+void append_bootstrap_steps(Shell& script) {
   script += kJoin;
   script += kBootstrapMain;
 }

@@ -23,7 +23,7 @@ std::string missing_bunny_json(const model::Cluster& cluster) {
   return why.empty() ? other_order(cluster, "Bunny") : why;
 }
 
-std::string emit_bunny_json(const report::Report& report) {
+JsonText emit_bunny_json(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, report.facts.dns->entrances);
   const bool http = checked_port(cluster) == monitored_port;

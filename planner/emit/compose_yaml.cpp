@@ -112,7 +112,7 @@ std::vector<std::string> head(const rules::Facts& facts) {
   return lines;
 }
 
-std::string document_of(const stackfile::Stack& stack, bool (*runs)(const stackfile::StackService&)) {
+Yaml document_of(const stackfile::Stack& stack, bool (*runs)(const stackfile::StackService&)) {
   yaml::YamlValue document = yaml::new_mapping();
   yaml::add(document, "name", yaml::new_text(project_name(stack.name)));
   yaml::YamlValue services = yaml::new_mapping();
@@ -127,7 +127,7 @@ std::string document_of(const stackfile::Stack& stack, bool (*runs)(const stackf
   yaml::add_if_any(document, "volumes", std::move(volumes));
   yaml::add_if_any(document, "secrets", file_map(stack.secrets, "secrets"));
   yaml::add_if_any(document, "configs", file_map(stack.configs, "configs"));
-  return yaml::print_yaml(document);
+  return yaml_document(document);
 }
 
 /// The services with `edge = true`, under the names of the spec, and what they use.
@@ -157,7 +157,7 @@ stackfile::Stack at_edges(const stackfile::Stack& stack) {
 
 }  // namespace
 
-std::string emit_compose_yaml(const report::Report& report) {
+Yaml emit_compose_yaml(const report::Report& report) {
   return comment_block(head(report.facts)) + document_of(report.facts.stack, runs_here);
 }
 
@@ -169,7 +169,7 @@ std::string missing_edge_yaml(const model::Cluster& cluster) {
   return any ? "" : "no edge has a service host";
 }
 
-std::string emit_edge_yaml(const report::Report& report) {
+Yaml emit_edge_yaml(const report::Report& report) {
   const stackfile::Stack stack = at_edges(report.facts.stack);
   std::vector<std::string> lines = head_lines(report.facts);
   lines.emplace_back(

@@ -22,17 +22,17 @@ struct DotDrawing {
   IndexedVector<model::PlaceIndex, bool> cluster;     // by place
   IndexedVector<model::PlaceIndex, std::string> box;  // by place: itself, or a box inside it; empty: not drawn
   int lines = 0;
-  std::string text = {};
+  Dot text = {};
 
   const model::Place& place(model::PlaceIndex index) const { return diagram.cluster.topology.places[index]; }
 };
 
-std::string_view dashed_if(bool down) { return down ? " style=\"rounded,dashed\"" : ""; }
+Dot dashed_if(bool down) { return down ? " style=\"rounded,dashed\"" : Dot(); }
 
 void draw_box(DotDrawing& drawing, const std::string& id, std::string title, const diagram::Shown& shown, int depth) {
   std::vector<std::string> lines{std::move(title)};
   for (std::string& words : counts_words(shown)) lines.push_back(std::move(words));
-  drawing.text += fmt::format("{:{}}{} [label={}{}]\n", "", 2 * depth, id, dot_label(lines), dashed_if(shown.down));
+  drawing.text += Dot("{:{}}{} [label={}{}]\n", "", 2 * depth, id, dot_label(lines), dashed_if(shown.down));
 }
 
 void draw_place(DotDrawing& drawing, model::PlaceIndex index, int depth) {
@@ -46,7 +46,7 @@ void draw_place(DotDrawing& drawing, model::PlaceIndex index, int depth) {
     drawing.box[index] = id;
     return;
   }
-  drawing.text += fmt::format("{0:{1}}subgraph cluster_{2} {{\n{0:{1}}  graph [label={3}{4}]\n", "", 2 * depth, id,
+  drawing.text += Dot("{0:{1}}subgraph cluster_{2} {{\n{0:{1}}  graph [label={3}{4}]\n", "", 2 * depth, id,
                               dot_label({title}), dashed_if(shown.down));
   if (const diagram::Shown own = own_nodes(drawing.diagram, index); own.nodes.total() > 0) {
     draw_box(drawing, id, "in no rack", own, depth + 1);
@@ -56,7 +56,7 @@ void draw_place(DotDrawing& drawing, model::PlaceIndex index, int depth) {
     draw_place(drawing, child, depth + 1);
     if (drawing.box[index].empty()) drawing.box[index] = drawing.box[child];
   }
-  drawing.text += fmt::format("{:{}}}}\n", "", 2 * depth);
+  drawing.text += Dot("{:{}}}}\n", "", 2 * depth);
 }
 
 struct End {
@@ -69,14 +69,14 @@ End end_at(const DotDrawing& drawing, model::PlaceIndex place) {
 }
 
 void draw_line(DotDrawing& drawing, const End& from, const End& to, const std::vector<std::string>& words,
-               std::string_view look) {
+               const Dot& look) {
   if (from.box.empty() || to.box.empty() || ++drawing.lines > kDotLines) return;
-  std::vector<std::string> attributes;
+  std::vector<Dot> attributes;
   if (!look.empty()) attributes.emplace_back(look);
   if (!words.empty()) attributes.push_back("label=" + dot_label(words));
-  if (!from.cluster.empty()) attributes.push_back("ltail=" + from.cluster);
-  if (!to.cluster.empty()) attributes.push_back("lhead=" + to.cluster);
-  drawing.text += fmt::format("  {} -> {} [{}]\n", from.box, to.box, fmt::join(attributes, " "));
+  if (!from.cluster.empty()) attributes.push_back(Dot("ltail={}", from.cluster));
+  if (!to.cluster.empty()) attributes.push_back(Dot("lhead={}", to.cluster));
+  drawing.text += Dot("  {} -> {} [{}]\n", from.box, to.box, Dot::join(attributes, " "));
 }
 
 void draw_connections(DotDrawing& drawing) {
@@ -85,7 +85,7 @@ void draw_connections(DotDrawing& drawing) {
     if (each.rtt_ms) words.push_back(time_words(each.rtt_ms, each.estimated));
     if (!each.up) words.emplace_back("DOWN");
     draw_line(drawing, end_at(drawing, each.from), end_at(drawing, each.to), words,
-              each.up ? "dir=none" : "dir=none style=dotted");
+              each.up ? Dot("dir=none") : "dir=none style=dotted");
   }
 }
 
@@ -104,7 +104,7 @@ void draw_surroundings(DotDrawing& drawing) {
   const diagram::Surroundings around = diagram::surroundings_of(drawing.diagram.cluster);
   const auto station = [&](const std::string& id, const diagram::Station& each) {
     drawing.text +=
-        fmt::format("  {} [shape=oval label={}]\n", id,
+        Dot("  {} [shape=oval label={}]\n", id,
                     dot_label(each.words.empty() ? std::vector{each.title} : std::vector{each.title, each.words}));
     return End{id, ""};
   };
@@ -127,19 +127,19 @@ void draw_surroundings(DotDrawing& drawing) {
 
 }  // namespace
 
-std::string draw_dot(const diagram::Diagram& diagram) {
+Dot draw_dot(const diagram::Diagram& diagram) {
   const model::Topology& topology = diagram.cluster.topology;
   DotDrawing drawing{diagram, diagram::readable_depth(topology, kDotPlaces), 0,
                      IndexedVector<model::PlaceIndex, bool>(topology.places.size()),
                      IndexedVector<model::PlaceIndex, std::string>(topology.places.size())};
-  drawing.text = fmt::format(
+  drawing.text = Dot(
       "digraph {{\n  graph [label={} labelloc=t rankdir=LR compound=true style=rounded fontname=Helvetica]\n"
       "  node [shape=box style=rounded fontname=Helvetica]\n  edge [fontname=Helvetica]\n",
       dot_label({diagram.cluster.name, diagram.headline}));
   for (const model::PlaceIndex place : topology.places.indices())
     if (!topology.places[place].parent) draw_place(drawing, place, 1);
   if (drawing.drawn > kDotPlaces)
-    drawing.text += fmt::format("  more [label={}]\n",
+    drawing.text += Dot("  more [label={}]\n",
                                 dot_label({fmt::format("and {} places more, not drawn", drawing.drawn - kDotPlaces)}));
   draw_connections(drawing);
   draw_homes(drawing);

@@ -14,11 +14,11 @@ diagram::Diagram diagram_of(const report::Report& report) {
 
 std::string draw(const diagram::Diagram& diagram, std::string_view format) {
   if (format == "svg") return draw_svg(diagram);
-  return format == "dot" ? draw_dot(diagram) : draw_mermaid(diagram);
+  return format == "dot" ? draw_dot(diagram).text() : draw_mermaid(diagram).text();
 }
 
-std::string emit_diagram_svg(const report::Report& report) { return draw_svg(diagram_of(report)); }
+Xml emit_diagram_svg(const report::Report& report) { return draw_svg(diagram_of(report)); }
 
-std::string emit_diagram_mermaid(const report::Report& report) { return draw_mermaid(diagram_of(report)); }
+Mermaid emit_diagram_mermaid(const report::Report& report) { return draw_mermaid(diagram_of(report)); }
 
 }  // namespace planner::emit

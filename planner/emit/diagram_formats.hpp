@@ -4,12 +4,13 @@
 #include <string_view>
 
 #include "planner/diagram/diagram.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
-std::string draw_svg(const diagram::Diagram& diagram);
-std::string draw_mermaid(const diagram::Diagram& diagram);
-std::string draw_dot(const diagram::Diagram& diagram);
+Xml draw_svg(const diagram::Diagram& diagram);
+Mermaid draw_mermaid(const diagram::Diagram& diagram);
+Dot draw_dot(const diagram::Diagram& diagram);
 
 /// `format`: svg, mermaid, dot.
 std::string draw(const diagram::Diagram& diagram, std::string_view format);

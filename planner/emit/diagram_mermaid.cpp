@@ -20,7 +20,7 @@ struct Drawing {
   model::Level deepest = model::Level::rack;
   int drawn = 0;
   IndexedVector<model::PlaceIndex, bool> shown;  // places with a box, which lines can connect
-  std::string text;
+  Mermaid text;
 };
 
 const model::Place& place_at(const Drawing& drawing, model::PlaceIndex index) {
@@ -32,10 +32,10 @@ std::string indented(int depth) { return std::string(static_cast<std::size_t>(2 
 void draw_roles(Drawing& drawing, model::PlaceIndex index, int depth) {
   const std::string in = indented(depth);
   const diagram::Shown own = own_nodes(drawing.diagram, index);
-  const auto box = [&](int model::RoleCounts::*role, std::string_view letter, std::string_view open,
-                       std::string_view noun, std::string_view close) {
+  const auto box = [&](int model::RoleCounts::*role, std::string_view letter, const Mermaid& open,
+                       std::string_view noun, const Mermaid& close) {
     if (own.nodes.*role > 0)
-      drawing.text += fmt::format("{}p{}{}{}{}{}\n", in, index.value(), letter, open,
+      drawing.text += Mermaid("{}p{}{}{}{}{}\n", in, index.value(), letter, open,
                                   mermaid_label(count_words(own.up.*role, own.nodes.*role, noun)), close);
   };
   box(&model::RoleCounts::loadbalancer, "l", "([", "load balancer", "])");
@@ -55,16 +55,16 @@ void draw_place(Drawing& drawing, model::PlaceIndex index, int depth) {
   const bool closed = place.level == drawing.deepest && !place.children.empty();
   if (closed || all.nodes.total() == 0) {
     drawing.text +=
-        fmt::format("{}p{}[{}]\n", indented(depth), index.value(),
+        Mermaid("{}p{}[{}]\n", indented(depth), index.value(),
                     mermaid_label(title_words(drawing.diagram, index), text::join(counts_words(all), ", ")));
     return;
   }
-  drawing.text += fmt::format("{}subgraph p{}[{}]\n", indented(depth), index.value(),
+  drawing.text += Mermaid("{}subgraph p{}[{}]\n", indented(depth), index.value(),
                               mermaid_label(title_words(drawing.diagram, index)));
   draw_roles(drawing, index, depth + 1);
   if (has_children)
     for (model::PlaceIndex child : place.children) draw_place(drawing, child, depth + 1);
-  drawing.text += indented(depth) + "end\n";
+  drawing.text += Mermaid("{}end\n", indented(depth));
 }
 
 void draw_homes(Drawing& drawing) {
@@ -76,7 +76,7 @@ void draw_homes(Drawing& drawing) {
       const std::string words = home_words(drawing.diagram, i, rank);
       if (words.empty() || !drawing.shown[places[i].home[rank]] || ++lines > lines_at_most) continue;
       drawing.text +=
-          fmt::format("  p{} -. {} .-> p{}\n", i.value(), mermaid_label(words), places[i].home[rank].value());
+          Mermaid("  p{} -. {} .-> p{}\n", i.value(), mermaid_label(words), places[i].home[rank].value());
     }
   }
 }
@@ -85,12 +85,12 @@ void draw_declared(Drawing& drawing) {
   int drawn = 0;
   for (const diagram::Declared& declared : drawing.diagram.declared)
     if (++drawn <= places_at_most)
-      drawing.text += fmt::format(
+      drawing.text += Mermaid(
           "  d{}[/{}/]\n", declared.domain.value(),
           mermaid_label(title_words(drawing.diagram, declared), text::join(counts_words(declared.shown), ", ")));
   if (drawn > places_at_most)
     drawing.text +=
-        fmt::format("  moredomains[{}]\n",
+        Mermaid("  moredomains[{}]\n",
                     mermaid_label(fmt::format("and {} declared domains more, not drawn", drawn - places_at_most)));
 }
 
@@ -102,30 +102,30 @@ void draw_surroundings(Drawing& drawing) {
   for (const model::PlaceIndex i : places.indices())
     if (!places[i].parent && drawing.shown[i]) outermost.push_back(i);
   const auto station = [&](std::string_view id, const diagram::Station& drawn) {
-    drawing.text += fmt::format(
+    drawing.text += Mermaid(
         "  {}([{}])\n", id, drawn.words.empty() ? mermaid_label(drawn.title) : mermaid_label(drawn.title, drawn.words));
   };
   std::string last;
   for (std::size_t i = 0; i < around.before.size(); ++i) {
     const std::string id = fmt::format("before{}", i);
     station(id, around.before[i]);
-    if (!last.empty()) drawing.text += fmt::format("  {} --> {}\n", last, id);
+    if (!last.empty()) drawing.text += Mermaid("  {} --> {}\n", last, id);
     last = id;
   }
   for (const model::PlaceIndex place : outermost)
     if (!last.empty() && drawing.diagram.places[place].nodes.loadbalancer > 0)
-      drawing.text += fmt::format("  {} --> p{}\n", last, place.value());
+      drawing.text += Mermaid("  {} --> p{}\n", last, place.value());
   for (std::size_t i = 0; i < around.behind.size(); ++i) {
     station(fmt::format("behind{}", i), around.behind[i]);
     for (const model::PlaceIndex place : outermost)
       if (!diagram::only_edges(drawing.diagram.cluster.topology, place))
-        drawing.text += fmt::format("  p{} --> behind{}\n", place.value(), i);
+        drawing.text += Mermaid("  p{} --> behind{}\n", place.value(), i);
   }
 }
 
 }  // namespace
 
-std::string draw_mermaid(const diagram::Diagram& diagram) {
+Mermaid draw_mermaid(const diagram::Diagram& diagram) {
   const model::Topology& topology = diagram.cluster.topology;
   Drawing drawing{diagram, diagram::readable_depth(topology, places_at_most), 0,
                   IndexedVector<model::PlaceIndex, bool>(topology.places.size()), "flowchart TB\n"};
@@ -133,7 +133,7 @@ std::string draw_mermaid(const diagram::Diagram& diagram) {
     if (!topology.places[place].parent) draw_place(drawing, place, 0);
   if (topology.places.empty()) drawing.text += "  none[" + mermaid_label("no place") + "]\n";
   if (drawing.drawn > places_at_most)
-    drawing.text += fmt::format(
+    drawing.text += Mermaid(
         "  more[{}]\n", mermaid_label(fmt::format("and {} places more, not drawn", drawing.drawn - places_at_most)));
   draw_homes(drawing);
   draw_declared(drawing);

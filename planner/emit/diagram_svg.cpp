@@ -75,7 +75,7 @@ diagram::Box draw_legend(Sheet& sheet, const model::RoleCounts& counts, const st
 
 }  // namespace
 
-std::string draw_svg(const diagram::Diagram& diagram) {
+Xml draw_svg(const diagram::Diagram& diagram) {
   Sheet sheet;
   double y = kMargin + kTitleLook.line() / 2, right = kMargin;
   const std::string title = fitted(diagram.cluster.name, kPageWidth, kTitleLook);

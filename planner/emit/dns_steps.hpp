@@ -3,10 +3,11 @@
 #include <string>
 
 #include "planner/rules/facts.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
 /// A section of NEXT.md; empty if the spec has no [dns] with a zone.
-std::string dns_section(const rules::Facts& facts);
+Markdown dns_section(const rules::Facts& facts);
 
 }  // namespace planner::emit

@@ -13,6 +13,7 @@
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
 #include "planner/geodns/confidence.hpp"
+#include "planner/emit/csv_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -32,10 +33,10 @@ std::span<const geodns::Choice> first_choices(const geodns::Order& order) {
 }
 
 /// [{"place":"eu.fra","km":480}]
-std::string json_answers(const rules::Facts& facts, const geodns::Order& order) {
-  std::string text = "[";
-  for (const geodns::Choice& choice : first_choices(order))  // an id needs no quoting
-    fmt::format_to(std::back_inserter(text), "{}{{\"place\":\"{}\",\"km\":{}}}", text.size() == 1 ? "" : ",",
+JsonText json_answers(const rules::Facts& facts, const geodns::Order& order) {
+  JsonText text = "[";
+  for (const geodns::Choice& choice : first_choices(order))
+    text += JsonText("{}{{\"place\":{},\"km\":{}}}", text.size() == 1 ? JsonText() : ",",
                    id_of(facts, choice.entrance), choice.km);
   return text + "]";
 }
@@ -59,7 +60,7 @@ std::string missing_server(const model::Cluster& cluster, std::string_view provi
 
 }  // namespace
 
-std::string emit_dns_json(const report::Report& report) {
+JsonText emit_dns_json(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const model::Dns& dns = *facts.cluster.dns;
   Json places = Json::array();
@@ -71,32 +72,31 @@ std::string emit_dns_json(const report::Report& report) {
   for (const model::PlaceIndex region : facts.dns->entrances.without_location)
     without.push_back(facts.cluster.topology.places[region].id);
   const auto field = [](std::string_view key, const Json& value) {
-    return fmt::format("  \"{}\": {},\n", key, json_text(value, -1));
+    return JsonText("  {}: {},\n", key, json_text(value, -1));
   };
-  std::string text = "{\n" + field("names", dns.names) + field("ttl", dns.ttl) + field("failover_s", dns.failover_s) +
+  JsonText text = "{\n" + field("names", dns.names) + field("ttl", dns.ttl) + field("failover_s", dns.failover_s) +
                      field("places", places) + field("without_location", without) +
                      field("elsewhere", json_ids(facts, facts.dns->elsewhere)) + "  \"countries\": [\n";
   for (const geodns::Row& row : facts.dns->rows) {
-    fmt::format_to(std::back_inserter(text),
-                   "    {{\"country\":\"{}\",\"answers\":{},\"also_nearest\":{},\"sure\":{}}}{}\n", row.country,
+    text += JsonText("    {{\"country\":{},\"answers\":{},\"also_nearest\":{},\"sure\":{}}}{}\n", row.country,
                    json_answers(facts, row.order), json_text(json_ids(facts, row.order.also_nearest), -1),
-                   geodns::is_sure(row.order), &row == &facts.dns->rows.back() ? "" : ",");
+                   geodns::is_sure(row.order), &row == &facts.dns->rows.back() ? JsonText() : ",");
   }
   if (facts.dns->networks.empty()) return text + "  ]\n}\n";
   text += "  ],\n  \"networks\": [\n";
   for (const geodns::NetworkRow& row : facts.dns->networks)
-    fmt::format_to(std::back_inserter(text), "    {{\"network\":\"{}\",\"answers\":{}}}{}\n", row.name,
-                   json_answers(facts, row.order), &row == &facts.dns->networks.back() ? "" : ",");
+    text += JsonText("    {{\"network\":{},\"answers\":{}}}{}\n", row.name,
+                   json_answers(facts, row.order), &row == &facts.dns->networks.back() ? JsonText() : ",");
   return text + "  ]\n}\n";
 }
 
-std::string emit_dns_csv(const report::Report& report) {
+Csv emit_dns_csv(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  std::string text = "country,choice,region,km\n";
+  Csv text = "country,choice,region,km\n";
   const auto add = [&](std::string_view clients, const geodns::Order& order) {
     int number = 0;
     for (const geodns::Choice& choice : first_choices(order))
-      fmt::format_to(std::back_inserter(text), "{},{},{},{}\n", clients, ++number, id_of(facts, choice.entrance),
+      text += Csv("{},{},{},{}\n", clients, ++number, id_of(facts, choice.entrance),
                      choice.km);
   };
   for (const geodns::Row& row : facts.dns->rows) add(row.country, row.order);

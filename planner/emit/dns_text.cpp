@@ -16,9 +16,15 @@ bool is_plain(char c) { return text::is_ascii_alnum(c) || std::string_view("._-:
 /// Resolvers keep negative answers for the time in the SOA record.
 constexpr int kNegativeTtl = 300;
 
+std::string dns_comments(const std::vector<std::string>& lines, std::string_view sign) {
+  std::string text;
+  for (const std::string& line : lines) text += fmt::format("{} {}\n", sign, shell_comment(line).text());
+  return text;
+}
+
 }  // namespace
 
-std::string gdnsd_word(std::string_view text) {
+std::string GdnsdLanguage::quote(std::string_view text) {
   if (!text.empty() && std::ranges::all_of(text, is_plain)) return std::string(text);
   std::string word = "\"";
   for (const char c : text) {
@@ -30,7 +36,18 @@ std::string gdnsd_word(std::string_view text) {
   return word + '"';
 }
 
-std::string lua_in_zone(std::string_view text) {
+std::string ZoneLanguage::quote(std::string_view text) {
+  std::string word;
+  for (const char c : text) {
+    if (is_plain(c) || c == '*')
+      word += c;
+    else
+      word += fmt::format("\\{:03}", static_cast<unsigned char>(c));
+  }
+  return word;
+}
+
+Zone ZoneLanguage::lua_string(std::string_view text) {
   std::string string = "'";
   for (const char c : text) {
     if (c == '"' || c == '\'' || c == '\\' || c < ' ' || c > '~')
@@ -38,7 +55,7 @@ std::string lua_in_zone(std::string_view text) {
     else
       string += c;
   }
-  return string + '\'';
+  return Zone::unchecked(string + '\'');
 }
 
 std::vector<std::string> dns_head(const rules::Facts& facts, const geodns::DnsZone& zone) {
@@ -61,24 +78,22 @@ std::vector<std::string> dns_head(const rules::Facts& facts, const geodns::DnsZo
   return lines;
 }
 
-std::string dns_comments(const std::vector<std::string>& lines, std::string_view sign) {
-  std::string text;
-  for (const std::string& line : lines) text += fmt::format("{} {}\n", sign, shell_comment(line));
-  return text;
-}
+Gdnsd GdnsdLanguage::comments(const std::vector<std::string>& lines) { return Gdnsd::unchecked(dns_comments(lines, "#")); }
 
-std::string address_record(const geodns::NameServer& server) {
-  return fmt::format("{}. 3600 {} {}\n", server.name, server.address.find(':') == std::string::npos ? "A" : "AAAA",
+Zone ZoneLanguage::comments(const std::vector<std::string>& lines) { return Zone::unchecked(dns_comments(lines, ";")); }
+
+Zone address_record(const geodns::NameServer& server) {
+  return Zone("{}. 3600 {} {}\n", server.name, server.address.find(':') == std::string::npos ? "A" : "AAAA",
                      server.address);
 }
 
-std::string zone_head(const geodns::DnsZone& zone) {
-  std::string text = fmt::format("@ {0} SOA {1}. hostmaster.{2}. ( 1 7200 1800 1209600 {0} )\n", kNegativeTtl,
+Zone zone_head(const geodns::DnsZone& zone) {
+  Zone text = Zone("@ {0} SOA {1}. hostmaster.{2}. ( 1 7200 1800 1209600 {0} )\n", kNegativeTtl,
                                  zone.servers.front().name, zone.name);
-  for (const geodns::NameServer& server : zone.servers) text += fmt::format("@ 3600 NS {}.\n", server.name);
+  for (const geodns::NameServer& server : zone.servers) text += Zone("@ 3600 NS {}.\n", server.name);
   for (const geodns::NameServer& server : zone.servers)
     if (!server.address.empty()) text += address_record(server);
-  for (const std::string& authority : zone.caa) text += fmt::format("@ 3600 CAA 0 issue \"{}\"\n", authority);
+  for (const std::string& authority : zone.caa) text += Zone("@ 3600 CAA 0 issue \"{}\"\n", authority);
   return text;
 }
 

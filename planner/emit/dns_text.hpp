@@ -6,30 +6,40 @@
 
 #include "planner/geodns/dns_zone.hpp"
 #include "planner/report/report.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
 /// The most regions in the order of a country: a client needs the ninth only when eight are down at once.
 constexpr std::size_t kMostChoices = 8;
 
-/// A value or key of gdnsd's configuration.
-std::string gdnsd_word(std::string_view text);
+/// gdnsd's configuration.
+struct GdnsdLanguage {
+  /// A value or key.
+  static std::string quote(std::string_view text);
+  static Gdnsd comments(const std::vector<std::string>& lines);
+};
+
+/// Zone files: RFC 1035, 5.1.
+struct ZoneLanguage {
+  /// A name, an address, or the inside of a string.
+  static std::string quote(std::string_view text);
+  static Zone lua_string(std::string_view text);
+  static Zone comments(const std::vector<std::string>& lines);
+};
 
 /// A string in Lua, inside a quoted string of a zone file.
-std::string lua_in_zone(std::string_view text);
+inline constexpr auto lua_in_zone = ZoneLanguage::lua_string;
 
 /// The first lines of every file for DNS: what clients get, and what the file cannot do.
 std::vector<std::string> dns_head(const rules::Facts& facts, const geodns::DnsZone& zone);
 
-/// Prints each line after "# " or "; ".
-std::string dns_comments(const std::vector<std::string>& lines, std::string_view sign);
-
 /// "ns1.cdn.example. 3600 A 192.0.2.53\n". Needs an address.
-std::string address_record(const geodns::NameServer& server);
+Zone address_record(const geodns::NameServer& server);
 
 /// SOA, NS and CAA records, and the addresses of the name servers. Without a class, which gdnsd does not take before a
 /// type of its own.
-std::string zone_head(const geodns::DnsZone& zone);
+Zone zone_head(const geodns::DnsZone& zone);
 
 /// The host name in health checks: the first record that is not a wildcard.
 std::string checked_host(const geodns::DnsZone& zone);

@@ -4,20 +4,16 @@
 
 namespace planner::emit {
 
-std::string dot_label(const std::vector<std::string>& lines) {
-  std::string result = "\"";
-  for (std::size_t i = 0; i < lines.size(); ++i) {
-    if (i > 0) result += "\\n";
-    for (const char c : text::visible_text(lines[i])) {
-      if (c == '&')
-        result += "&amp;";
-      else if (c == '"' || c == '\\')
-        result += {'\\', c};
-      else
-        result += c;
-    }
+std::string DotLanguage::quote(std::string_view text) {
+  std::string result;
+  for (const char c : text::visible_text(text)) {
+    if (c == '"' || c == '\\') result += '\\';
+    result += c;
+    if (c == '&') result += "amp;";
   }
-  return result + "\"";
+  return result;
 }
+
+Dot dot_label(const std::vector<std::string>& lines) { return "\"" + Dot::join(lines, "\\n") + "\""; }
 
 }  // namespace planner::emit

@@ -1,13 +1,19 @@
 #pragma once
-// Escapes text for the DOT language of Graphviz.
+// Text in the DOT language of Graphviz.
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "planner/emit/quoted.hpp"
+
 namespace planner::emit {
 
-/// Returns a quoted label that shows each line literally. Graphviz replaces entities (&lt;) and sequences (\N) in
-/// labels, so both are escaped. https://graphviz.org/docs/attr-types/escString/
-std::string dot_label(const std::vector<std::string>& lines);
+struct DotLanguage {
+  /// For the inside of a label, where Graphviz replaces entities (&lt;) and sequences (\N). https://graphviz.org/docs/attr-types/escString/
+  static std::string quote(std::string_view text);
+};
+
+/// Returns a label in quotes that shows each line literally.
+Dot dot_label(const std::vector<std::string>& lines);
 
 }  // namespace planner::emit

@@ -3,6 +3,7 @@
 #include <string>
 
 #include "planner/drift/drift.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
@@ -13,9 +14,9 @@ struct Compared {
   std::string swarm;    // a file, or "swarm" for one that was asked
 };
 
-std::string emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns);
-std::string emit_drift_json(const drift::Drift& drift);
-std::string emit_drift_script(const drift::Drift& drift, const Compared& compared);
+Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns);
+JsonText emit_drift_json(const drift::Drift& drift);
+Shell emit_drift_script(const drift::Drift& drift, const Compared& compared);
 
 /// The node, else the service, else the Swarm.
 std::string subject_of(const drift::Difference& difference);

@@ -6,7 +6,7 @@
 
 namespace planner::emit {
 
-std::string emit_drift_json(const drift::Drift& drift) {
+JsonText emit_drift_json(const drift::Drift& drift) {
   using Object = nlohmann::ordered_json;
   const auto or_null = [](const std::optional<std::string>& text) { return text ? Object(*text) : Object(nullptr); };
   Object differences = Object::array();

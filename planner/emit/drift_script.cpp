@@ -8,7 +8,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view mend_head = R"sh(#
+constexpr char mend_head[] = R"sh(#
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `--help` explains more. Printed by swarmplan drift; print it again when the Swarm has changed.
 #
@@ -140,7 +140,7 @@ if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
 fi
 )sh";
 
-constexpr std::string_view mend_main = R"sh(
+constexpr char mend_main[] = R"sh(
 main() {
   local argument
   dry_run=''
@@ -178,38 +178,34 @@ const std::string& target_of(const drift::Difference& difference) {
 }
 
 /// Changes of one object that follow each other are one call.
-std::string mend_plan(const drift::Drift& drift) {
-  std::string plan = "\nplan() {\n  :\n";
+Shell mend_plan(const drift::Drift& drift) {
+  Shell plan = "\nplan() {\n  :";
   const drift::Difference* before = nullptr;
   for (const drift::Difference& difference : drift.differences) {
     const drift::Mend& mend = difference.mend;
     const bool is_update = mend.act == drift::Mend::Act::update_node || mend.act == drift::Mend::Act::update_service;
     if (mend.act == drift::Mend::Act::by_hand) {
-      const std::string line =
-          "  say " + shell_word(fmt::format("by hand: {}: {}", subject_of(difference), mend.words)) + "\n";
-      if (!plan.ends_with(line)) plan += line;  // one deploy mends several differences
+      const Shell line("\n  say {}", fmt::format("by hand: {}: {}", subject_of(difference), mend.words));
+      if (!plan.text().ends_with(line.text())) plan += line;  // one deploy mends several differences
+      before = nullptr;
       continue;
     }
     const bool goes_on = is_update && before != nullptr && before->mend.act == mend.act &&
                          before->kind == difference.kind && target_of(*before) == target_of(difference);
-    if (goes_on)
-      plan.pop_back();  // the line break
-    else
-      plan += fmt::format("  {} {}", function_of(mend.act), shell_word(target_of(difference)));
+    if (!goes_on) plan += Shell("\n  {} {}", function_of(mend.act), target_of(difference));
     for (const std::string& option : mend.options)
-      if (!goes_on || option != "--force") plan += " " + shell_word(option);
-    plan += '\n';
+      if (!goes_on || option != "--force") plan += " " + Shell::of(option);
     before = &difference;
   }
-  return plan + "}\n";
+  return plan + "\n}\n";
 }
 
 }  // namespace
 
-std::string emit_drift_script(const drift::Drift& drift, const Compared& compared) {
-  return fmt::format("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
+Shell emit_drift_script(const drift::Drift& drift, const Compared& compared) {
+  return Shell("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
                      shell_comment(compared.cluster), drift.differences.size()) +
-         std::string(mend_head) + mend_plan(drift) + std::string(mend_main);
+         mend_head + mend_plan(drift) + mend_main;
 }
 
 }  // namespace planner::emit

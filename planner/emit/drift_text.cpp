@@ -4,9 +4,10 @@
 #include <algorithm>
 
 #include "planner/emit/drift_formats.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/text/shell_word.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/wording.hpp"
+#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -57,9 +58,9 @@ std::string subject_of(const drift::Difference& difference) {
 }
 
 std::string mend_text(const drift::Difference& difference) {
-  const std::string node = shell_word(difference.node);
+  const std::string node = text::shell_word(difference.node);
   std::string options;
-  for (const std::string& option : difference.mend.options) options += " " + shell_word(option);
+  for (const std::string& option : difference.mend.options) options += " " + text::shell_word(option);
   switch (difference.mend.act) {
     case drift::Mend::Act::by_hand: return difference.mend.words;
     case drift::Mend::Act::update_node: return fmt::format("docker node update{} {}", options, node);
@@ -70,12 +71,12 @@ std::string mend_text(const drift::Difference& difference) {
     case drift::Mend::Act::remove_lost:
       return fmt::format("docker node demote {0} && docker node rm --force {0}", node);
     case drift::Mend::Act::update_service:
-      return fmt::format("docker service update{} {}", options, shell_word(difference.service));
+      return fmt::format("docker service update{} {}", options, text::shell_word(difference.service));
   }
   return {};
 }
 
-std::string emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns) {
+Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns) {
   const auto all = static_cast<int>(drift.differences.size());
   const auto by_hand = static_cast<int>(std::ranges::count(
       drift.differences, drift::Mend::Act::by_hand, [](const drift::Difference& each) { return each.mend.act; }));
@@ -94,7 +95,7 @@ std::string emit_drift_text(const drift::Drift& drift, const Compared& compared,
   if (!drift.not_compared.empty())
     story.sections.push_back(
         {"", {report::plain(fmt::format("Not compared: {}.", fmt::join(drift.not_compared, "; ")))}});
-  return report::story_text(std::move(story));
+  return terminal_lines(report::story_text(std::move(story)));
 }
 
 }  // namespace planner::emit

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/report/report.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
@@ -21,7 +22,7 @@ struct Emitter {
   For control;               // the kinds of plan that have it
   Needs needs;
   bool executable;
-  std::string (*emit)(const report::Report& report);
+  Printer<report::Report> emit;
   /// Returns why `plan` leaves the file out, "no node has an address"; empty if it writes it. Null: always written.
   std::string (*missing)(const model::Cluster& cluster) = nullptr;
 };
@@ -32,31 +33,31 @@ std::span<const Emitter> all_emitters();
 const Emitter* find_emitter(std::string_view name);
 
 // Each function has its own file.
-std::string emit_report_text(const report::Report& report);
-std::string emit_report_json(const report::Report& report);
-std::string emit_report_markdown(const report::Report& report);
-std::string emit_stack_yaml(const report::Report& report);     // centralized
-std::string emit_stack_changes(const report::Report& report);  // how compose files were changed
-std::string emit_compose_yaml(const report::Report& report);
-std::string emit_edge_yaml(const report::Report& report);  // one service host of an edge
-std::string emit_labels_script(const report::Report& report);
-std::string emit_labels_json(const report::Report& report);
-std::string emit_bootstrap_script(const report::Report& report);
-std::string emit_wireguard_script(const report::Report& report);
-std::string emit_firewall_script(const report::Report& report);
-std::string emit_services_script(const report::Report& report);  // decentralized
-std::string emit_haproxy_script(const report::Report& report);
-std::string emit_route53_json(const report::Report& report);  // CloudFormation
-std::string emit_octodns_yaml(const report::Report& report);
-std::string emit_bunny_json(const report::Report& report);
-std::string emit_diagram_svg(const report::Report& report);
-std::string emit_diagram_mermaid(const report::Report& report);
-std::string emit_next_markdown(const report::Report& report);
-std::string emit_dns_json(const report::Report& report);
-std::string emit_dns_csv(const report::Report& report);
-std::string emit_gdnsd_config(const report::Report& report);
-std::string emit_gdnsd_zone(const report::Report& report);
-std::string emit_powerdns_zone(const report::Report& report);
+Terminal emit_report_text(const report::Report& report);
+JsonText emit_report_json(const report::Report& report);
+Markdown emit_report_markdown(const report::Report& report);
+Yaml emit_stack_yaml(const report::Report& report);     // centralized
+Terminal emit_stack_changes(const report::Report& report);  // how compose files were changed
+Yaml emit_compose_yaml(const report::Report& report);
+Yaml emit_edge_yaml(const report::Report& report);  // one service host of an edge
+Shell emit_labels_script(const report::Report& report);
+JsonText emit_labels_json(const report::Report& report);
+Shell emit_bootstrap_script(const report::Report& report);
+Shell emit_wireguard_script(const report::Report& report);
+Shell emit_firewall_script(const report::Report& report);
+Shell emit_services_script(const report::Report& report);  // decentralized
+Shell emit_haproxy_script(const report::Report& report);
+JsonText emit_route53_json(const report::Report& report);  // CloudFormation
+Yaml emit_octodns_yaml(const report::Report& report);
+JsonText emit_bunny_json(const report::Report& report);
+Xml emit_diagram_svg(const report::Report& report);
+Mermaid emit_diagram_mermaid(const report::Report& report);
+Markdown emit_next_markdown(const report::Report& report);
+JsonText emit_dns_json(const report::Report& report);
+Csv emit_dns_csv(const report::Report& report);
+Gdnsd emit_gdnsd_config(const report::Report& report);
+Zone emit_gdnsd_zone(const report::Report& report);
+Zone emit_powerdns_zone(const report::Report& report);
 
 /// Returns why the plan has no tunnels; empty if it has.
 std::string no_tunnels(const model::Cluster& cluster);

@@ -11,7 +11,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kFirewallHead = R"sh(#
+constexpr char kFirewallHead[] = R"sh(#
 # Runs on the operator's machine. Needs bash 4.4 or later; `firewall.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -49,7 +49,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kFirewallReach = R"sh(
+constexpr char kFirewallReach[] = R"sh(
 # A connection that was open before the rules changed proves nothing: no connection is shared.
 ssh() { command ssh -o ControlPath=none "$@"; }
 
@@ -68,7 +68,7 @@ machines_are() {
 }
 )sh";
 
-constexpr std::string_view kOnFirewalledMachine = R"sh(
+constexpr char kOnFirewalledMachine[] = R"sh(
 # What runs on a machine, as root, in sh. Its arguments: ssh's port, the step, the id of this change, seconds to wait.
 IFS= read -r -d '' on_machine <<'END' || true
 set -eu
@@ -169,7 +169,7 @@ exec "$@"' sh "$on_machine" "$2" "$id" "$seconds"
 }
 )sh";
 
-constexpr std::string_view kFirewallSteps = R"sh(
+constexpr char kFirewallSteps[] = R"sh(
 # roll_out NAME: prints one line, NAME|passed or failed|what was said.
 roll_out() {
   local name=$1 answer='' result=failed
@@ -244,13 +244,13 @@ main "$@"
 
 }  // namespace
 
-void append_firewall_head(std::string& script) {
+void append_firewall_head(Shell& script) {
   script += kFirewallHead;
   append_remote_functions(script, "firewall.sh");
   script += kFirewallReach;
 }
 
-void append_firewall_steps(std::string& script) {
+void append_firewall_steps(Shell& script) {
   script += kOnFirewalledMachine;
   script += kFirewallSteps;
 }

@@ -58,54 +58,54 @@ std::vector<AddressSet> address_sets(const model::Cluster& cluster) {
   return sets;
 }
 
-void append_set(std::string& text, std::string_view name, int family, const std::vector<std::string>& addresses) {
+void append_set(Shell& text, std::string_view name, int family, const std::vector<std::string>& addresses) {
   constexpr std::size_t kWidth = 110;
   if (addresses.empty()) return;
-  text += fmt::format("  set {}{} {{\n    type ipv{}_addr; flags interval; auto-merge\n    elements = {{", name, family,
+  text += Shell("  set {}{} {{\n    type ipv{}_addr; flags interval; auto-merge\n    elements = {{", name, family,
                       family);
   std::size_t line_start = text.size() - 16;
   for (std::size_t i = 0; i < addresses.size(); ++i) {
-    if (i > 0) text += ',';
+    if (i > 0) text += ",";
     if (text.size() - line_start > kWidth) {
       line_start = text.size() + 1;
       text += "\n     ";
     }
-    text += ' ' + addresses[i];
+    text += " " + Shell::of(addresses[i]);
   }
   text += " }\n  }\n";
 }
 
 /// "80, 443, 8000-8010"
-std::string port_list(const std::vector<int>& ports) {
-  std::string text;
+Shell port_list(const std::vector<int>& ports) {
+  Shell text;
   for (std::size_t i = 0; i < ports.size(); ++i) {
     const int first = ports[i];
     while (i + 1 < ports.size() && ports[i + 1] == ports[i] + 1) ++i;
-    text += fmt::format("{}{}", text.empty() ? "" : ", ", first);
-    if (ports[i] != first) text += fmt::format("-{}", ports[i]);
+    text += Shell("{}{}", text.empty() ? Shell() : ", ", first);
+    if (ports[i] != first) text += Shell("-{}", ports[i]);
   }
   return text;
 }
 
-std::string matched(const Flow& flow) {
+Shell matched(const Flow& flow) {
   if (flow.ports.empty()) return "meta l4proto 50";  // a name would need /etc/protocols
   if (flow.why == "ssh") return "tcp dport $ssh_port";
-  return fmt::format("{} dport {{ {} }}", flow.protocol, port_list(flow.ports));
+  return Shell("{} dport {{ {} }}", flow.protocol, port_list(flow.ports));
 }
 
-void append_flow(std::string& text, const Flow& flow, const std::vector<AddressSet>& sets) {
-  const std::string rule = fmt::format("{} accept comment \"{}\"\n", matched(flow), flow.why);
-  if (!flow.source.empty()) text += fmt::format("    # {}\n", flow.source);
+void append_flow(Shell& text, const Flow& flow, const std::vector<AddressSet>& sets) {
+  const Shell rule = Shell("{} accept comment \"{}\"\n", matched(flow), shell_comment(flow.why));
+  if (!flow.source.empty()) text += Shell("    # {}\n", shell_comment(flow.source));
   if (flow.from == Origin::anyone && !flow.to_name_servers) text += "    " + rule;
   for (const AddressSet& set : sets) {
     if (set.origin != (flow.to_name_servers ? Origin::name_servers : flow.from)) continue;
     const std::string_view end = flow.to_name_servers ? "daddr" : "saddr";
-    if (!set.addresses.v4.empty()) text += fmt::format("    ip {} @{}4 {}", end, set.name, rule);
-    if (!set.addresses.v6.empty()) text += fmt::format("    ip6 {} @{}6 {}", end, set.name, rule);
+    if (!set.addresses.v4.empty()) text += Shell("    ip {} @{}4 {}", end, set.name, rule);
+    if (!set.addresses.v6.empty()) text += Shell("    ip6 {} @{}6 {}", end, set.name, rule);
   }
 }
 
-void append_flows(std::string& text, const Kind& kind, const std::vector<Flow>& flows,
+void append_flows(Shell& text, const Kind& kind, const std::vector<Flow>& flows,
                   const std::vector<AddressSet>& sets) {
   for (const Flow& flow : flows)
     if (std::ranges::find(flow.to, kind.role) != flow.to.end() && (kind.in_swarm || flow.from != Origin::swarm))
@@ -114,7 +114,7 @@ void append_flows(std::string& text, const Kind& kind, const std::vector<Flow>& 
 
 /// Overlay packets have no signature: whoever forges a node's address could send into the overlays. Inside tunnels
 /// nobody can, so a packet from such an address that comes in another way is forged.
-void append_forgeries(std::string& text, const model::Cluster& cluster, const std::vector<AddressSet>& sets) {
+void append_forgeries(Shell& text, const model::Cluster& cluster, const std::vector<AddressSet>& sets) {
   if (!cluster.network.wireguard_port) return;
   for (const AddressSet& set : sets) {
     if (set.origin != Origin::swarm) continue;
@@ -124,7 +124,7 @@ void append_forgeries(std::string& text, const model::Cluster& cluster, const st
   }
 }
 
-constexpr std::string_view kEveryMachine =
+constexpr char kEveryMachine[] =
     R"nft(    ct state vmap { established : accept, related : accept, invalid : drop }
     iif lo accept
     # Path MTU discovery and neighbour discovery need ICMP: https://www.rfc-editor.org/rfc/rfc4890#section-4.4
@@ -136,7 +136,7 @@ constexpr std::string_view kEveryMachine =
     ip6 saddr fe80::/10 udp dport 546 accept comment "DHCPv6"
 )nft";
 
-constexpr std::string_view kHooks = R"nft(    include "/etc/swarmplan/firewall.d/*.nft"
+constexpr char kHooks[] = R"nft(    include "/etc/swarmplan/firewall.d/*.nft"
   }
   # For this machine itself. Docker has rewritten what `published` let through.
   chain input {
@@ -156,13 +156,13 @@ END
 }
 )nft";
 
-void append_rules(std::string& script, const report::Report& report, const std::vector<Kind>& kinds) {
+void append_rules(Shell& script, const report::Report& report, const std::vector<Kind>& kinds) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<AddressSet> sets = address_sets(cluster);
   const std::vector<Flow> flows = flows_of(cluster, report.facts.stack);
   script += "\n# rules_of KIND: who may connect to such a machine.\nrules_of() {\n  case $1 in\n";
   for (const Kind& kind : kinds) {
-    script += fmt::format("    {})\n      cat <<'END'\n", name_of(kind, cluster.control));
+    script += Shell("    {})\n      cat <<'END'\n", name_of(kind, cluster.control));
     append_flows(script, kind, flows, sets);
     script += "END\n      ;;\n";
   }
@@ -180,7 +180,7 @@ void append_rules(std::string& script, const report::Report& report, const std::
   script += kHooks;
 }
 
-void append_machines_of(std::string& script, const model::Cluster& cluster, const Kind& kind) {
+void append_machines_of(Shell& script, const model::Cluster& cluster, const Kind& kind) {
   constexpr std::size_t kWidth = 110;
   std::size_t line_start = script.size();
   bool first = true;
@@ -188,7 +188,7 @@ void append_machines_of(std::string& script, const model::Cluster& cluster, cons
     if (pool.role != kind.role || pool.in_swarm != kind.in_swarm) continue;
     for (const model::NodeIndex index : model::nodes_of(pool)) {
       const model::Node& node = cluster.topology.nodes[index];
-      if (first) script += "  machines_are " + name_of(kind, cluster.control);
+      if (first) script += Shell("  machines_are {}", name_of(kind, cluster.control));
       first = false;
       if (script.size() - line_start > kWidth) {
         line_start = script.size();
@@ -196,19 +196,19 @@ void append_machines_of(std::string& script, const model::Cluster& cluster, cons
       }
       // The operator is outside the tunnels.
       const std::string& outside = node.public_address.empty() ? node.id : node.public_address;
-      script += ' ';
-      append_shell_word(script, node.id + "=" + (cluster.network.wireguard_port ? outside : node.address));
+      script += " ";
+      script += Shell::of(node.id + "=" + (cluster.network.wireguard_port ? outside : node.address));
     }
   }
-  if (!first) script += '\n';
+  if (!first) script += "\n";
 }
 
 }  // namespace
 
-std::string emit_firewall_script(const report::Report& report) {
+Shell emit_firewall_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<Kind> kinds = kinds_of(cluster.topology);
-  std::string script = "#!/usr/bin/env bash\n# The firewall of " + shell_comment(cluster.name) + ".\n";
+  Shell script = "#!/usr/bin/env bash\n# The firewall of " + shell_comment(cluster.name) + ".\n";
   append_firewall_head(script);
   script += "\nmachines_of_plan() {\n";
   for (const Kind& kind : kinds) append_machines_of(script, cluster, kind);

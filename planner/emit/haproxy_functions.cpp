@@ -3,7 +3,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kHaproxyHead = R"sh(#
+constexpr char kHaproxyHead[] = R"sh(#
 # Runs on the operator's machine. Needs bash 4.4 or later; `haproxy.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -34,7 +34,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kHaproxyConfiguration = R"sh(
+constexpr char kHaproxyConfiguration[] = R"sh(
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
 ports=() load_balancers=()
 declare -A mode=() at_edge=() edge=() next=() zones=() region_of=() zone_of=() address_of=()
@@ -158,7 +158,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kHaproxyRollout = R"sh(
+constexpr char kHaproxyRollout[] = R"sh(
 # Runs on a load balancer, in its POSIX shell, with the configuration as standard input. $1: look or apply; $2: this text.
 install=$(
   cat <<'END'
@@ -275,8 +275,8 @@ main "$@"
 
 }  // namespace
 
-void append_haproxy_head(std::string& script) { script += kHaproxyHead; }
-void append_haproxy_configuration(std::string& script) { script += kHaproxyConfiguration; }
-void append_haproxy_rollout(std::string& script) { script += kHaproxyRollout; }
+void append_haproxy_head(Shell& script) { script += kHaproxyHead; }
+void append_haproxy_configuration(Shell& script) { script += kHaproxyConfiguration; }
+void append_haproxy_rollout(Shell& script) { script += kHaproxyRollout; }
 
 }  // namespace planner::emit

@@ -3,15 +3,17 @@
 // remote_functions.hpp, configuration, the plan's data, roll-out.
 #include <string>
 
+#include "planner/emit/shell.hpp"
+
 namespace planner::emit {
 
 /// Appends the usage.
-void append_haproxy_head(std::string& script);
+void append_haproxy_head(Shell& script);
 
 /// Appends the functions that take the plan's data and print the configuration of a zone's load balancers.
-void append_haproxy_configuration(std::string& script);
+void append_haproxy_configuration(Shell& script);
 
 /// Appends the functions that bring it to the hosts, and the call of main.
-void append_haproxy_rollout(std::string& script);
+void append_haproxy_rollout(Shell& script);
 
 }  // namespace planner::emit

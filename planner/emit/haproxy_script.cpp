@@ -119,24 +119,24 @@ std::vector<std::string> entries_of(const model::Topology& topology, model::Plac
   return entries;
 }
 
-void append_region(std::string& script, const model::Cluster& cluster, const Regions& regions, model::PlaceIndex index,
+void append_region(Shell& script, const model::Cluster& cluster, const Regions& regions, model::PlaceIndex index,
                    const std::vector<model::PlaceIndex>& next) {
   const model::Topology& topology = cluster.topology;
   const model::Place& region = topology.places[index];
-  script += region.edge ? "  edge_region " : "  region ";
-  append_shell_word(script, haproxy_word(region.id));
+  script += region.edge ? Shell("  edge_region ") : "  region ";
+  script += Shell::of(haproxy_word(region.id));
   for (const model::PlaceIndex other : next) {
-    script += ' ';
-    append_shell_word(script, haproxy_word(topology.places[other].id));
+    script += " ";
+    script += Shell::of(haproxy_word(topology.places[other].id));
   }
-  script += '\n';
+  script += "\n";
   if (regions.homes[index]) append_machine_lines(script, "entries_are", entries_of(topology, index));
   if (!regions.balanced[index]) return;
   for (const model::PlaceIndex child : region.children) {
     const model::Place& zone = topology.places[child];
     script += "  zone ";
-    append_shell_word(script, haproxy_word(zone.id));
-    script += '\n';
+    script += Shell::of(haproxy_word(zone.id));
+    script += "\n";
     append_machine_lines(script, "load_balancers_are", machines_in(topology, zone, model::Role::loadbalancer));
     if (!region.edge || runs_at_edges(cluster))
       append_machine_lines(script, "service_hosts", machines_in(topology, zone, model::Role::service));
@@ -156,16 +156,16 @@ IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> taking_over(
   return near;
 }
 
-void append_haproxy_plan(std::string& script, const model::Cluster& cluster) {
+void append_haproxy_plan(Shell& script, const model::Cluster& cluster) {
   const Regions regions = find_regions(cluster);
   const BalancedPorts ports = balanced_ports(cluster);
   if (!ports.others.empty())
     script += "\n# Not balanced, because HAProxy passes on TCP only: " +
-              shell_comment(fmt::format("{}", fmt::join(ports.others, ", "))) + "\n";
+              shell_comment(fmt::to_string(fmt::join(ports.others, ", "))) + "\n";
   script += "\nplan() {\n";
   for (const int port : ports.tcp)
-    script += fmt::format("  publish {} {}{}\n", port, port == kHttpPort ? "http" : "tcp",
-                          std::ranges::find(ports.at_edges, port) == ports.at_edges.end() ? "" : " edge");
+    script += Shell("  publish {} {}{}\n", port, port == kHttpPort ? "http" : "tcp",
+                          std::ranges::find(ports.at_edges, port) == ports.at_edges.end() ? Shell() : " edge");
   IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> near;
   if (is_decentralized(cluster)) near = taking_over(cluster, regions.balanced);
   for (const model::PlaceIndex i : cluster.topology.places.indices()) {
@@ -209,9 +209,9 @@ std::string missing_haproxy_script(const model::Cluster& cluster) {
 
 std::vector<int> ports_of_haproxy(const model::Cluster& cluster) { return balanced_ports(cluster).tcp; }
 
-std::string emit_haproxy_script(const report::Report& report) {
+Shell emit_haproxy_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::string script = "#!/usr/bin/env bash\n# Load balancers of " + shell_comment(cluster.name) + ".\n";
+  Shell script = "#!/usr/bin/env bash\n# Load balancers of " + shell_comment(cluster.name) + ".\n";
   append_haproxy_head(script);
   append_remote_functions(script, "haproxy.sh");
   append_haproxy_configuration(script);

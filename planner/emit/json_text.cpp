@@ -19,7 +19,13 @@ std::string json_escape(std::string_view shown) {
 
 }  // namespace
 
-std::string json_text(const Json& value, int indent) {
+std::string JsonLanguage::quote(std::string_view text) {
+  // A JSON value for each of 100,000 host names would be slow.
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\'; };
+  return std::ranges::all_of(text, is_plain) ? '"' + std::string(text) + '"' : value(text, -1).text();
+}
+
+JsonText JsonLanguage::value(const Json& value, int indent) {
   const std::string json = value.dump(indent, ' ', false, Json::error_handler_t::replace);
   const auto beyond_ascii = [](char c) { return static_cast<unsigned char>(c) >= 0x7F; };
   std::string text;
@@ -32,7 +38,7 @@ std::string json_text(const Json& value, int indent) {
     text += character.text.starts_with("<U+") ? json_escape(character.text) : character.text;
     at += character.bytes;
   }
-  return text;
+  return JsonText::unchecked(std::move(text));
 }
 
 }  // namespace planner::emit

@@ -5,7 +5,7 @@ namespace {
 
 // The scripts read arrays whose keys come from the Swarm only by plain expansion. Inside (( )) and [[ -v ]] bash
 // evaluates a subscript a second time, and a remote engine can report any text as its host name.
-constexpr std::string_view kPlan = R"sh(
+constexpr char kPlan[] = R"sh(
 # Filled by `plan`: `labels` contains all sets one after another; set_of and pool_set map nodes and pools to their set.
 labels=() set_start=() set_size=()
 names=()
@@ -37,7 +37,7 @@ pool() {
 }
 )sh";
 
-constexpr std::string_view kRead = R"sh(
+constexpr char kRead[] = R"sh(
 # The nodes of the Swarm: Ready ones by host name, the others as text, their properties by node id.
 # shellcheck disable=SC2034  # bootstrap.sh reads availability and lost_manager, labels.sh does not
 read_swarm() {
@@ -116,7 +116,7 @@ inspect_all() {
 }
 )sh";
 
-constexpr std::string_view kPools = R"sh(
+constexpr char kPools[] = R"sh(
 # hex_of ADDRESS: sets `hex` to 8 digits for IPv4, 32 for IPv6, and to nothing for other text.
 hex_of() {
   local left right part missing
@@ -191,7 +191,7 @@ resolve_pools() {
 }
 )sh";
 
-constexpr std::string_view kApply = R"sh(
+constexpr char kApply[] = R"sh(
 # update ID OPTION...: runs docker node update. It fails if the node reports its state at that moment, so it retries.
 update() {
   local id=$1 attempt answer=''
@@ -253,7 +253,7 @@ label_all() {
 
 }  // namespace
 
-void append_label_functions(std::string& script) {
+void append_label_functions(Shell& script) {
   script += kPlan;
   script += kRead;
   script += kPools;

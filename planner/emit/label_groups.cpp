@@ -22,16 +22,16 @@ std::string key_of(const model::Labels& labels) {
   return key;
 }
 
-void append_labels(std::string& script, const model::Labels& labels) {
+void append_labels(Shell& script, const model::Labels& labels) {
   script += "  labelled";
   for (const auto& [name, value] : labels) {
-    script += ' ';
-    append_shell_word(script, name + "=" + value);
+    script += " ";
+    script += Shell::of(name + "=" + value);
   }
-  script += '\n';
+  script += "\n";
 }
 
-void append_names(std::string& script, const model::Topology& topology, const LabelGroup& group) {
+void append_names(Shell& script, const model::Topology& topology, const LabelGroup& group) {
   constexpr std::size_t kWidth = 110;
   std::size_t line_start = 0;
   for (const model::PoolIndex index : group.pools) {
@@ -44,25 +44,18 @@ void append_names(std::string& script, const model::Topology& topology, const La
         script += " \\\n   ";
         line_start = script.size();
       }
-      script += ' ';
-      append_shell_word(script, topology.nodes[node].id);
+      script += " ";
+      script += Shell::of(topology.nodes[node].id);
     }
   }
-  if (line_start != 0) script += '\n';
+  if (line_start != 0) script += "\n";
 }
 
-void append_pools(std::string& script, const model::Topology& topology, const LabelGroup& group) {
+void append_pools(Shell& script, const model::Topology& topology, const LabelGroup& group) {
   for (const model::PoolIndex index : group.pools) {
     const model::Pool& pool = pool_at(topology, index);
     if (!pool.scaling) continue;
-    const std::string title = topology.places[pool.place].id + " " + std::string(model::name_of(pool.role)) + "s";
-    script += "  pool ";
-    append_shell_word(script, title);
-    script += ' ';
-    script += std::to_string(pool.scaling->min);
-    script += ' ';
-    append_shell_word(script, pool.match);
-    script += '\n';
+    script += Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)), pool.scaling->min, pool.match);
   }
 }
 
@@ -83,7 +76,7 @@ std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   return groups;
 }
 
-void append_label_plan(std::string& script, const model::Topology& topology) {
+void append_label_plan(Shell& script, const model::Topology& topology) {
   script += "\n# The plan: each set of labels, followed by the nodes and pools that have it.\nplan() {\n  :\n";
   for (const LabelGroup& group : group_by_labels(topology)) {
     append_labels(script, group.labels);

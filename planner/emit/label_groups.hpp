@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "planner/model/topology.hpp"
+#include "planner/emit/shell.hpp"
 
 namespace planner::emit {
 
@@ -16,6 +17,6 @@ struct LabelGroup {
 std::vector<LabelGroup> group_by_labels(const model::Topology& topology);
 
 /// Appends the shell function `plan`, which calls the label functions with every set of labels and its nodes.
-void append_label_plan(std::string& script, const model::Topology& topology);
+void append_label_plan(Shell& script, const model::Topology& topology);
 
 }  // namespace planner::emit

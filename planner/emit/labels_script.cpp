@@ -7,7 +7,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kLabelsHead = R"sh(#
+constexpr char kLabelsHead[] = R"sh(#
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `labels.sh --help` explains more. Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -44,7 +44,7 @@ if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
 fi
 )sh";
 
-constexpr std::string_view kLabelsMain = R"sh(
+constexpr char kLabelsMain[] = R"sh(
 main() {
   local argument
   dry_run=''
@@ -64,9 +64,9 @@ main "$@"
 
 }  // namespace
 
-std::string emit_labels_script(const report::Report& report) {
+Shell emit_labels_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::string script = "#!/usr/bin/env bash\n# Node labels of the Swarm " + shell_comment(cluster.name) + ".\n";
+  Shell script = "#!/usr/bin/env bash\n# Node labels of the Swarm " + shell_comment(cluster.name) + ".\n";
   script += kLabelsHead;
   append_label_functions(script);
   append_label_plan(script, cluster.topology);

@@ -6,20 +6,20 @@
 
 namespace planner::emit {
 
-std::string emit_lint_checkstyle(const LintOutput& output) {
-  std::string text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle version=\"4.3\">\n";
+Xml emit_lint_checkstyle(const LintOutput& output) {
+  Xml text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle version=\"4.3\">\n";
   const std::string* file = nullptr;
   for (const text::Finding& finding : output.findings) {
     if (file == nullptr || *file != finding.file) {
-      text += fmt::format("{}  <file name=\"{}\">\n", file == nullptr ? "" : "  </file>\n", xml_text(finding.file));
+      text += Xml("{}  <file name=\"{}\">\n", file == nullptr ? Xml() : "  </file>\n", finding.file);
       file = &finding.file;
     }
     text +=
-        fmt::format("    <error line=\"{}\" column=\"{}\" severity=\"{}\" message=\"{}\" source=\"swarmplan.{}\"/>\n",
+        Xml("    <error line=\"{}\" column=\"{}\" severity=\"{}\" message=\"{}\" source=\"swarmplan.{}\"/>\n",
                     finding.where.line, finding.where.column, text::name_of(finding.severity),
-                    xml_text(message_and_help(finding)), xml_text(finding.rule));
+                    message_and_help(finding), finding.rule);
   }
-  return text + (file == nullptr ? "" : "  </file>\n") + "</checkstyle>\n";
+  return text + (file == nullptr ? Xml() : "  </file>\n") + "</checkstyle>\n";
 }
 
 }  // namespace planner::emit

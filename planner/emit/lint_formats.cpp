@@ -9,7 +9,7 @@ namespace {
 // GitHub's limits: 5,000 results of a SARIF run are shown (its documentation of code scanning, "SARIF results exceed
 // one or more limits"); ten errors, ten warnings and ten notices of a step
 // (https://github.com/actions/toolkit/blob/main/docs/problem-matchers.md).
-constexpr auto kFormats = std::to_array<LintFormat>({
+const auto kFormats = std::to_array<LintFormat>({
     {"sarif", emit_lint_sarif, 5000, false, "GitHub"},
     {"junit", emit_lint_junit},
     {"checkstyle", emit_lint_checkstyle},

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/text/finding.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
@@ -17,7 +18,7 @@ struct LintOutput {
 
 struct LintFormat {
   std::string_view name;
-  std::string (*emit)(const LintOutput& output);
+  Printer<LintOutput> emit;
   std::ptrdiff_t shown_at_most = 0;  // findings of one run that its reader shows; 0: all
   bool of_each_severity = false;
   std::string_view shown_by = {};
@@ -26,12 +27,12 @@ struct LintFormat {
 /// Returns null for an unknown name.
 const LintFormat* find_lint_format(std::string_view name);
 
-std::string emit_lint_sarif(const LintOutput& output);
-std::string emit_lint_junit(const LintOutput& output);
-std::string emit_lint_checkstyle(const LintOutput& output);
-std::string emit_lint_github(const LintOutput& output);
-std::string emit_lint_gitlab(const LintOutput& output);
-std::string emit_lint_markdown(const LintOutput& output);
+JsonText emit_lint_sarif(const LintOutput& output);
+Xml emit_lint_junit(const LintOutput& output);
+Xml emit_lint_checkstyle(const LintOutput& output);
+Workflow emit_lint_github(const LintOutput& output);
+JsonText emit_lint_gitlab(const LintOutput& output);
+Markdown emit_lint_markdown(const LintOutput& output);
 
 /// "MESSAGE. HELP": for formats that have one text a finding.
 std::string message_and_help(const text::Finding& finding);

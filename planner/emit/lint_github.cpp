@@ -4,6 +4,7 @@
 
 #include "planner/emit/lint_formats.hpp"
 #include "planner/text/path.hpp"
+#include "planner/text/visible_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -11,8 +12,8 @@ namespace {
 /// `property`: between the commas before the text, where : and , have a meaning too.
 std::string command_text(std::string_view text, bool property) {
   std::string escaped;
-  for (const char c : text) {
-    const bool special = c == '%' || (c >= 0 && c < ' ') || (property && (c == ':' || c == ','));
+  for (const char c : text::visible_text(text)) {
+    const bool special = c == '%' || (property && (c == ':' || c == ','));
     escaped += special ? fmt::format("%{:02X}", static_cast<unsigned char>(c)) : std::string(1, c);
   }
   return escaped;
@@ -24,12 +25,16 @@ std::string_view command_of(text::Severity severity) {
 
 }  // namespace
 
-std::string emit_lint_github(const LintOutput& output) {
-  std::string text;
+struct WorkflowLanguage {
+  /// The value of a property.
+  static std::string quote(std::string_view text) { return command_text(text, true); }
+  static Workflow message(std::string_view text) { return Workflow::unchecked(command_text(text, false)); }
+};
+
+Workflow emit_lint_github(const LintOutput& output) {
+  Workflow text;
   for (const text::Finding& finding : output.findings)
-    text += fmt::format("::{} file={},line={},col={},title={}::{}\n", command_of(finding.severity),
-                        command_text(text::path_from("", finding.file), true), finding.where.line, finding.where.column,
-                        command_text(finding.rule, true), command_text(message_and_help(finding), false));
+    text += Workflow("::{} file={},line={},col={},title={}::{}\n", command_of(finding.severity), text::path_from("", finding.file), finding.where.line, finding.where.column, finding.rule, WorkflowLanguage::message(message_and_help(finding)));
   return text;
 }
 

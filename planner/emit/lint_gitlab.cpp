@@ -19,7 +19,7 @@ std::string_view severity_of(text::Severity severity) {
 
 }  // namespace
 
-std::string emit_lint_gitlab(const LintOutput& output) {
+JsonText emit_lint_gitlab(const LintOutput& output) {
   Json list = Json::array();
   for (std::size_t i = 0; i < output.findings.size(); ++i) {
     const text::Finding& finding = output.findings[i];

@@ -8,7 +8,7 @@
 
 namespace planner::emit {
 
-std::string emit_lint_json(std::span<const text::Finding> findings, int allowed) {
+JsonText emit_lint_json(std::span<const text::Finding> findings, int allowed) {
   Json list = Json::array();
   for (const text::Finding& finding : findings) list.push_back(json_finding(finding));
   Json summary = Json::object();

@@ -4,11 +4,12 @@
 #include <string>
 
 #include "planner/text/finding.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
 /// { "findings": [ … ], "summary": { "error": 0, "warning": 1, "info": 0, "allowed": 0 } } and a line break. Replaces
 /// bytes that are not UTF-8 by U+FFFD. `allowed`: findings that comments silence.
-std::string emit_lint_json(std::span<const text::Finding> findings, int allowed = 0);
+JsonText emit_lint_json(std::span<const text::Finding> findings, int allowed = 0);
 
 }  // namespace planner::emit

@@ -7,14 +7,14 @@
 
 namespace planner::emit {
 
-std::string emit_lint_markdown(const LintOutput& output) {
+Markdown emit_lint_markdown(const LintOutput& output) {
   if (output.findings.empty()) return "swarmplan lint: no findings\n";
-  std::string text = fmt::format("swarmplan lint: {}\n\n| severity | where | finding | fix |\n|---|---|---|---|\n",
+  Markdown text = Markdown("swarmplan lint: {}\n\n| severity | where | finding | fix |\n|---|---|---|---|\n",
                                  text::counted(static_cast<int>(output.findings.size()), "finding"));
   for (const text::Finding& finding : output.findings)
-    text += fmt::format("| {} | {}:{} | {} ({}) | {} |\n", text::name_of(finding.severity), markdown_text(finding.file),
-                        finding.where.line, markdown_text(finding.message), markdown_text(finding.rule),
-                        markdown_text(finding.help));
+    text += Markdown("| {} | {}:{} | {} ({}) | {} |\n", text::name_of(finding.severity), finding.file,
+                        finding.where.line, finding.message, finding.rule,
+                        finding.help);
   return text;
 }
 

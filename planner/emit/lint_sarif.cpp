@@ -50,7 +50,7 @@ Json result_json(const text::Finding& finding, const std::string& fingerprint, i
 
 }  // namespace
 
-std::string emit_lint_sarif(const LintOutput& output) {
+JsonText emit_lint_sarif(const LintOutput& output) {
   std::map<std::string, int> indices;
   for (const text::Finding& finding : output.findings) indices[finding.rule] = 0;
   Json rules = Json::array();

@@ -11,6 +11,7 @@
 #include "planner/text/text_index.hpp"
 #include "planner/text/text_layout.hpp"
 #include "planner/text/visible_text.hpp"
+#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -20,10 +21,9 @@ constexpr std::size_t most_of_text = 2000;  // of a name or a sentence: a hostil
 constexpr std::size_t most_of_a_rule = 50;  // findings shown per rule
 constexpr std::size_t most_excerpts = 100;
 
-constexpr std::string_view bold = "\x1b[1m";
-constexpr std::string_view uncoloured = "\x1b[0m";
+constexpr char bold[] = "\x1b[1m";
 
-std::string_view colour_of(text::Severity severity) {
+Terminal colour_of(text::Severity severity) {
   switch (severity) {
     case text::Severity::error: return "\x1b[1;31m";
     case text::Severity::warning: return "\x1b[1;33m";
@@ -35,8 +35,8 @@ std::string_view colour_of(text::Severity severity) {
 struct Paint {
   bool colour = false;
 
-  std::string operator()(std::string_view style, std::string_view text) const {
-    return colour ? fmt::format("{}{}{}", style, text, uncoloured) : std::string(text);
+  Terminal operator()(const Terminal& style, std::string_view text) const {
+    return colour ? Terminal("{}{}\x1b[0m", style, text) : Terminal::of(text);
   }
 };
 
@@ -47,13 +47,13 @@ std::string shown(std::string_view text) {
   return text::visible_text(text.substr(0, end)) + "...";
 }
 
-std::string excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
+Terminal excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
                          std::optional<int> columns) {
   const Excerpt excerpt =
       excerpt_at(index, finding.where, columns ? std::min(page_columns, *columns - 2) : page_columns);
   if (excerpt.line.empty()) return "";
   const std::string mark = "^" + std::string(static_cast<std::size_t>(excerpt.width - 1), '~');
-  return fmt::format("  {}\n  {:{}}{}\n", excerpt.line, "", excerpt.caret, paint(colour_of(finding.severity), mark));
+  return Terminal("  {}\n  {:{}}{}\n", excerpt.line, "", excerpt.caret, paint(colour_of(finding.severity), mark));
 }
 
 /// The lines after the first are indented.
@@ -61,28 +61,27 @@ std::string broken(const std::string& text, std::optional<int> columns) {
   return columns ? fmt::format("{}", fmt::join(text::wrap(text, *columns - 2), "\n  ")) : text;
 }
 
-std::string finding_text(const text::Finding& finding, const text::TextIndex* index, const Paint& paint,
+Terminal finding_text(const text::Finding& finding, const text::TextIndex* index, const Paint& paint,
                          std::optional<int> columns) {
   const std::string place = fmt::format("{}:{}:{}:", shown(finding.file), finding.where.line, finding.where.column);
   const std::string severity = fmt::format("{}:", text::name_of(finding.severity));
   const std::string start = place + " " + severity;
-  std::string text =
+  const std::string head =
       broken(fmt::format("{} {} [{}]", start, shown(finding.message), shown(finding.rule)), columns) + "\n";
-  if (text.starts_with(start))
-    text.replace(0, start.size(), paint(bold, place) + " " + paint(colour_of(finding.severity), severity));
+  Terminal text = head.starts_with(start) ? paint(bold, place) + " " + paint(colour_of(finding.severity), severity) + terminal_lines(head.substr(start.size())) : terminal_lines(head);
   if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
   if (finding.help.empty()) return text;
   const std::string fix = broken("fix: " + shown(finding.help), columns);
-  return text + fmt::format("  {}{}\n", paint(bold, "fix:"), fix.substr(4));
+  return text + Terminal("  {}{}\n", paint(bold, "fix:"), terminal_lines(fix.substr(4)));
 }
 
 /// The first source of the rule on the web; empty if it has none.
-std::string link_line(const std::string& name, const Paint& paint) {
+Terminal link_line(const std::string& name, const Paint& paint) {
   const rules::Rule* rule = rules::find_rule(name);
   const std::size_t begin =
       rule == nullptr ? std::string_view::npos : rule->why.find("https://", rule->why.find("Source"));
   if (begin == std::string_view::npos) return "";
-  return fmt::format("  {} {}\n", paint(bold, "see:"),
+  return Terminal("  {} {}\n", paint(bold, "see:"),
                      rule->why.substr(begin, rule->why.find_first_of(" ,;\n", begin) - begin));
 }
 
@@ -117,29 +116,29 @@ struct Indices {
 
 }  // namespace
 
-std::string emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                                std::optional<int> columns) {
   Indices indices{sources, {}};
   std::map<std::string_view, std::size_t> of_rule;
   std::size_t printed = 0;
-  std::string text;
+  Terminal text;
   for (const text::Finding& finding : findings) {
     if (++of_rule[finding.rule] > most_of_a_rule) continue;
     const text::TextIndex* index = printed++ < most_excerpts ? indices.of(finding.file) : nullptr;
-    if (!text.empty()) text += '\n';
+    if (!text.empty()) text += "\n";
     text += finding_text(finding, index, Paint{colour}, columns);
     if (of_rule[finding.rule] == 1) text += link_line(finding.rule, Paint{colour});
   }
   for (const auto& [rule, count] : of_rule)
     if (count > most_of_a_rule)
-      text += fmt::format("\nand {} more [{}]: --format json lists them\n", count - most_of_a_rule, shown(rule));
+      text += Terminal("\nand {} more [{}]: --format json lists them\n", count - most_of_a_rule, shown(rule));
   return text;
 }
 
-std::string emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                            std::optional<int> columns, int allowed) {
-  const std::string text = emit_findings_text(findings, sources, colour, columns);
-  return fmt::format("{}{}{}\n", text, text.empty() ? "" : "\n", summary(findings, allowed));
+  const Terminal text = emit_findings_text(findings, sources, colour, columns);
+  return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(findings, allowed));
 }
 
 }  // namespace planner::emit

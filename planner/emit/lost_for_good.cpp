@@ -22,22 +22,17 @@ namespace {
 constexpr std::size_t names_at_most = 200;    // in a sentence, or one command each
 constexpr std::size_t removed_at_most = 100;  // in one command
 
-std::string commands_on(const std::vector<Host>& hosts, std::string_view command) {
-  std::string commands;
+Shell commands_on(const std::vector<Host>& hosts, const Shell& command) {
+  Shell commands ;
   for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i) commands += on(hosts[i], command);
-  if (hosts.size() > names_at_most) commands += fmt::format("# and {} more\n", hosts.size() - names_at_most);
+  if (hosts.size() > names_at_most) commands += Shell("# and {} more\n", hosts.size() - names_at_most);
   return commands;
 }
 
 /// Restarts docker, each command in a block of its own: who copies one block restarts one host.
-std::string restarts_on(const std::vector<Host>& hosts) {
-  std::string commands = commands_on(hosts, "sudo systemctl restart docker");
-  for (std::size_t end = commands.find('\n'); end + 1 < commands.size(); end = commands.find('\n', end)) {
-    constexpr std::string_view next_block = "```\n\n```sh\n";
-    commands.insert(end + 1, next_block);
-    end += 1 + next_block.size();
-  }
-  return commands;
+void add_restarts(RunbookSteps& steps, const std::vector<Host>& hosts) {
+  for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i) steps.add_block(on(hosts[i], "sudo systemctl restart docker"));
+  if (hosts.size() > names_at_most) steps.add_block(Shell("# and {} more\n", hosts.size() - names_at_most));
 }
 
 Host host_of(const model::Cluster& cluster, const model::Node& node) {
@@ -74,17 +69,17 @@ std::vector<std::string> lost_nodes(const model::Topology& topology, const repor
   return names;
 }
 
-std::string named(const std::vector<std::string>& managers) {
-  std::string text;
+Markdown named(const std::vector<std::string>& managers) {
+  Markdown text;
   for (std::size_t i = 0; i < managers.size() && i < names_at_most; ++i)
-    text += (i == 0 ? "" : ", ") + markdown_code(managers[i]);
-  if (managers.size() > names_at_most) text += fmt::format(" and {} more", managers.size() - names_at_most);
+    text += (i == 0 ? Markdown() : ", ") + markdown_code(managers[i]);
+  if (managers.size() > names_at_most) text += Markdown(" and {} more", managers.size() - names_at_most);
   return text;
 }
 
 void add_fence(RunbookSteps& steps, const std::vector<std::string>& dead) {
   steps.add("Are they dead?",
-            fmt::format(" A host that answers from any network is only cut off, and may still lead: go back to step 1. "
+            Markdown(" A host that answers from any network is only cut off, and may still lead: go back to step 1. "
                         "Switch off at the provider, so that none returns by itself: {}. If you cannot be certain that "
                         "they are off, stop here, or there will be two Swarms.",
                         dead.empty() ? "every manager that you give up" : named(dead)));
@@ -100,12 +95,12 @@ bool is_one(const std::vector<Host>& others) { return others.size() == 1 && othe
 
 void add_restart_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
   if (others.empty()) return;
-  steps.add(fmt::format("Only on Docker before {}: restart docker on the other {}", docker::over_since(keeps_asking),
+  steps.add(Markdown("Only on Docker before {}: restart docker on the other {}", docker::over_since(keeps_asking),
                         is_one(others) ? "survivor" : "survivors"),
-            fmt::format(
+            Markdown(
                 "{}. Else it may ask a dead manager for ever. Containers there may stay down until one manager leads.",
-                is_one(others) ? "" : ", one after another"),
-            restarts_on(others));
+                is_one(others) ? "" : ", one after another"));
+  add_restarts(steps, others);
 }
 
 void add_take_over(RunbookSteps& steps, const Host& host, const std::vector<Host>& others) {
@@ -117,7 +112,7 @@ void add_take_over(RunbookSteps& steps, const Host& host, const std::vector<Host
     steps.add("Find the address of this host.",
               " Write it in place of ITS-IP in the next step:", on(host, "docker info --format '{{.Swarm.NodeAddr}}'"));
   steps.add("Take over", ", on this host and on no other. This must print `Swarm initialized`:",
-            on(host, docker::force_command(host.address)));
+            on(host, take_over_command(host.address)));
   steps.add("Restart docker there.",
             " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
   steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"));
@@ -125,9 +120,9 @@ void add_take_over(RunbookSteps& steps, const Host& host, const std::vector<Host
 
 void add_removal(RunbookSteps& steps, const Host& host, const std::vector<std::string>& dead) {
   const bool fits = !dead.empty() && dead.size() <= removed_at_most;
-  std::string command = "docker node rm --force";
+  Shell command = "docker node rm --force";
   for (const std::string& name : dead)
-    if (fits) command += " " + shell_word(name);
+    if (fits) command += " " + Shell::of(name);
   if (fits)
     steps.add("Remove the dead.", " This prints their names:", on(host, command));
   else
@@ -139,18 +134,18 @@ void add_check_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
   if (others.empty()) return;
   const bool one = is_one(others);
   steps.add(
-      one ? "Check the other survivor" : "Check the other survivors",
-      fmt::format(" after two minutes, not before. {} must print `{}`:", one ? "It" : "Each", docker::kWorkingManager),
-      commands_on(others, fmt::format("docker info --format '{}'", docker::kMembershipFormat)));
+      Markdown("Check the other {}", one ? "survivor" : "survivors"),
+      Markdown(" after two minutes, not before. {} must print `{}`:", one ? "It" : "Each", docker::kWorkingManager),
+      commands_on(others, Shell("docker info --format {}", docker::kMembershipFormat)));
   steps.add(
-      fmt::format("If {} prints `{}`", one ? "it" : "one", docker::kCountedManager),
-      fmt::format(", as Docker {} and later do, restart docker there, and check again after a minute. If {} prints "
+      Markdown("If {} prints `{}`", one ? "it" : "one", docker::kCountedManager),
+      Markdown(", as Docker {} and later do, restart docker there, and check again after a minute. If {} prints "
                   "anything else, see step 3.",
-                  docker::over_since(keeps_asking), one ? "it" : "one"),
-      restarts_on(others));
+                  docker::over_since(keeps_asking), one ? "it" : "one"));
+  add_restarts(steps, others);
 }
 
-std::string steps_of(const model::Cluster& cluster, const Host& host, const std::vector<Host>& others,
+Markdown steps_of(const model::Cluster& cluster, const Host& host, const std::vector<Host>& others,
                      const std::vector<std::string>& managers, const std::vector<std::string>& nodes) {
   const bool mended = docker::holds_on_any(keeps_asking, cluster.engines) == docker::Holds::no;
   RunbookSteps steps;
@@ -161,8 +156,8 @@ std::string steps_of(const model::Cluster& cluster, const Host& host, const std:
   return steps.text();
 }
 
-std::string loss_section(const report::Outlook& outlook, const report::Case& lost) {
-  const std::string title = fmt::format("#### {}\n\n", drills::heading_of_loss(lost.id));
+Markdown loss_section(const report::Outlook& outlook, const report::Case& lost) {
+  const Markdown title = Markdown("#### {}\n\n", markdown_sentence(drills::heading_of_loss(lost.id)));
   if (lost.left == 0)
     return title +
            "No manager is left, and there is nothing to force: only a backup of `/var/lib/docker/swarm` or a "
@@ -173,8 +168,8 @@ std::string loss_section(const report::Outlook& outlook, const report::Case& los
 }
 
 /// For losses that have no section of their own.
-std::string any_loss_section(const report::Outlook& outlook) {
-  return fmt::format(
+Markdown any_loss_section(const report::Outlook& outlook) {
+  return Markdown(
              "#### {}\n\n{}HOST is ONE manager that is left, OTHER each other manager that is left, NODE each node "
              "that is "
              "dead.\n\n",
@@ -183,23 +178,23 @@ std::string any_loss_section(const report::Outlook& outlook) {
 }
 
 /// "fewer than 3 managers can ever be up again"
-std::string hopeless(const quorum::Quorum& quorum) {
+Markdown hopeless(const quorum::Quorum& quorum) {
   return quorum.managers == 1 ? "the only manager can never be up again"
-                              : fmt::format("fewer than {} managers can ever be up again", quorum.majority);
+                              : Markdown("fewer than {} managers can ever be up again", quorum.majority);
 }
 
 /// Nobody can take over an autolocked Swarm. https://github.com/moby/moby/issues/36852
-std::string new_swarm(const model::Topology& topology, const quorum::Quorum& quorum) {
+Markdown new_swarm(const model::Topology& topology, const quorum::Quorum& quorum) {
   const Host host{"HOST", ""};
   RunbookSteps steps;
   add_fence(steps, {});
   steps.add("Leave the old Swarm", ", on every host that is left, workers too. Its containers there stop:",
             on(host, "docker swarm leave --force"));
   steps.add("Make a new Swarm",
-            " when new hosts of the same names are there:", fmt::format("./bootstrap.sh{}\n", hosts_option(topology)));
+            " when new hosts of the same names are there:", Shell("./bootstrap.sh{}\n", hosts_option(topology)));
   steps.add("Keep the new unlock key.", " HOST is any manager:", on(host, "docker swarm unlock-key"));
   steps.add("Deploy the stack", ", after its secrets, configs and external networks: see the steps at the top.");
-  return fmt::format(
+  return Markdown(
              "### 2. {}\n\nThe Swarm is autolocked, so no manager can take over by `--force-new-cluster`. Do this only "
              "when {}: services, secrets, configs and the list of nodes are lost. "
              "Volumes "
@@ -208,11 +203,11 @@ std::string new_swarm(const model::Topology& topology, const quorum::Quorum& quo
          steps.text();
 }
 
-std::string mend_others() {
+Markdown mend_others() {
   const Host host{"HOST", ""}, leader{"LEADER", ""};
   RunbookSteps steps;
   steps.add("What does it print?", "", membership_check(host));
-  steps.add(fmt::format("If it prints `{}`", docker::kCountedManager),
+  steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
             ", restart docker there, and check again after a minute. Go on only if it prints anything else:",
             on(host, "sudo systemctl restart docker"));
   steps.add("Let it go.",
@@ -222,7 +217,7 @@ std::string mend_others() {
   steps.add("It leaves:", "", on(host, "docker swarm leave --force"));
   steps.add("It joins again.", " Run on HOST what this prints, and then `labels.sh` here: it is a new node.",
             on(leader, "docker swarm join-token manager"));
-  return fmt::format(
+  return Markdown(
              "### 3. {1} `{0}`\n\nOne host after another, each until it prints `{0}`. HOST is the "
              "address of that manager, NAME its host name, LEADER the host that took over.\n\n",
              docker::kWorkingManager, drills::kMendManager) +
@@ -237,9 +232,9 @@ bool can_take_over(const report::Outlook& outlook) {
          std::ranges::any_of(outlook.cases, [](const report::Case& lost) { return lost.left > 0; });
 }
 
-std::string lost_for_good(const report::Outlook& outlook) {
+Markdown lost_for_good(const report::Outlook& outlook) {
   if (outlook.cluster.autolock) return new_swarm(outlook.cluster.topology, outlook.quorum);
-  std::string text = fmt::format(
+  Markdown text = Markdown(
       "### 2. Only if they never come back: one manager takes over\n\nDo this only when {}. One command at a time, on "
       "the host that it names; `ssh` must know a host that has no address here.\n\n",
       hopeless(outlook.quorum));

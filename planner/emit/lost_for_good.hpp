@@ -3,12 +3,13 @@
 #include <string>
 
 #include "planner/report/outlook.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
 /// Whether a survivor can force a new cluster after at least one loss. On an autolocked Swarm none can.
 bool can_take_over(const report::Outlook& outlook);
 
-std::string lost_for_good(const report::Outlook& outlook);
+Markdown lost_for_good(const report::Outlook& outlook);
 
 }  // namespace planner::emit

@@ -4,7 +4,7 @@
 
 namespace planner::emit {
 
-void append_machine_lines(std::string& script, std::string_view command, const std::vector<std::string>& machines) {
+void append_machine_lines(Shell& script, const Shell& command, const std::vector<std::string>& machines) {
   constexpr std::size_t kWidth = 110;
   if (machines.empty()) return;
   std::size_t line_start = script.size();
@@ -15,10 +15,10 @@ void append_machine_lines(std::string& script, std::string_view command, const s
       line_start = script.size();
       script += " \\\n   ";
     }
-    script += ' ';
-    append_shell_word(script, machine);
+    script += " ";
+    script += Shell::of(machine);
   }
-  script += '\n';
+  script += "\n";
 }
 
 }  // namespace planner::emit

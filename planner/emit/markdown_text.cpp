@@ -10,47 +10,40 @@
 namespace planner::emit {
 namespace {
 
-std::string list_indent(int depth) { return std::string(static_cast<std::size_t>(3 * depth), ' '); }
+Markdown list_indent(int depth) { return Markdown("{:{}}", "", 3 * depth); }
 
-/// Our own sentences mark commands with backticks. Keeps those and escapes the text outside them.
-std::string sentence(std::string_view text) {
-  std::string result;
-  for (bool code = false;; code = !code) {
-    const std::size_t tick = text.find('`');
-    const std::string_view part = text.substr(0, tick);
-    result += code ? markdown_code(part) : markdown_text(part);
-    if (tick == std::string_view::npos) return result;
-    text.remove_prefix(tick + 1);
+std::size_t longest_ticks(std::string_view text) {
+  std::size_t run = 0, longest = 0;
+  for (const char c : text) {
+    run = c == '`' ? run + 1 : 0;
+    longest = std::max(longest, run);
   }
+  return longest;
 }
 
-bool balanced_ticks(std::string_view text) { return std::count(text.begin(), text.end(), '`') % 2 == 0; }
-
-std::string marked(std::string_view text) { return balanced_ticks(text) ? sentence(text) : markdown_text(text); }
-
-std::string print(const report::Paragraph& paragraph) {
-  std::string line = list_indent(paragraph.depth);
-  if (!paragraph.marker.empty()) line += paragraph.marker + " ";
-  if (!paragraph.lead.empty()) line += "**" + markdown_text(paragraph.lead) + "**";
+Markdown print(const report::Paragraph& paragraph) {
+  Markdown line = list_indent(paragraph.depth);
+  if (!paragraph.marker.empty()) line += Markdown("{} ", paragraph.marker);
+  if (!paragraph.lead.empty()) line += "**" + Markdown::of(paragraph.lead) + "**";
   if (!paragraph.lead.empty() && !paragraph.text.empty()) line += " ";
-  return line + marked(paragraph.text) + "\n\n";
+  return line + markdown_sentence(paragraph.text) + "\n";
 }
 
-std::string print(const report::Command& command) {
-  return markdown_commands({&command.text, 1}, command.depth) + "\n";
+Markdown print(const report::Command& command) {
+  return MarkdownLanguage::fenced("sh", text::visible_text(command.text), 3 * command.depth);
 }
 
-std::string print(const report::Names& names) {
-  std::string line = fmt::format("{}- {}:", list_indent(names.depth), markdown_text(names.label));
+Markdown print(const report::Names& names) {
+  Markdown line = Markdown("{}- {}:", list_indent(names.depth), Markdown::of(names.label));
   for (const std::string& name : names.names) line += " " + markdown_code(name);
-  return line + "\n\n";
+  return line + "\n";
 }
 
-std::string print(const report::Table& table) {
-  std::string text;
+Markdown print(const report::Table& table) {
+  Markdown text;
   const auto row = [&](const std::vector<std::string>& cells) {
     text += "|";
-    for (const std::string& cell : cells) text += " " + markdown_text(cell) + " |";
+    for (const std::string& cell : cells) text += " " + Markdown::of(cell) + " |";
     text += "\n";
   };
   row(table.head);
@@ -58,25 +51,25 @@ std::string print(const report::Table& table) {
   for (std::size_t i = 0; i < table.head.size(); ++i) text += " --- |";
   text += "\n";
   for (const std::vector<std::string>& cells : table.rows) row(cells);
-  if (table.left_out > 0) text += fmt::format("\nand {} more: `report --format json`\n", table.left_out);
-  return text + "\n";
+  if (table.left_out > 0) text += Markdown("\nand {} more: `report --format json`\n", table.left_out);
+  return text;
 }
 
-std::string print(const report::FindingList& list) {
-  std::string text;
+Markdown print(const report::FindingList& list) {
+  Markdown text;
   for (const text::Finding& finding : list.findings)
-    text += fmt::format("- {} {}: {}\n",
+    text += Markdown("- {} {}: {}\n",
                         finding.severity == text::Severity::info ? "hint" : text::name_of(finding.severity),
-                        markdown_code(finding.rule), markdown_text(finding.message));
+                        markdown_code(finding.rule), Markdown::of(finding.message));
   if (list.findings.size() < list.all)
-    text += fmt::format("- all {}: {}\n", text::counted(static_cast<int>(list.all), "finding"),
+    text += Markdown("- all {}: {}\n", text::counted(static_cast<int>(list.all), "finding"),
                         markdown_code("swarmplan lint " + list.file));
-  return text + "\n";
+  return text;
 }
 
 }  // namespace
 
-std::string markdown_text(std::string_view text) {
+std::string MarkdownLanguage::quote(std::string_view text) {
   constexpr std::string_view special = "\\`*_{}[]<>|#~&!";
   std::string result;
   for (const char c : text::visible_text(text)) {
@@ -86,27 +79,39 @@ std::string markdown_text(std::string_view text) {
   return result;
 }
 
-std::string markdown_code(std::string_view text) {
-  const std::string clean = text::visible_text(text);
-  std::size_t run = 0;
-  std::size_t longest = 0;
-  for (const char c : clean) {
-    run = c == '`' ? run + 1 : 0;
-    longest = std::max(longest, run);
+Markdown MarkdownLanguage::code(std::string_view text) {
+  const std::string fence(longest_ticks(text) + 1, '`');
+  const std::string pad = fence.size() > 1 ? " " : "";
+  return Markdown::unchecked(fence + pad + text::visible_text(text) + pad + fence);
+}
+
+Markdown MarkdownLanguage::fenced(const Markdown& kind, std::string_view lines, int indent) {
+  const std::string margin(static_cast<std::size_t>(indent), ' ');
+  const std::string fence = margin + std::string(std::max<std::size_t>(3, longest_ticks(lines) + 1), '`');
+  std::string block = fence + kind.text() + "\n";
+  while (!lines.empty()) {
+    const std::string_view line = lines.substr(0, lines.find('\n'));
+    block += margin + text::visible_text(line) + "\n";
+    lines.remove_prefix(std::min(line.size() + 1, lines.size()));
   }
-  const std::string fence(longest + 1, '`');
-  const std::string pad = longest > 0 ? " " : "";
-  return fence + pad + clean + pad + fence;
+  return Markdown::unchecked(block + fence + "\n");
 }
 
-std::string markdown_commands(std::span<const std::string> commands, int depth) {
-  const std::string indent = list_indent(depth);
-  std::string text = indent + "```sh\n";
-  for (const std::string& command : commands) text += indent + text::visible_text(command) + "\n";
-  return text + indent + "```\n";
+Markdown markdown_commands(const Shell& commands, int depth) { return MarkdownLanguage::fenced("sh", commands, 3 * depth); }
+
+Markdown markdown_sentence(std::string_view text) {
+  if (std::ranges::count(text, '`') % 2 != 0) return Markdown::of(text);
+  Markdown result;
+  for (bool code = false;; code = !code) {
+    const std::size_t tick = text.find('`');
+    const std::string_view part = text.substr(0, tick);
+    result += code ? markdown_code(part) : Markdown::of(part);
+    if (tick == std::string_view::npos) return result;
+    text.remove_prefix(tick + 1);
+  }
 }
 
-std::string markdown_block(const report::Block& block) {
+Markdown markdown_block(const report::Block& block) {
   return std::visit([](const auto& each) { return print(each); }, block);
 }
 

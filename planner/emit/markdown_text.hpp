@@ -5,23 +5,31 @@
 #include <string_view>
 
 #include "planner/report/story.hpp"
+#include "planner/emit/shell.hpp"
 
 namespace planner::emit {
 
-/// Returns text on one line that renders literally: it starts no link, tag, table cell or emphasis.
-std::string markdown_text(std::string_view text);
+struct MarkdownLanguage {
+  /// Text on one line that renders literally: it starts no link, tag, table cell or emphasis.
+  static std::string quote(std::string_view text);
+  static Markdown code(std::string_view text);
+  /// Lines between fences that none of them can close.
+  static Markdown fenced(const Markdown& kind, std::string_view lines, int indent);
+};
 
 /// Returns text between backticks; it may contain backticks. Not for table cells, because a bar would end the cell.
-std::string markdown_code(std::string_view text);
+inline constexpr auto markdown_code = MarkdownLanguage::code;
 
-/// Returns a block of shell commands inside `depth` lists. Whatever a command holds, it stays on its
-/// line, so none can end the block and begin another.
-std::string markdown_commands(std::span<const std::string> commands, int depth);
+/// Returns a block of shell commands inside `depth` lists. Each command ends with a line break.
+Markdown markdown_commands(const Shell& commands, int depth = 0);
 
-/// Prints a block followed by a blank line.
-std::string markdown_block(const report::Block& block);
+/// Keeps the code that a sentence marks with backticks, and quotes the rest.
+Markdown markdown_sentence(std::string_view text);
+
+/// Prints a block, with a final line break.
+Markdown markdown_block(const report::Block& block);
 
 /// Prints a story as a Markdown page.
-std::string story_markdown(const report::Story& story);
+Markdown story_markdown(const report::Story& story);
 
 }  // namespace planner::emit

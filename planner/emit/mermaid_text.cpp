@@ -3,9 +3,8 @@
 #include "planner/text/visible_text.hpp"
 
 namespace planner::emit {
-namespace {
 
-std::string escaped(std::string_view text) {
+std::string MermaidLanguage::quote(std::string_view text) {
   constexpr std::string_view plain = " .,:()/+-";
   std::string result;
   for (const char c : text::visible_text(text)) {
@@ -20,12 +19,10 @@ std::string escaped(std::string_view text) {
   return result;
 }
 
-}  // namespace
+Mermaid mermaid_label(std::string_view text) { return "\"" + Mermaid::of(text) + "\""; }
 
-std::string mermaid_label(std::string_view text) { return "\"" + escaped(text) + "\""; }
-
-std::string mermaid_label(std::string_view first, std::string_view second) {
-  return "\"" + escaped(first) + "<br/>" + escaped(second) + "\"";
+Mermaid mermaid_label(std::string_view first, std::string_view second) {
+  return "\"" + Mermaid::of(first) + "<br/>" + Mermaid::of(second) + "\"";
 }
 
 }  // namespace planner::emit

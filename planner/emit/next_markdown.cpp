@@ -17,6 +17,7 @@
 #include "planner/emit/runbook_steps.hpp"
 #include "planner/emit/shell.hpp"
 #include "planner/emit/stack_changes.hpp"
+#include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
 #include "planner/yaml/print_yaml.hpp"
 
@@ -28,29 +29,29 @@ bool has_placeholder(const std::vector<model::Service>& services) {
                      [](const model::Service& service) { return service.placeholder && service.interpolate; });
 }
 
-std::string review_step() {
+Markdown review_step() {
   return "The commands below are run in this folder.\n\n"
          "1. Read `report.txt`: what stops this layout, and the cure. `report.json` holds all of it for programs, "
          "`diagram.svg` shows it.\n";
 }
 
 /// Which networks the overlays are cut from, where that is not Swarm's own default and nobody wrote it.
-std::string address_pool_note(const model::Network& network) {
+Markdown address_pool_note(const model::Network& network) {
   if (network.address_pool_written || network.address_pool_is_swarms_default) return "";
   if (network.address_pools.empty())
     return "   Every private network holds addresses of nodes, so none is left to cut overlay networks from: say "
            "`address_pool` under `[network]` first; `bootstrap.sh` refuses until then.\n\n";
-  return fmt::format(
+  return Markdown(
       "   Overlay networks are cut from {}: some node's address lies in Swarm's own 10.0.0.0/8. It is given at init "
       "and cannot be changed later; `address_pool` under `[network]` chooses another.\n\n",
       network.address_pools.front());
 }
 
 /// Published ports have a network of their own, which every Swarm begins with.
-std::string ingress_note(const model::Cluster& cluster) {
+Markdown ingress_note(const model::Cluster& cluster) {
   const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
   if (!mtu || *mtu >= docker::default_mtu) return "";
-  return fmt::format(
+  return Markdown(
       "   It also replaces the ingress network by one with an MTU of {}: with the usual {} large answers through "
       "published "
       "ports hang. That works until a port is published: in a Swarm that runs services already, remove those that "
@@ -59,106 +60,103 @@ std::string ingress_note(const model::Cluster& cluster) {
 }
 
 /// The nodes reach each other through the tunnels, so these come before the Swarm.
-std::string tunnel_note(const model::Cluster& cluster) {
+Markdown tunnel_note(const model::Cluster& cluster) {
   if (!no_tunnels(cluster).empty()) return "";
   return "   First join the nodes by WireGuard tunnels. `wireguard-tools` must be on every node; run it again after "
          "every "
          "change of the plan:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
 }
 
-std::string bootstrap_step(const model::Cluster& cluster) {
+Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
-  std::string text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
+  Markdown text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
                      address_pool_note(cluster.network) + ingress_note(cluster);
-  const std::string_view flag = hosts_option(topology);
+  const Shell flag = hosts_option(topology);
   if (!flag.empty()) {
     text +=
         "   Some managers have no `address` in the spec: write `hosts.txt` first, a line `NAME ADDRESS` for each of "
         "them (`bootstrap.sh` lists those that are missing).\n\n";
   }
-  return text + fmt::format(
-                    "   ```sh\n   ./bootstrap.sh --dry-run{0}\n   ./bootstrap.sh{0}\n   ```\n\n"
-                    "   It may be run again after a failure.\n",
-                    flag);
+  return text + markdown_commands(Shell("./bootstrap.sh --dry-run{0}\n./bootstrap.sh{0}\n", flag), 1) + "\n   It may be run again after a failure.\n";
 }
 
-std::string labels_step() {
+Markdown labels_step() {
   return "3. Label the nodes, wherever `docker` reaches a manager. `bootstrap.sh` has done it once; do it again after "
          "every node that joins, managers too: an unlabelled node skews every spread.\n\n"
          "   ```sh\n   ./labels.sh --dry-run\n   ./labels.sh\n   ```\n";
 }
 
-std::string grants_step(const stackfile::Stack& stack) {
+Markdown grants_step(const stackfile::Stack& stack) {
   if (expected_objects(stack.secrets, stack.definitions.secrets).empty() &&
       expected_objects(stack.configs, stack.definitions.configs).empty())
     return "";
-  std::vector<std::string> commands;
+  Shell commands;
   for (const std::string& name : expected_objects(stack.secrets, stack.definitions.secrets))
-    commands.push_back(fmt::format("docker secret create {} FILE", shell_word(name)));
+    commands += Shell("docker secret create {} FILE\n", text::visible_text(name));
   for (const std::string& name : expected_objects(stack.configs, stack.definitions.configs))
-    commands.push_back(fmt::format("docker config create {} FILE", shell_word(name)));
+    commands += Shell("docker config create {} FILE\n", text::visible_text(name));
   return "4. Create what the services name and the stack does not hold:\n\n" + markdown_commands(commands, 1);
 }
 
-std::string as_code(const std::vector<std::string>& names) {
-  std::vector<std::string> codes;
+Markdown as_code(const std::vector<std::string>& names) {
+  std::vector<Markdown> codes;
   for (const std::string& name : names) codes.push_back(markdown_code(name));
-  return text::join(codes, " and ");
+  return Markdown::join(codes, ", ", " and ");
 }
 
 /// What Compose takes from its .env, and what else has no default.
-std::string variables_note(const rules::Facts& facts, std::vector<std::string> unset) {
+Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unset) {
   const model::DotEnv& env = facts.cluster.dot_env;
   std::erase_if(unset, [&](const std::string& name) { return std::ranges::find(env.names, name) != env.names.end(); });
-  std::string text;
+  Markdown text;
   if (!env.names.empty())
-    text += fmt::format(
+    text += Markdown(
         "\n   Give {} to the shell first: Compose takes {} from {}, which docker stack deploy does not read.\n",
         as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
-    text += fmt::format("\n   Give {} to the shell first: `stack.yml` has no default for {}.\n", as_code(unset),
+    text += Markdown("\n   Give {} to the shell first: `stack.yml` has no default for {}.\n", as_code(unset),
                         unset.size() == 1 ? "it" : "them");
   return text;
 }
 
 /// Nodes pull images by themselves, and have no login.
-std::string login_note(const stackfile::Stack& stack) {
+Markdown login_note(const stackfile::Stack& stack) {
   std::set<std::string> registries;
   for (const stackfile::StackService& service : stack.services)
     if (const auto image = docker::parse_image_name(service.service.image);
         image && docker::may_ask_for_login(image->registry))
       registries.insert(image->registry);
   if (registries.empty()) return {};
-  return fmt::format(
+  return Markdown(
       "\n   If {} asks for a login: `docker login` first, and add `--with-registry-auth` to the command.\n",
       as_code({registries.begin(), registries.end()}));
 }
 
-std::string deploy_step(const report::Report& report, int number) {
+Markdown deploy_step(const report::Report& report, int number) {
   const rules::Facts& facts = report.facts;
   const bool placeholder = has_placeholder(facts.cluster.services);
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
-  const std::string name = shell_word(facts.cluster.name);
-  const std::string command =
+  const std::string& name = facts.cluster.name;
+  const Shell command =
       reads_files(facts.stack)
-          ? fmt::format("(cd {} && docker stack deploy -c - {}) < stack.yml", shell_word(facts.spec_from_plan), name)
-          : fmt::format("docker stack deploy -c stack.yml {}", name);
-  const std::vector<std::string> commands{(placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : "") + command};
-  std::string text = fmt::format("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
+          ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), name)
+          : Shell("docker stack deploy -c stack.yml {}", name);
+  const Shell commands = (placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell()) + command + "\n";
+  Markdown text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
   if (reads_files(facts.stack))
     text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
-    text += fmt::format(
+    text += Markdown(
         "\n   {} of {} {} not published: Swarm gives an ingress port to one service only, and this is one service a "
         "zone. `mode = \"host\"` publishes on each node that runs a task; or publish a service in front of it.\n",
-        fmt::join(each.ports, ", "), markdown_text(each.service), each.ports.size() == 1 ? "is" : "are");
+        fmt::to_string(fmt::join(each.ports, ", ")), Markdown::of(each.service), each.ports.size() == 1 ? "is" : "are");
   text += variables_note(facts, unset);
   text += login_note(facts.stack);
   if (!facts.cluster.compose.empty())
-    text += fmt::format(
+    text += Markdown(
         "\n   From {} to `stack.yml`: {}. `swarmplan stack --explain` lists each with its line.\n",
-        markdown_text(facts.cluster.compose.front().name) + (facts.cluster.compose.size() > 1 ? " and others" : ""),
+        facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
         changes_in_short(facts.cluster.changes));
   if (placeholder)
     text +=
@@ -168,16 +166,16 @@ std::string deploy_step(const report::Report& report, int number) {
   return text;
 }
 
-std::string verify_step(const rules::Facts& facts, int number) {
-  return fmt::format(
-      "{}. Verify:\n\n   ```sh\n   docker node ls\n   docker stack services {}\n   ```\n\n"
+Markdown verify_step(const rules::Facts& facts, int number) {
+  return Markdown(
+      "{}. Verify:\n\n{}\n"
       "   Every node is Ready, {} are Leader or Reachable, every service has all its replicas.\n\n",
-      number, shell_word(facts.cluster.name),
-      facts.quorum ? text::counted(facts.quorum->managers, "manager") : std::string("the managers"));
+      number, markdown_commands(Shell("docker node ls\ndocker stack services {}\n", facts.cluster.name), 1),
+      facts.quorum ? text::counted(facts.quorum->managers, "manager") : "the managers");
 }
 
 /// After all steps, because each is easier to check without it.
-std::string firewall_section(const model::Cluster& cluster) {
+Markdown firewall_section(const model::Cluster& cluster) {
   if (!unknown_addresses(cluster).empty()) return "";
   return "## Refuse everything else\n\nOnce all of this works, let every machine accept only what the plan needs:\n\n"
          "```sh\n./firewall.sh --dry-run\n./firewall.sh\n```\n\n"
@@ -185,28 +183,28 @@ std::string firewall_section(const model::Cluster& cluster) {
 }
 
 /// Empty if the plan has no haproxy.sh.
-std::string load_balancer_step(const model::Cluster& cluster, int number) {
+Markdown load_balancer_step(const model::Cluster& cluster, int number) {
   if (!missing_haproxy_script(cluster).empty()) return "";
-  return fmt::format(
+  return Markdown(
       "{}. Configure the load balancers{}, from a machine that reaches them by `ssh`. HAProxy must be installed "
       "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n",
       number, cluster.control == model::Control::centralized ? " of the edges" : "");
 }
 
 /// Empty if nothing runs at the edges.
-std::string edge_services_step(const model::Cluster& cluster, int number) {
+Markdown edge_services_step(const model::Cluster& cluster, int number) {
   if (!missing_edge_yaml(cluster).empty()) return "";
-  return fmt::format(
+  return Markdown(
       "{}. Start the services at the edges, which are outside the Swarm, from a machine that reaches them by `ssh`:\n\n"
       "   ```sh\n   ./services.sh --dry-run\n   ./services.sh\n   ```\n\n",
       number);
 }
 
-std::string mesh_section(const rules::Facts& facts) {
-  std::string rows;
+Markdown mesh_section(const rules::Facts& facts) {
+  Markdown rows;
   for (const edges::MeshTraffic& each : facts.mesh)
     if (each.leaves_zone > 0)
-      rows += fmt::format("| {} | {:.0f} % | {:.0f} % |\n", markdown_text(each.service), 100 * each.leaves_zone,
+      rows += Markdown("| {} | {:.0f} % | {:.0f} % |\n", Markdown::of(each.service), 100 * each.leaves_zone,
                           100 * each.leaves_region);
   if (rows.empty()) return "";
   return "\n## Traffic between zones\n\nThe routing mesh gives each request to the next task of its service, wherever "
@@ -219,45 +217,45 @@ std::string mesh_section(const rules::Facts& facts) {
          "`global = true` and its ports in `mode = \"host\"`.\n";
 }
 
-std::string centralized(const report::Report& report) {
+Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  std::string text = review_step() + bootstrap_step(facts.cluster) + labels_step();
-  const std::string grants = grants_step(facts.stack);
+  Markdown text = review_step() + bootstrap_step(facts.cluster) + labels_step();
+  const Markdown grants = grants_step(facts.stack);
   text += grants;
   int number = grants.empty() ? 4 : 5;
   text += deploy_step(report, number) + verify_step(facts, number + 1);
   number += 2;
-  const std::string at_edges = edge_services_step(facts.cluster, number);
+  const Markdown at_edges = edge_services_step(facts.cluster, number);
   text += at_edges + load_balancer_step(facts.cluster, at_edges.empty() ? number : number + 1);
   text += dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
   if (facts.quorum) text += nothing_to_spare(facts.cluster, *facts.quorum) + quorum_lost_runbook(facts);
   return text;
 }
 
-std::string decentralized(const rules::Facts& facts) {
+Markdown decentralized(const rules::Facts& facts) {
   const model::RoleCounts counts = model::count_roles(facts.cluster.topology);
-  std::string text = "1. Read `report.txt`: what each loss leaves. `diagram.svg` shows the layout.\n";
+  Markdown text = "1. Read `report.txt`: what each loss leaves. `diagram.svg` shows the layout.\n";
   text += "2. Set up database and storage first: they live outside this plan, and every host uses the same ones.\n";
   const bool placeholder = has_placeholder(facts.cluster.services);
   if (missing_services_script(facts.cluster).empty())
-    text += fmt::format(
+    text += Markdown(
         "3. Run `compose.yml` on every service host, from a machine that reaches them by `ssh`:\n\n   ```sh\n{}   "
         "./services.sh "
         "--dry-run\n   ./services.sh\n   ```\n\n   No Swarm is made, and none is needed: a host knows nothing of the "
         "others.\n",
-        placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n" : "");
+        placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n" : Markdown());
   else
-    text += fmt::format(
+    text += Markdown(
         "3. On each service host, in a folder with `compose.yml`:\n\n   ```sh\n   {}docker compose up -d\n   ```\n\n",
-        placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : "");
-  const std::string balance = load_balancer_step(facts.cluster, 4);
+        placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Markdown());
+  const Markdown balance = load_balancer_step(facts.cluster, 4);
   text += !balance.empty() ? balance
-                           : fmt::format(
+                           : Markdown(
                                  "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. "
                                  "`plan` writes `haproxy.sh`, which does it, once each of these machines has an "
                                  "`address` in the spec.\n",
                                  counts.loadbalancer);
-  const std::string dns = dns_section(facts);
+  const Markdown dns = dns_section(facts);
   if (dns.empty())
     text +=
         "5. Publish the load balancers in DNS, the nearest for each client, with health checks and a TTL as long as "
@@ -273,9 +271,9 @@ std::string decentralized(const rules::Facts& facts) {
 
 }  // namespace
 
-std::string emit_next_markdown(const report::Report& report) {
+Markdown emit_next_markdown(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  std::string text = "# " + markdown_text(facts.cluster.name) + ": what to do next\n\n";
+  Markdown text = "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n";
   if (facts.cluster.control == model::Control::centralized && !facts.quorum)
     return text +
            "The layout has no manager, so there is no Swarm to make: these files cannot be used yet. Give three zones "

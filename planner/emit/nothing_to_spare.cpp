@@ -26,7 +26,7 @@ std::vector<std::pair<std::string, std::vector<std::string>>> tight_losses(const
     for (const quorum::DomainQuorum& each : quorum.domains) {
       const model::FailureDomain& domain = topology.domains[each.domain];
       if (domain.level == level && each.managers > 0 && each.side == quorum.majority)
-        names.push_back(markdown_code(domain.id));
+        names.push_back("`" + domain.id + "`");
     }
     if (level == "node" && quorum.tolerated == 1) names.emplace_back("any manager");
     if (!names.empty()) losses.emplace_back(level, std::move(names));
@@ -40,23 +40,23 @@ void add_replacement(RunbookSteps& steps, const Host& leader, bool autolock) {
             ", and restart docker there. Else it may ask the dead manager. HOST is its address, NAME its host name:",
             on(host, "sudo systemctl restart docker"));
   steps.add("Promote it.", " This prints that it is promoted:", on(leader, "docker node promote NAME"));
-  steps.add("Wait until it works", fmt::format(", two minutes at most. It must print `{}`:", docker::kWorkingManager),
+  steps.add("Wait until it works", Markdown(", two minutes at most. It must print `{}`:", docker::kWorkingManager),
             membership_check(host));
-  steps.add(fmt::format("If it prints `{}`", docker::kCountedManager),
-            autolock ? ", restart docker there, and unlock it:" : ", restart docker there:",
-            on(host, "sudo systemctl restart docker") + (autolock ? std::string(kUnlockHost) : ""));
+  steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
+            autolock ? ", restart docker there, and unlock it:" : Markdown(", restart docker there:"),
+            on(host, "sudo systemctl restart docker") + (autolock ? Shell(kUnlockHost) : ""));
 }
 
 }  // namespace
 
-std::string nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum) {
+Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum) {
   const auto losses = tight_losses(cluster.topology, quorum);
   if (losses.empty()) return "";
   std::vector<std::string> levels;
-  std::string list;
+  Markdown list;
   for (const auto& [level, names] : losses) {
     levels.push_back("one " + level);
-    list += fmt::format("- {}: {}\n", level, text::folded(names, named_at_most));
+    list += Markdown("- {}: {}\n", level, markdown_sentence(text::folded(names, named_at_most)));
   }
   const Host leader{"LEADER", ""};
   RunbookSteps steps;
@@ -66,14 +66,14 @@ std::string nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum
   steps.add("Start them, or repair the link.",
             cluster.autolock ? " Each manager that starts asks for the unlock key, and counts only when it has it: "
                                "`docker swarm unlock`. Nothing is lost."
-                             : " They return by themselves, with nothing lost.");
+                             : Markdown(" They return by themselves, with nothing lost."));
   steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. One dead manager after another:",
             on(leader, "docker node demote DEAD"));
   steps.add("Remove it", ", and each other NODE that never comes back:", on(leader, "docker node rm --force NODE"));
   add_replacement(steps, leader, cluster.autolock);
   steps.add("When new hosts of the same names are there", ", go on:");
   add_way_back(steps, cluster);
-  return fmt::format(
+  return Markdown(
              "## {}\n\nAfter the loss of {} the Swarm still has a leader, with {} of {} managers, and none to spare: "
              "if "
              "one more is lost, see quorum-lost. These are:\n\n{}\n",

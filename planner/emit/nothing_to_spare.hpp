@@ -4,10 +4,11 @@
 
 #include "planner/model/cluster.hpp"
 #include "planner/quorum/quorum.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
 /// Empty if no single loss does that.
-std::string nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum);
+Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum);
 
 }  // namespace planner::emit

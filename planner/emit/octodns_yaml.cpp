@@ -256,7 +256,7 @@ yaml::YamlValue records_tree(const model::Cluster& cluster, const std::string& n
   return records;
 }
 
-std::string octodns_head(const rules::Facts& facts) {
+Yaml octodns_head(const rules::Facts& facts) {
   std::vector<std::string> lines = head_lines(facts);
   lines.push_back(fmt::format("A zone for octoDNS: put it into the folder of its YamlProvider as {}.yaml.",
                               facts.cluster.dns->zone));
@@ -298,7 +298,7 @@ std::string missing_octodns_yaml(const model::Cluster& cluster) {
              : fmt::format("octoDNS answers every country, and residency.users leaves no region for {}", none->country);
 }
 
-std::string emit_octodns_yaml(const report::Report& report) {
+Yaml emit_octodns_yaml(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, report.facts.dns->entrances);
   const std::vector<RecordType> types = record_types(regions);
@@ -317,7 +317,7 @@ std::string emit_octodns_yaml(const report::Report& report) {
     yaml::YamlValue records = records_tree(cluster, name, own == served.end() ? nullptr : &*own, chains);
     if (!records.items.empty()) yaml::add(zone, in_zone(name), std::move(records));
   }
-  return octodns_head(report.facts) + "---\n" + yaml::print_yaml(zone);
+  return octodns_head(report.facts) + "---\n" + yaml_document(zone);
 }
 
 }  // namespace planner::emit

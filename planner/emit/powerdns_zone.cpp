@@ -28,8 +28,8 @@ std::vector<int> families_of(const geodns::DnsZone& zone) {
   return families;
 }
 
-std::string group_of(const geodns::ZoneRegion& region, int family) {
-  std::string group;
+Zone group_of(const geodns::ZoneRegion& region, int family) {
+  Zone group;
   for (const std::string& address : addresses_of_family(region, family))
     group += (group.empty() ? "{" : ",") + lua_in_zone(address);
   return group + "}";
@@ -38,10 +38,10 @@ std::string group_of(const geodns::ZoneRegion& region, int family) {
 /// If all or none of the addresses are up, PowerDNS returns all of them. With a check by URL this means: nothing is
 /// known yet, all are down, or there is one group. A check by port takes one group at a time, so each group gets an
 /// address that never answers: only a dead group returns it.
-std::string alive_function(const geodns::PortCheck& check, const std::string& host, int timeout) {
-  const std::string options = fmt::format("{{selector='all',backupSelector='all',timeout={}}}", timeout);
+Zone alive_function(const geodns::PortCheck& check, const std::string& host, int timeout) {
+  const Zone options = Zone("{{selector='all',backupSelector='all',timeout={}}}", timeout);
   if (check.path.empty())
-    return fmt::format(
+    return Zone(
         "  \"function alive(groups) \"\n"
         "  \"  for _,group in ipairs(groups) do \"\n"
         "  \"    group[#group+1]='255.255.255.255' \"\n"
@@ -52,7 +52,7 @@ std::string alive_function(const geodns::PortCheck& check, const std::string& ho
         "  \"  return groups[1] \"\n"
         "  \"end \"\n",
         check.port, options);
-  return fmt::format(
+  return Zone(
       "  \"function alive(groups) \"\n"
       "  \"  local up=ifurlup({},groups,{}) \"\n"
       "  \"  local all=0 \"\n"
@@ -64,11 +64,11 @@ std::string alive_function(const geodns::PortCheck& check, const std::string& ho
 }
 
 /// One address of a region whose load balancers have weights; all of another region.
-std::string weights_function(const geodns::Entrances& entrances) {
+Zone weights_function(const geodns::Entrances& entrances) {
   if (entrances.weights.empty()) return "";
-  std::string text = "  \"weights={} \"\n";
+  Zone text = "  \"weights={} \"\n";
   for (const auto& [address, weight] : entrances.weights)
-    text += fmt::format("  \"weights[{}]={} \"\n", lua_in_zone(address), weight);
+    text += Zone("  \"weights[{}]={} \"\n", lua_in_zone(address), weight);
   return text +
          "  \"function weighted(up) \"\n"
          "  \"  local all,any={},false \"\n"
@@ -81,26 +81,26 @@ std::string weights_function(const geodns::Entrances& entrances) {
 }
 
 /// "ad1ae7": each country with the number of its order.
-std::string country_lines(const geodns::DnsZone& zone) {
-  std::string text;
+Zone country_lines(const geodns::DnsZone& zone) {
+  Zone text;
   for (std::size_t i = 0; i < zone.countries.size(); ++i) {
     const auto& [country, order] = zone.countries[i];
-    if (i % kCountriesInLine == 0) text += i == 0 ? "\"orders='" : "\"\n  \"";
-    text += fmt::format("{}{}", text::lower_case(country), order + 1);
+    if (i % kCountriesInLine == 0) text += i == 0 ? Zone("\"orders='") : "\"\n  \"";
+    text += Zone("{}{}", text::lower_case(country), order + 1);
   }
   return text + "' \"\n";
 }
 
 /// The narrowest network first, so that it counts where one lies in another.
-std::string network_lines(const geodns::DnsZone& zone) {
-  std::string text;
+Zone network_lines(const geodns::DnsZone& zone) {
+  Zone text;
   for (const auto& [network, order] : zone.networks)
-    text += fmt::format("  \"  {}if netmask({{{}}}) then order='{}' \"\n", text.empty() ? "" : "else",
+    text += Zone("  \"  {}if netmask({{{}}}) then order='{}' \"\n", text.empty() ? "" : "else",
                         lua_in_zone(network), order + 1);
   return text.empty() ? "" : text + "  \"  end \"\n";
 }
 
-std::string shared_record(const model::Cluster& cluster, const geodns::DnsZone& zone,
+Zone shared_record(const model::Cluster& cluster, const geodns::DnsZone& zone,
                           const geodns::Entrances& entrances) {
   return "_geo 60 IN LUA LUA (" + country_lines(zone) +
          alive_function(geodns::port_check(cluster), checked_host(zone), cluster.dns->check.timeout) +
@@ -115,12 +115,12 @@ std::string shared_record(const model::Cluster& cluster, const geodns::DnsZone& 
          "  \"end\" )\n";
 }
 
-std::string order_record(const geodns::DnsZone& zone, std::size_t number, const std::vector<std::size_t>& order,
+Zone order_record(const geodns::DnsZone& zone, std::size_t number, const std::vector<std::size_t>& order,
                          int family) {
-  std::string groups;
+  Zone groups;
   for (std::size_t i = 0; i < std::min(order.size(), kMostChoices); ++i)
-    groups += (i == 0 ? "" : ",") + group_of(zone.regions[order[i]], family);
-  return fmt::format("_order-{}-{} 60 IN LUA LUA \"groups={{{}}}\"\n", number, family, groups);
+    groups += (i == 0 ? Zone() : ",") + group_of(zone.regions[order[i]], family);
+  return Zone("_order-{}-{} 60 IN LUA LUA \"groups={{{}}}\"\n", number, family, groups);
 }
 
 std::vector<std::string> notes(const model::Cluster& cluster, const geodns::DnsZone& zone) {
@@ -147,20 +147,20 @@ std::vector<std::string> notes(const model::Cluster& cluster, const geodns::DnsZ
 
 }  // namespace
 
-std::string emit_powerdns_zone(const report::Report& report) {
+Zone emit_powerdns_zone(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const geodns::DnsZone zone = geodns::make_zone(facts.cluster, *facts.dns, facts.endpoints);
   std::vector<std::string> lines = dns_head(facts, zone);
   for (std::string& note : notes(facts.cluster, zone)) lines.push_back(std::move(note));
-  std::string text = dns_comments(lines, ";") + fmt::format("$ORIGIN {}.\n", zone.name) + zone_head(zone);
+  Zone text = ZoneLanguage::comments(lines) + Zone("$ORIGIN {}.\n", zone.name) + zone_head(zone);
   for (const geodns::ZoneRecord& record : zone.records)
     for (const int family : families_of(zone)) {
-      const std::string answer = record.region
-                                     ? fmt::format("alive({{{}}})", group_of(zone.regions[*record.region], family))
-                                     : fmt::format("nearest({})", family);
-      text += fmt::format("{}. {} IN LUA {} \";include('_geo') return {}\"\n", record.name, facts.cluster.dns->ttl,
+      const Zone answer = record.region
+                                     ? Zone("alive({{{}}})", group_of(zone.regions[*record.region], family))
+                                     : Zone("nearest({})", family);
+      text += Zone("{}. {} IN LUA {} \";include('_geo') return {}\"\n", record.name, facts.cluster.dns->ttl,
                           family == 4 ? "A" : "AAAA",
-                          facts.dns->entrances.weights.empty() ? answer : fmt::format("weighted({})", answer));
+                          facts.dns->entrances.weights.empty() ? answer : Zone("weighted({})", answer));
     }
   text += shared_record(facts.cluster, zone, facts.dns->entrances);
   for (const int family : families_of(zone)) {

@@ -12,85 +12,85 @@
 #include "planner/failure/forecast.hpp"
 #include "planner/report/outlook.hpp"
 #include "planner/text/wording.hpp"
+#include "planner/emit/rebalance_formats.hpp"
 
 namespace planner::emit {
 namespace {
 
 constexpr std::size_t managers_at_most = 200;
 
-std::string signs(const quorum::Quorum& quorum) {
-  return fmt::format(
+Markdown signs(const quorum::Quorum& quorum) {
+  return Markdown(
       "## quorum-lost\n\n"
       "Signs: `docker node ls` on a manager says \"The swarm does not have a leader. It's possible that too few "
       "managers are online.\", or a command ends with \"context deadline exceeded\". {} Containers go on serving; "
       "nothing is restarted, moved, scaled or deployed.\n\n",
       quorum.managers == 1
-          ? std::string("The only manager is down.")
-          : fmt::format("Fewer than {} of {} managers are up and see each other.", quorum.majority, quorum.managers));
+          ? Markdown("The only manager is down.")
+          : Markdown("Fewer than {} of {} managers are up and see each other.", quorum.majority, quorum.managers));
 }
 
-std::string start_first(const report::Outlook& outlook) {
+Markdown start_first(const report::Outlook& outlook) {
   const quorum::Quorum& quorum = outlook.quorum;
   const bool single = quorum.managers == 1;
-  std::string text =
+  Markdown text =
       single
-          ? std::string(
+          ? Markdown(
                 "### 1. Start the manager first\n\nThe quorum is back, with nothing lost, as soon as it is up:\n\n")
-          : fmt::format(
+          : Markdown(
                 "### 1. Start managers first\n\nThe quorum is back, with nothing lost, as soon as {} managers are up "
                 "and see each other. If a link is cut, repair it. If hosts are down, start any of those that died:\n\n",
                 quorum.majority);
   for (const report::Case& each : outlook.cases)
     if (!single)
-      text += fmt::format("- {} gone: {} left, start {} of {}.\n", markdown_code(each.id), each.left, each.need,
+      text += Markdown("- {} gone: {} left, start {} of {}.\n", markdown_code(each.id), each.left, each.need,
                           each.managers.size());
   if (!single && !outlook.cases.empty()) text += "\n";
   if (outlook.cluster.autolock)
     text +=
-        fmt::format("{} asks for the unlock key when it has started: `docker swarm unlock`. It counts only then.\n\n",
+        Markdown("{} asks for the unlock key when it has started: `docker swarm unlock`. It counts only then.\n\n",
                     single ? "It" : "Each of them");
   return text;
 }
 
-std::string manager_table(const model::Topology& topology) {
-  std::string text = "| place | manager | address |\n| --- | --- | --- |\n";
+Markdown manager_table(const model::Topology& topology) {
+  Markdown text = "| place | manager | address |\n| --- | --- | --- |\n";
   const std::vector<model::NodeIndex> managers = model::managers_of(topology);
   for (std::size_t i = 0; i < managers.size() && i < managers_at_most; ++i) {
     const model::Node& node = topology.nodes[managers[i]];
     const model::Place& place = topology.places[model::place_of(topology, managers[i])];
-    text += fmt::format("| {} | {} | {} |\n", markdown_text(place.id), markdown_text(node.id),
-                        node.address.empty() ? "not in the spec" : markdown_text(node.address));
+    text += Markdown("| {} | {} | {} |\n", Markdown::of(place.id), Markdown::of(node.id),
+                        node.address.empty() ? "not in the spec" : Markdown::of(node.address));
   }
   if (managers.size() > managers_at_most)
-    text += fmt::format("| and {} more | | |\n", managers.size() - managers_at_most);
+    text += Markdown("| and {} more | | |\n", managers.size() - managers_at_most);
   return text + "\n";
 }
 
 /// Only services with several tasks that may move: one task is even, and data does not move with it.
-std::string even_out(int step, const stackfile::Stack& stack) {
-  std::string text = fmt::format("### {}. Even out the spread\n\n", step), commands;
+Markdown even_out(int step, const stackfile::Stack& stack) {
+  Markdown text = Markdown("### {}. Even out the spread\n\n", step);
+  Shell commands;
   std::vector<std::string> held;
   bool changes_order = false;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const stackfile::StackService& service = stack.services[i];
     if (service.service.scale == model::Scale::global || service.service.job || service.replicas < 2) continue;
-    failure::ForceUpdate update = failure::force_update_of(stack, i);
+    const failure::ForceUpdate update = failure::force_update_of(stack, i);
     if (!update.risk.empty()) {
-      held.push_back(markdown_code(update.service));
+      held.push_back("`" + update.service + "`");
       continue;
     }
-    update.service = shell_word(update.service);
-    commands += failure::command_of(update) + "\n";
+    commands += force_update_command(update) + "\n";
     changes_order = changes_order || update.changes_order;
   }
   if (stack.services.empty()) commands = "docker service update --force SERVICE\n";
   if (commands.empty())
     text += "Nothing to do: no service has several tasks that may move.\n";
   else
-    text += fmt::format("Nothing moves back by itself. For each service, when all nodes are up:\n\n```sh\n{}```\n",
-                        commands);
+    text += Markdown("Nothing moves back by itself. For each service, when all nodes are up:\n\n{}", markdown_commands(commands));
   if (!held.empty())
-    text += fmt::format("\nNot {}: a task that moves leaves its data behind.\n", text::enumerate(held));
+    text += Markdown("\nNot {}: a task that moves leaves its data behind.\n", markdown_sentence(text::enumerate(held)));
   if (changes_order)
     text +=
         "\nThese updates stop the old task first: otherwise Swarm counts it when it places the new one, and the spread "
@@ -100,7 +100,7 @@ std::string even_out(int step, const stackfile::Stack& stack) {
 
 }  // namespace
 
-std::string quorum_lost_runbook(const rules::Facts& facts) {
+Markdown quorum_lost_runbook(const rules::Facts& facts) {
   const report::Outlook outlook = report::outlook_of(facts.cluster, *facts.quorum);
   const bool recovers = can_take_over(outlook);
   return signs(outlook.quorum) + start_first(outlook) + manager_table(facts.cluster.topology) + lost_for_good(outlook) +

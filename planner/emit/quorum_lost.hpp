@@ -3,10 +3,11 @@
 #include <string>
 
 #include "planner/rules/facts.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
 /// `facts` must have a quorum.
-std::string quorum_lost_runbook(const rules::Facts& facts);
+Markdown quorum_lost_runbook(const rules::Facts& facts);
 
 }  // namespace planner::emit

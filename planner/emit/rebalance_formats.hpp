@@ -3,14 +3,17 @@
 #include <string>
 
 #include "planner/failure/rebalance.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
 /// `cluster` and `file`: for the heading.
-std::string emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
+Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
                                 const std::string& file, int columns);
 
+Shell force_update_command(const failure::ForceUpdate& update);
+
 /// One command a line, each below a comment that says what it restarts. One that may break more is a comment too.
-std::string emit_rebalance_script(const failure::Rebalance& rebalance);
+Shell emit_rebalance_script(const failure::Rebalance& rebalance);
 
 }  // namespace planner::emit

@@ -6,6 +6,7 @@
 #include "planner/emit/shell.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/wording.hpp"
+#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -28,7 +29,7 @@ std::string restart_words(const failure::Rebalancing& rebalancing) {
 
 }  // namespace
 
-std::string emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
+Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
                                 const std::string& file, int columns) {
   const auto updates = static_cast<int>(rebalance.updates.size());
   report::Story story{cluster, updates == 0 ? "nothing to update" : text::counted(updates, "update"), file, {}};
@@ -58,17 +59,18 @@ std::string emit_rebalance_text(const failure::Rebalance& rebalance, const std::
     story.sections.push_back({"",
                               {report::plain(fmt::format("Uneven afterwards, since too few nodes have room: {}.",
                                                          text::enumerate(rebalance.stuck)))}});
-  return report::story_text(std::move(story));
+  return terminal_lines(report::story_text(std::move(story)));
 }
 
-std::string emit_rebalance_script(const failure::Rebalance& rebalance) {
-  std::string script = rebalance.no_quorum.empty() ? "" : fmt::format("# {}\n", shell_comment(rebalance.no_quorum));
+Shell force_update_command(const failure::ForceUpdate& update) { return Shell::join(failure::words_of(update), " "); }
+
+Shell emit_rebalance_script(const failure::Rebalance& rebalance) {
+  Shell script = rebalance.no_quorum.empty() ? "" : Shell("# {}\n", shell_comment(rebalance.no_quorum));
   for (const failure::Rebalancing& each : rebalance.updates) {
-    script += fmt::format("# {}: {}\n", shell_comment(each.update.service), restart_words(each));
-    if (!each.update.risk.empty()) script += fmt::format("# Not run: {}\n# ", shell_comment(each.update.risk));
-    script +=
-        fmt::format("docker service update --force {}{}\n",
-                    each.update.changes_order ? "--update-order stop-first " : "", shell_word(each.update.service));
+    script += Shell("# {}: {}\n", shell_comment(each.update.service), shell_comment(restart_words(each)));
+    if (!each.update.risk.empty()) script += Shell("# Not run: {}\n# ", shell_comment(each.update.risk));
+    const Shell command = force_update_command(each.update);
+    script += (each.update.risk.empty() ? command : shell_comment(command)) + "\n";
   }
   return script;
 }

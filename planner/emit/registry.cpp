@@ -8,7 +8,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr auto kEmitters = std::to_array<Emitter>({
+const auto kEmitters = std::to_array<Emitter>({
     {"report-text", "report.txt", "what the layout survives, for people", For::both, Needs::everything, false,
      emit_report_text},
     {"report-json", "report.json", "the same for programs", For::both, Needs::everything, false, emit_report_json},

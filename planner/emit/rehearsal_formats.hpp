@@ -4,13 +4,14 @@
 
 #include "planner/drills/network_rehearsal.hpp"
 #include "planner/drills/rehearsal.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
-std::string emit_rehearsal_json(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen);
-std::string emit_rehearsal_junit(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen);
+JsonText emit_rehearsal_json(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen);
+Xml emit_rehearsal_junit(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen);
 
-std::string emit_network_rehearsal_json(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen);
-std::string emit_network_rehearsal_junit(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen);
+JsonText emit_network_rehearsal_json(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen);
+Xml emit_network_rehearsal_junit(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen);
 
 }  // namespace planner::emit

@@ -170,7 +170,7 @@ Json json_network_drill(const drills::NetworkPlan& plan, const drills::NetworkDr
 
 }  // namespace
 
-std::string emit_network_rehearsal_json(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
+JsonText emit_network_rehearsal_json(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
   Json json = {{"cluster", plan.name},    {"machines", plan.machines.size()},
                {"port", plan.port},       {"joined_s", plan.wireguard.empty() ? Json(nullptr) : Json(seen.joined)},
                {"served_s", seen.served}, {"engines", plan.swarm.engines.size()}};
@@ -188,7 +188,7 @@ std::string emit_network_rehearsal_json(const drills::NetworkPlan& plan, const d
   return json_text(json) + "\n";
 }
 
-std::string emit_rehearsal_json(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
+JsonText emit_rehearsal_json(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
   Json json = {{"cluster", plan.name},           {"engine", seen.engine},   {"client", seen.client},
                {"engines", plan.engines.size()}, {"booted_s", seen.booted}, {"formed_s", seen.formed}};
   json["drills"] = Json::array();

@@ -20,39 +20,39 @@ double seconds_of(const drills::NetworkDrillSeen& seen) {
 }
 
 template <class Plan, class Seen>
-std::string case_of(const Plan& plan, std::size_t number, const Seen& seen) {
+Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   const auto& drill = plan.drills[number];
-  const std::string head = fmt::format("  <testcase classname=\"{}\" name=\"{}\"", xml_text(plan.name), xml_text(drill.title));
+  const Xml head = Xml("  <testcase classname=\"{}\" name=\"{}\"", plan.name, drill.title);
   if (number >= seen.drills.size()) return head + "><error message=\"was not tried\"/></testcase>\n";
   const std::vector<std::string> wrong = drills::differences(plan, drill, seen.drills[number]);
-  const std::string start = fmt::format("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
+  const Xml start = Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
   if (wrong.empty()) return start + "/>\n";
-  return fmt::format("{}><failure message=\"{}\">{}</failure></testcase>\n", start, xml_text(wrong.front()),
-                     xml_text(fmt::format("{}", fmt::join(wrong, "; "))));
+  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(),
+                     Xml::join(wrong, "; "));
 }
 
 template <class Plan, class Seen>
-std::string suite_of(const Plan& plan, const Seen& seen) {
+Xml suite_of(const Plan& plan, const Seen& seen) {
   std::size_t failures = 0;
   const std::size_t tried = std::min(plan.drills.size(), seen.drills.size());
-  std::string cases;
+  Xml cases;
   for (std::size_t i = 0; i < plan.drills.size(); ++i) {
     cases += case_of(plan, i, seen);
     if (i < tried && !drills::differences(plan, plan.drills[i], seen.drills[i]).empty()) ++failures;
   }
-  return fmt::format(
+  return Xml(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
       "<testsuite name=\"swarmplan rehearse {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n{}</testsuite>\n",
-      xml_text(plan.file), plan.drills.size(), failures, plan.drills.size() - tried, cases);
+      plan.file, plan.drills.size(), failures, plan.drills.size() - tried, cases);
 }
 
 }  // namespace
 
-std::string emit_rehearsal_junit(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
+Xml emit_rehearsal_junit(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
   return suite_of(plan, seen);
 }
 
-std::string emit_network_rehearsal_junit(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
+Xml emit_network_rehearsal_junit(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
   return suite_of(plan, seen);
 }
 

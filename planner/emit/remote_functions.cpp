@@ -5,7 +5,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kRemote = R"sh(say() { printf '%s\n' "$*"; }
+constexpr char kRemote[] = R"sh(say() { printf '%s\n' "$*"; }
 complain() { printf '%s: %s\n' "$self" "$*" >&2; }
 die() {
   complain "$@"
@@ -31,8 +31,8 @@ on() {
 
 }  // namespace
 
-void append_remote_functions(std::string& script, std::string_view name) {
-  script += fmt::format("\nself={}\n", name);
+void append_remote_functions(Shell& script, std::string_view name) {
+  script += Shell("\nself={}\n", name);
   script += kRemote;
 }
 

@@ -81,7 +81,7 @@ Json json_finding(const text::Finding& finding) {
           {"place", finding.place},     {"help", finding.help}};
 }
 
-std::string emit_report_json(const report::Report& report) {
+JsonText emit_report_json(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   Json json = {{"cluster", json_cluster(facts.cluster)}};
   json["quorum"] = facts.quorum ? json_quorum(facts) : Json(nullptr);

@@ -5,16 +5,15 @@
 
 namespace planner::emit {
 
-std::string emit_report_markdown(const report::Report& report) { return story_markdown(report::report_story(report)); }
+Markdown emit_report_markdown(const report::Report& report) { return story_markdown(report::report_story(report)); }
 
-std::string story_markdown(const report::Story& story) {
-  std::string text = "# " + markdown_text(story.name) + "\n\n";
-  text += markdown_text(story.findings) + " in " + markdown_code(story.file) + "\n\n";
+Markdown story_markdown(const report::Story& story) {
+  Markdown text = "# " + Markdown::of(story.name) + "\n\n";
+  text += Markdown::of(story.findings) + " in " + markdown_code(story.file) + "\n";
   for (const report::Section& section : story.sections) {
-    if (!section.title.empty()) text += "## " + markdown_text(section.title) + "\n\n";
-    for (const report::Block& block : section.blocks) text += markdown_block(block);
+    if (!section.title.empty()) text += Markdown("\n## {}\n", section.title);
+    for (const report::Block& block : section.blocks) text += "\n" + markdown_block(block);
   }
-  text.pop_back();
   return text;
 }
 

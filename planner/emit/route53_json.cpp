@@ -105,7 +105,7 @@ std::string missing_route53_json(const model::Cluster& cluster) {
                            regions_at_most, regions);
 }
 
-std::string emit_route53_json(const report::Report& report) {
+JsonText emit_route53_json(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, report.facts.dns->entrances);
   const std::vector<geodns::ServedName> names = geodns::served_names(cluster, report.facts.endpoints);

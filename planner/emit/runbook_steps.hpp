@@ -4,6 +4,7 @@
 #include <string_view>
 
 #include "planner/model/cluster.hpp"
+#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 
@@ -14,28 +15,33 @@ struct Host {
 };
 
 /// Prints 0 on a manager whose key is not locked.
-inline constexpr std::string_view kCountLockedKeys =
+inline constexpr char kCountLockedKeys[] =
     "sudo grep -c ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key";
 
 /// Asks for the unlock key, which needs a terminal.
-inline constexpr std::string_view kUnlockHost = "ssh -t HOST docker swarm unlock\n";
+inline constexpr char kUnlockHost[] = "ssh -t HOST docker swarm unlock\n";
 
 /// "ssh 10.0.0.1 docker node ls\n". Without an address `ssh` gets the name, as in bootstrap.sh.
-std::string on(const Host& host, std::string_view command);
+Shell on(const Host& host, const Shell& command);
 
 /// The command that must print docker::kWorkingManager on a manager.
-std::string membership_check(const Host& host);
+Shell membership_check(const Host& host);
+
+/// Forces a new cluster; see docker::force_command.
+Shell take_over_command(std::string_view address);
 
 /// "**a. Take over**, on this host.", then a block with the commands; the next step has the next letter.
 class RunbookSteps {
  public:
   /// `text` follows the title without a blank: it begins with a stop, a comma or a blank.
-  void add(std::string_view title, std::string_view text, std::string_view commands = "");
+  void add(const Markdown& title, const Markdown& text, const Shell& commands = {});
+  /// One more block for the last step.
+  void add_block(const Shell& commands);
 
-  const std::string& text() const { return text_; }
+  const Markdown& text() const { return text_; }
 
  private:
-  std::string text_;
+  Markdown text_;
   char letter_ = 'a';
 };
 
@@ -43,6 +49,6 @@ class RunbookSteps {
 void add_way_back(RunbookSteps& steps, const model::Cluster& cluster);
 
 /// " --hosts hosts.txt" if bootstrap.sh needs addresses that the spec lacks; else empty.
-std::string_view hosts_option(const model::Topology& topology);
+Shell hosts_option(const model::Topology& topology);
 
 }  // namespace planner::emit

@@ -10,7 +10,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kServicesHead = R"sh(#
+constexpr char kServicesHead[] = R"sh(#
 # Runs on the operator's machine. Needs bash 4.4 or later; `services.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -42,7 +42,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kServicesMain = R"sh(
+constexpr char kServicesMain[] = R"sh(
 # Run on a host, in its POSIX shell. $1: the folder, $2: compose.yml or edge.yml; standard input: the files, or $2.
 start='umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && tar -xf - || exit 1
 [ "$2" = compose.yml ] || export COMPOSE_FILE="$2"
@@ -101,7 +101,7 @@ main() {
 main "$@"
 )sh";
 
-constexpr std::string_view kServiceHosts = R"sh(
+constexpr char kServiceHosts[] = R"sh(
 hosts=()
 declare -A address_of=() file_of=()
 
@@ -135,21 +135,21 @@ std::string missing_services_script(const model::Cluster& cluster) {
              : "no service host has a name: those that scale by themselves start their services themselves";
 }
 
-std::string emit_services_script(const report::Report& report) {
+Shell emit_services_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const model::Topology& topology = cluster.topology;
-  std::string script = "#!/usr/bin/env bash\n# Services of " + shell_comment(cluster.name) + ".\n";
+  Shell script = "#!/usr/bin/env bash\n# Services of " + shell_comment(cluster.name) + ".\n";
   script += kServicesHead;
   append_remote_functions(script, "services.sh");
   script += kServiceHosts;
-  script += "\nfolder=" + shell_word(cluster.name) + "\nplan() {\n";
+  script += "\nfolder=" + Shell::of(cluster.name) + "\nplan() {\n";
   for (const model::Pool& pool : topology.pools) {
     const std::string_view file = file_for(cluster, pool);
     if (file.empty()) continue;
     std::vector<std::string> hosts;
     for (const model::NodeIndex node : model::nodes_of(pool))
       hosts.push_back(topology.nodes[node].id + "=" + topology.nodes[node].address);
-    append_machine_lines(script, fmt::format("hosts_with {}", file), hosts);
+    append_machine_lines(script, Shell("hosts_with {}", file), hosts);
   }
   script += "}\n";
   script += kServicesMain;

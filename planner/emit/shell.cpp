@@ -2,13 +2,17 @@
 
 #include <algorithm>
 
+#include "planner/text/shell_word.hpp"
+
 namespace planner::emit {
 
-std::string shell_comment(std::string_view text) {
+std::string ShellLanguage::quote(std::string_view word) { return text::shell_word(word); }
+
+Shell ShellLanguage::comment(std::string_view text) {
   std::string result(text);
   std::replace_if(
       result.begin(), result.end(), [](char c) { return c < ' ' || c > '~'; }, '?');
-  return result;
+  return Shell::unchecked(std::move(result));
 }
 
 }  // namespace planner::emit

@@ -1,16 +1,19 @@
 #pragma once
-// Quotes text for shell scripts.
+// Text of shell scripts and commands.
 #include <string>
 #include <string_view>
 
-#include "planner/text/shell_word.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
-using text::append_shell_word;
-using text::shell_word;
+struct ShellLanguage {
+  /// One word.
+  static std::string quote(std::string_view word);
+  static Shell comment(std::string_view text);
+};
 
 /// Returns text that may follow `# ` in a script. Replaces everything but printable ASCII by `?`.
-std::string shell_comment(std::string_view text);
+inline constexpr auto shell_comment = ShellLanguage::comment;
 
 }  // namespace planner::emit

@@ -149,7 +149,7 @@ Json json_assumed(const model::Cluster& cluster) {
 
 }  // namespace
 
-std::string emit_simulation_json(const report::Simulated& simulated) {
+JsonText emit_simulation_json(const report::Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
   const model::Topology& topology = simulated.cluster.topology;
   Json json = {{"failed", simulation.asked.fail}, {"drained", simulation.asked.drain}, {"cut", simulation.asked.cut}};

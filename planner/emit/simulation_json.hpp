@@ -3,9 +3,10 @@
 #include <string>
 
 #include "planner/report/simulation_report.hpp"
+#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
-std::string emit_simulation_json(const report::Simulated& simulated);
+JsonText emit_simulation_json(const report::Simulated& simulated);
 
 }  // namespace planner::emit

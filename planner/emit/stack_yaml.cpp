@@ -50,8 +50,8 @@ std::vector<std::string> head(const rules::Facts& facts, const std::string& docu
 
 }  // namespace
 
-std::string emit_stack_yaml(const report::Report& report) {
-  const std::string text = yaml::print_yaml(report.facts.stack.tree);
+Yaml emit_stack_yaml(const report::Report& report) {
+  const Yaml text = yaml_document(report.facts.stack.tree);
   return comment_block(head(report.facts, text)) + text;
 }
 

@@ -25,7 +25,7 @@ std::string_view outline_of(model::Role role) {
   return "";
 }
 
-constexpr std::string_view kStyle = R"(
+constexpr char kStyle[] = R"(
 text{font-family:system-ui,-apple-system,"Segoe UI","DejaVu Sans",sans-serif;font-size:12px;fill:#1b2733}
 .t{font-size:20px;font-weight:bold}.h{font-size:13px;font-weight:bold}.s{font-size:11px;fill:#52616f}
 .a{font-weight:bold;fill:#a4161a}.e{text-anchor:end}
@@ -48,56 +48,56 @@ text{fill:#e2e9f0}.s{fill:#a3b1be}.a{fill:#ff8f8a}
 }  // namespace
 
 void Sheet::box(const diagram::Box& box, std::string_view look) {
-  text += fmt::format("<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/>\n", look, px(box.x),
+  text += Xml("<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/>\n", look, px(box.x),
                       px(box.y), px(box.width), px(box.height));
 }
 
 void Sheet::words(double x, double y, std::string_view words, const Look& look) {
-  text += fmt::format("<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
-                      px(y + kBaseline * look.size), xml_text(words));
+  text += Xml("<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
+                      px(y + kBaseline * look.size), words);
 }
 
 void Sheet::words_ending_at(double x, double y, std::string_view words, const Look& look) {
-  text += fmt::format("<text class=\"{} e\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
-                      px(y + kBaseline * look.size), xml_text(words));
+  text += Xml("<text class=\"{} e\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
+                      px(y + kBaseline * look.size), words);
 }
 
 void Sheet::icon(double x, double y, model::Role role) {
-  text += fmt::format("<path class=\"{}\" d=\"M{} {}{}\"/>\n", model::name_of(role), px(x), px(y - kIconSize / 2),
+  text += Xml("<path class=\"{}\" d=\"M{} {}{}\"/>\n", model::name_of(role), px(x), px(y - kIconSize / 2),
                       outline_of(role));
 }
 
 void Sheet::path(std::string_view data, std::string_view look) {
-  text += fmt::format("<path class=\"{}\" d=\"{}\"/>\n", look, data);
+  text += Xml("<path class=\"{}\" d=\"{}\"/>\n", look, data);
 }
 
 void Sheet::cross(double x, double y) { path(fmt::format("M{} {}l14 14m0-14-14 14", px(x - 7), px(y - 7)), "cross"); }
 
 void Sheet::open_window(const diagram::Box& on_page, const diagram::Box& shown) {
-  text += fmt::format("<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" viewBox=\"{} {} {} {}\">\n", px(on_page.x),
+  text += Xml("<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" viewBox=\"{} {} {} {}\">\n", px(on_page.x),
                       px(on_page.y), px(on_page.width), px(on_page.height), px(shown.x), px(shown.y), px(shown.width),
                       px(shown.height));
 }
 
 void Sheet::close_window() { text += "</svg>\n"; }
 
-void Sheet::open_group(std::string_view look) { text += fmt::format("<g class=\"{}\">\n", look); }
+void Sheet::open_group(std::string_view look) { text += Xml("<g class=\"{}\">\n", look); }
 
 void Sheet::close_group() { text += "</g>\n"; }
 
 void Sheet::arrow_down(double x, double from, double to) {
-  text += fmt::format("<path class=\"arrow\" d=\"M{0} {1}V{2}m-4-6 4 6 4-6\"/>\n", px(x), px(from), px(to));
+  text += Xml("<path class=\"arrow\" d=\"M{0} {1}V{2}m-4-6 4 6 4-6\"/>\n", px(x), px(from), px(to));
 }
 
 void Sheet::arrow_right(double from, double to, double y) {
-  text += fmt::format("<path class=\"arrow\" d=\"M{0} {2}H{1}m-6-4 6 4-6 4\"/>\n", px(from), px(to), px(y));
+  text += Xml("<path class=\"arrow\" d=\"M{0} {2}H{1}m-6-4 6 4-6 4\"/>\n", px(from), px(to), px(y));
 }
 
-std::string svg_file(const Sheet& sheet, double width, double height, std::string_view title) {
-  return fmt::format(
+Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title) {
+  return Xml(
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" viewBox=\"0 0 {0} {1}\">\n"
       "<title>{2}</title>\n<style>{3}</style>\n<rect class=\"page\" width=\"{0}\" height=\"{1}\"/>\n{4}</svg>\n",
-      px(width), px(height), xml_text(title), kStyle, sheet.text);
+      px(width), px(height), title, Xml(kStyle), sheet.text);
 }
 
 }  // namespace planner::emit

@@ -6,6 +6,7 @@
 #include "planner/diagram/arrange.hpp"
 #include "planner/emit/svg_text.hpp"
 #include "planner/model/topology.hpp"
+#include "planner/emit/xml_text.hpp"
 
 namespace planner::emit {
 
@@ -18,7 +19,7 @@ inline constexpr Look kAlarmLook{"a", 12, true};
 inline constexpr double kIconSize = 10;  // width and height of a role's shape
 
 struct Sheet {
-  std::string text;
+  Xml text;
 
   void box(const diagram::Box& box, std::string_view look);
   /// `y` is the text's middle.
@@ -39,6 +40,6 @@ struct Sheet {
 };
 
 /// The whole file, in light or dark colours as the reader prefers.
-std::string svg_file(const Sheet& sheet, double width, double height, std::string_view title);
+Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title);
 
 }  // namespace planner::emit

@@ -16,7 +16,7 @@ struct Look {
   double line() const { return size * 1.4; }
 };
 
-/// Width in pixels of the text as xml_text prints it.
+/// Width in pixels of the text as Xml shows it.
 double text_width(std::string_view text, const Look& look);
 
 /// The text as it is shown, or as much of it as fits, with "…" at the end.

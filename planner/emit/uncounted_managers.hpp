@@ -3,9 +3,11 @@
 // have expired.
 #include <string>
 
+#include "planner/emit/markdown_text.hpp"
+
 namespace planner::emit {
 
 /// `step`: its number in the runbook.
-std::string uncounted_managers(int step);
+Markdown uncounted_managers(int step);
 
 }  // namespace planner::emit

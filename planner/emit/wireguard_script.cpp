@@ -13,7 +13,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::string_view kHead = R"sh(#
+constexpr char kHead[] = R"sh(#
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later here, and wireguard-tools on every node.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -42,7 +42,7 @@ END
 }
 )sh";
 
-constexpr std::string_view kSteps = R"sh(
+constexpr char kSteps[] = R"sh(
 nodes=()
 declare -A region_of=() address_of=() public_of=() members=() relay=() key=() changed=()
 
@@ -213,33 +213,27 @@ main "$@"
 )sh";
 
 /// Nodes with an address, and their regions by number, as `node` and `way` of the script take them.
-std::string plan_of(const model::Cluster& cluster) {
+Shell plan_of(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
   const links::TunnelWays found = links::tunnel_ways(cluster);
-  std::string script = "\nplan() {\n";
+  Shell script = "\nplan() {\n";
   for (const model::PlaceIndex region : found.regions)
     for (const model::NodeIndex index : model::nodes_of(topology.places[region])) {
       const model::Node& node = topology.nodes[index];
       if (node.address.empty()) continue;
-      script += "  node";
-      for (const std::string_view word : {std::string_view(node.id), std::string_view(topology.places[region].id),
-                                          std::string_view(node.address), std::string_view(node.public_address)}) {
-        script += ' ';
-        append_shell_word(script, word);
-      }
-      script += '\n';
+      script += Shell("  node {} {} {} {}\n", node.id, topology.places[region].id, node.address, node.public_address);
     }
   bool relays = false;
   for (const links::TunnelWay& way : found.ways) {
-    script += fmt::format("  way {} {}", topology.places[found.regions[at(way.from)]].id,
+    script += Shell("  way {} {}", topology.places[found.regions[at(way.from)]].id,
                           topology.places[found.regions[at(way.through)]].id);
-    for (const int to : way.to) script += " " + topology.places[found.regions[at(to)]].id;
-    script += '\n';
+    for (const int to : way.to) script += Shell(" {}", topology.places[found.regions[at(to)]].id);
+    script += "\n";
     relays = relays || way.to.size() > 1;
   }
   script += "}\n";
-  script += fmt::format("port={} mtu={} relays={}\n", *cluster.network.wireguard_port,
-                        *stackfile::underlay_mtu(cluster), relays ? "1" : "");
+  script += Shell("port={} mtu={} relays={}\n", *cluster.network.wireguard_port,
+                        *stackfile::underlay_mtu(cluster), relays ? "1" : Shell());
   return script;
 }
 
@@ -250,9 +244,9 @@ std::string no_tunnels(const model::Cluster& cluster) {
   return links::has_tunnels(cluster) ? "" : "no node has an `address` inside the tunnels";
 }
 
-std::string emit_wireguard_script(const report::Report& report) {
+Shell emit_wireguard_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
-  std::string script =
+  Shell script =
       "#!/usr/bin/env bash\n# Joins the nodes of " + shell_comment(cluster.name) + " by WireGuard tunnels.\n";
   script += kHead;
   append_remote_functions(script, "wireguard.sh");

@@ -4,7 +4,7 @@
 
 namespace planner::emit {
 
-std::string xml_text(std::string_view text) {
+std::string XmlLanguage::quote(std::string_view text) {
   std::string result;
   for (const char c : text::visible_text(text)) {
     switch (c) {

@@ -1,11 +1,15 @@
 #pragma once
-// Escapes text for XML and SVG.
+// Text of XML and SVG files.
 #include <string>
 #include <string_view>
 
+#include "planner/emit/quoted.hpp"
+
 namespace planner::emit {
 
-/// Returns text for an element or a quoted attribute. Characters that XML does not allow become visible.
-std::string xml_text(std::string_view text);
+struct XmlLanguage {
+  /// For an element, or an attribute in quotes. Characters that XML does not allow become visible.
+  static std::string quote(std::string_view text);
+};
 
 }  // namespace planner::emit

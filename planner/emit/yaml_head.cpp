@@ -4,7 +4,6 @@
 
 #include <string_view>
 
-#include "planner/yaml/print_yaml.hpp"
 
 namespace planner::emit {
 
@@ -15,12 +14,6 @@ std::vector<std::string> head_lines(const rules::Facts& facts) {
   lines.push_back(fmt::format("Printed by swarmplan from {}: change the spec and print it again.", name));
   for (const std::string& note : facts.stack.notes) lines.push_back("Note: " + note);
   return lines;
-}
-
-std::string comment_block(const std::vector<std::string>& lines) {
-  std::string result;
-  for (const std::string& line : lines) result += "# " + yaml::yaml_comment(line) + "\n";
-  return result;
 }
 
 }  // namespace planner::emit

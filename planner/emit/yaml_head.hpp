@@ -4,13 +4,11 @@
 #include <vector>
 
 #include "planner/rules/facts.hpp"
+#include "planner/emit/yaml_file.hpp"
 
 namespace planner::emit {
 
 /// Returns the first lines: the name of the spec and the notes of the stack.
 std::vector<std::string> head_lines(const rules::Facts& facts);
-
-/// Prints each line after "# ".
-std::string comment_block(const std::vector<std::string>& lines);
 
 }  // namespace planner::emit

@@ -225,10 +225,14 @@ ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) 
           data.empty() ? "" : data + ": a task that moves leaves the data behind, unless all nodes share it"};
 }
 
-std::string command_of(const ForceUpdate& update) {
-  return fmt::format("docker service update --force {}{}", update.changes_order ? "--update-order stop-first " : "",
-                     text::shell_word(update.service));
+std::vector<std::string> words_of(const ForceUpdate& update) {
+  std::vector<std::string> words{"docker", "service", "update", "--force"};
+  if (update.changes_order) words.insert(words.end(), {"--update-order", "stop-first"});
+  words.push_back(update.service);
+  return words;
 }
+
+std::string command_of(const ForceUpdate& update) { return text::shell_command(words_of(update)); }
 
 std::vector<const ServiceForecast*> services_gone(const model::Cluster& cluster, const Forecast& forecast) {
   std::vector<const ServiceForecast*> gone;

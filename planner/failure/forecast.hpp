@@ -54,6 +54,8 @@ ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service);
 
 /// "docker service update --force --update-order stop-first shop_api"
 std::string command_of(const ForceUpdate& update);
+/// The same as words, not quoted.
+std::vector<std::string> words_of(const ForceUpdate& update);
 
 struct Forecast {
   std::vector<model::PlaceIndex> zones;  // every zone that has a node

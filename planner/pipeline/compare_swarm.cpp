@@ -33,9 +33,9 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
       drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));
   const emit::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
   return {{},
-          format == "json" ? emit::emit_drift_json(found)
-          : format == "sh" ? emit::emit_drift_script(found, compared)
-                           : emit::emit_drift_text(found, compared, columns),
+          format == "json" ? emit::emit_drift_json(found).text()
+          : format == "sh" ? emit::emit_drift_script(found, compared).text()
+                           : emit::emit_drift_text(found, compared, columns).text(),
           !found.differences.empty()};
 }
 

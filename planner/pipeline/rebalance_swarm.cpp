@@ -29,8 +29,8 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
   found.no_quorum = drift::lost_quorum(*opened.dump);
   for (failure::Rebalancing& each : found.updates) add_stopped_update(each.update, *opened.dump);
   return {{},
-          format == "sh" ? emit::emit_rebalance_script(found)
-                         : emit::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns)};
+          format == "sh" ? emit::emit_rebalance_script(found).text()
+                         : emit::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
 }
 
 }  // namespace planner::pipeline

@@ -113,7 +113,7 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
   return {true,
           {},
           {},
-          format == "json" ? emit::answers_json(cluster, asked) : emit::answers_text(cluster, asked),
+          format == "json" ? emit::answers_json(cluster, asked).text() : emit::answers_text(cluster, asked).text(),
           answered};
 }
 

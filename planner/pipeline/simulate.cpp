@@ -145,7 +145,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   report::Story story = report::simulation_story(simulated);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  answer.content = format == "markdown" ? emit::story_markdown(story) : report::story_text(std::move(story));
+  answer.content = format == "markdown" ? emit::story_markdown(story).text() : report::story_text(std::move(story));
   return answer;
 }
 

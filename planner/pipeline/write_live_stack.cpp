@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "planner/emit/shell.hpp"
+#include "planner/text/shell_word.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/live/live_stack.hpp"
 #include "planner/live/read_dump.hpp"
@@ -26,13 +26,13 @@ WrittenStack write_live_stack(std::string_view dump, std::string_view file, cons
       fmt::format("The stack {} as it runs, printed by swarmplan from {}.", name, file),
       fmt::format("Where it came from, this changes none of its settings, and keeps the images that run: docker stack "
                   "deploy --resolve-image changed -c FILE {}",
-                  emit::shell_word(name))};
+                  text::shell_word(name))};
   if (!stack.variables.empty())
     head.push_back("Set these variables before the deploy, since the dump has no values: " +
                    text::folded(stack.variables, stack.variables.size()));
   if (!stack.missing.empty()) head.emplace_back("Not in this file:");
   for (const std::string& sentence : stack.missing) head.push_back("- " + sentence);
-  return {{}, emit::comment_block(head) + yaml::print_yaml(stack.tree)};
+  return {{}, emit::comment_block(head) + emit::yaml_document(stack.tree)};
 }
 
 }  // namespace planner::pipeline

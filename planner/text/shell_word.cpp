@@ -10,8 +10,6 @@ bool is_plain_character(char c) {
          c == '-' || c == '/' || c == ':' || c == '=' || c == ',' || c == '+';
 }
 
-}  // namespace
-
 void append_shell_word(std::string& script, std::string_view word) {
   // zsh looks up the path of a word that starts with `=`, and a first word with `=` inside would be an assignment.
   if (!word.empty() && word.front() != '=' && std::all_of(word.begin(), word.end(), is_plain_character)) {
@@ -26,6 +24,17 @@ void append_shell_word(std::string& script, std::string_view word) {
       script += c;
   }
   script += '\'';
+}
+
+}  // namespace
+
+std::string shell_command(const std::vector<std::string>& words) {
+  std::string command;
+  for (const std::string& word : words) {
+    if (!command.empty()) command += ' ';
+    append_shell_word(command, word);
+  }
+  return command;
 }
 
 std::string shell_word(std::string_view word) {

@@ -97,8 +97,9 @@ VisibleCharacter visible_character(std::string_view text, std::size_t at) {
 }
 
 std::string visible_text(std::string_view text) {
-  std::string result;
-  for (std::size_t at = 0; at < text.size();) {
+  const auto is_plain = [](char c) { return c >= ' ' && c <= '~'; };
+  std::string result(text.begin(), std::ranges::find_if_not(text, is_plain));
+  for (std::size_t at = result.size(); at < text.size();) {
     const VisibleCharacter character = visible_character(text, at);
     result += text[at] == '\t' ? "<U+0009>" : character.text;
     at += character.bytes;

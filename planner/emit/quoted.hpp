@@ -1,0 +1,116 @@
+#pragma once
+// Text in one language (a shell script, Markdown, XML, …) in which everything from outside is quoted.
+//
+//   Shell line("docker node rm {}\n", node.id);  // quotes the name
+//   line += node.id;                             // does not compile
+//
+// Every emitter returns such a text. It consists of string literals, numbers, and what the functions of its language
+// return. The literal chooses the place of a value: put none inside quotes of your own.
+#include <fmt/format.h>
+
+#include <functional>
+#include <string>
+#include <string_view>
+#include <type_traits>
+#include <utility>
+
+namespace planner::emit {
+
+/// `Language` has `static std::string quote(std::string_view)`. Its members alone can call `unchecked`.
+template <class Language>
+class Quoted {
+  template <class Part>
+  using Printed = std::conditional_t<std::is_arithmetic_v<Part>, Part, std::string_view>;
+
+ public:
+  Quoted() = default;
+  template <std::size_t size>
+  Quoted(const char (&literal)[size]) : text_(literal, size - 1) {}
+  template <std::size_t size>
+  Quoted(char (&buffer)[size]) = delete;
+
+  /// As fmt::format. Quotes each part that is neither a number nor of this language.
+  template <class First, class... Rest>
+  Quoted(fmt::format_string<Printed<First>, Printed<Rest>...> literal, const First& first, const Rest&... rest)
+      : text_(fmt::vformat(literal, fmt::make_format_args(printed(first), printed(rest)...))) {}
+
+  static Quoted of(std::string_view value) { return unchecked(Language::quote(value)); }
+
+  /// "a, b and c" for ", " and " and ".
+  template <class Parts>
+  static Quoted join(const Parts& parts, const Quoted& between, const Quoted& before_last = {}) {
+    Quoted all;
+    std::size_t left = parts.size();
+    for (const auto& part : parts) {
+      all.text_ += printed(part);
+      if (--left > 0) all += left == 1 && !before_last.empty() ? before_last : between;
+    }
+    return all;
+  }
+
+  Quoted& operator+=(const Quoted& more) {
+    text_ += more.text_;
+    return *this;
+  }
+  friend Quoted operator+(Quoted first, const Quoted& second) { return std::move(first += second); }
+  bool operator==(const Quoted&) const = default;
+
+  bool empty() const { return text_.empty(); }
+  std::size_t size() const { return text_.size(); }
+  void reserve(std::size_t bytes) { text_.reserve(bytes); }
+  const std::string& text() const& { return text_; }
+  std::string text() && { return std::move(text_); }
+  operator const std::string&() const { return text_; }
+  operator std::string_view() const { return text_; }
+
+ private:
+  friend Language;
+
+  static Quoted unchecked(std::string text) {
+    Quoted quoted;
+    quoted.text_ = std::move(text);
+    return quoted;
+  }
+
+  template <class Part>
+  static auto printed(const Part& part) {
+    static_assert(!std::is_same_v<Part, char>, "a character is text: pass it as a string");
+    if constexpr (std::is_arithmetic_v<Part>)
+      return part;
+    else if constexpr (std::is_same_v<Part, Quoted>)
+      return std::string_view(part.text_);
+    else
+      return Language::quote(part);
+  }
+
+  std::string text_;
+};
+
+using Csv = Quoted<struct CsvLanguage>;  // csv_text.hpp
+using Dot = Quoted<struct DotLanguage>;  // dot_text.hpp
+using Gdnsd = Quoted<struct GdnsdLanguage>;  // dns_text.hpp
+using JsonText = Quoted<struct JsonLanguage>;  // json_text.hpp
+using Markdown = Quoted<struct MarkdownLanguage>;  // markdown_text.hpp
+using Mermaid = Quoted<struct MermaidLanguage>;  // mermaid_text.hpp
+using Shell = Quoted<struct ShellLanguage>;  // shell.hpp
+using Terminal = Quoted<struct TerminalLanguage>;  // terminal_text.hpp
+using Workflow = Quoted<struct WorkflowLanguage>;  // lint_github.cpp
+using Xml = Quoted<struct XmlLanguage>;  // xml_text.hpp
+using Yaml = Quoted<struct YamlLanguage>;  // yaml_file.hpp
+using Zone = Quoted<struct ZoneLanguage>;  // dns_text.hpp
+
+/// A function in a table of formats. It must return quoted text, of any language.
+template <class Input>
+class Printer {
+ public:
+  template <class Language>
+  Printer(Quoted<Language> (*print)(const Input&))
+      : print_([print](const Input& input) { return print(input).text(); }) {}
+
+  std::string operator()(const Input& input) const { return print_(input); }
+
+ private:
+  std::function<std::string(const Input&)> print_;
+};
+
+}  // namespace planner::emit

@@ -1,0 +1,18 @@
+#pragma once
+// Text for a terminal: what comes from outside neither moves the cursor nor colours anything.
+#include <string>
+#include <string_view>
+
+#include "planner/emit/quoted.hpp"
+
+namespace planner::emit {
+
+struct TerminalLanguage {
+  /// On one line.
+  static std::string quote(std::string_view text);
+};
+
+/// Quotes each line of a text that is laid out already.
+Terminal terminal_lines(std::string_view text);
+
+}  // namespace planner::emit
