@@ -5,9 +5,8 @@
 // domains there are. The table has the probability of each state.
 // - A new manager doubles the table: up or down.
 // - A domain moves the share p of each state to the state in which its managers are down, too. It follows right after
-// the
-//   last of its managers, while the table is small: of 80 domains of three among 21 managers a quarter of the work is
-//   left.
+//   the last of its managers, while the table is small: of 80 domains of three among 21 managers a quarter of the work
+//   is left.
 // A domain is important in the states where it makes the difference: fewer than `fatal` managers are down, and with it
 // `fatal` or more. In these states it is up itself, so dividing their sum by 1 − p gives the sum over the others alone.
 // Nothing is subtracted but p from 1, so small results keep their digits.
@@ -20,6 +19,8 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
+#include <utility>
 
 #include "planner/chance/fallible_sets.hpp"
 #include "planner/text/index.hpp"
@@ -63,36 +64,50 @@ void add_domain(std::vector<double>& table, Managers inside, double p) {
   }
 }
 
-/// A state in which fewer than `fatal` managers are down.
-struct Alive {
-  Managers down = 0;
-  int spare = 0;  // losing this many more is fatal
-  double p = 0;
+/// The states in which the same number of managers is down.
+struct Layer {
+  std::vector<Managers> up;
+  std::vector<double> p;
 };
 
-std::vector<Alive> alive_states(const StateTable& table, int fatal, int largest) {
-  std::vector<Alive> alive;
-  for (std::size_t state = 0; state < table.p.size(); ++state)
-    if (const int spare = fatal - table.size[state]; spare > 0 && spare <= largest && table.p[state] > 0)
-      alive.push_back({static_cast<Managers>(state), spare, table.p[state]});
-  return alive;
+/// Adds to `shares`, by set: the states in which losing it stops `spare` more managers.
+void add_decisive(const StateTable& table, const Layer& layer, int spare, std::map<Managers, double>& shares) {
+  static constexpr double counts[] = {0, 1};  // in place of a branch that no processor can predict
+  const std::uint8_t* const size = table.size.data();
+  const Managers* const up = layer.up.data();
+  const double* const p = layer.p.data();
+  for (auto& entry : shares) {
+    const Managers set = entry.first;
+    if (size[set] < spare) continue;
+    const auto share_of = [&](std::size_t i) { return counts[size[set & up[i]] >= spare] * p[i]; };
+    double share = 0;
+    std::size_t i = 0;
+    for (; i + 4 <= layer.p.size(); i += 4) share += (share_of(i) + share_of(i + 1)) + (share_of(i + 2) + share_of(i + 3));
+    for (; i < layer.p.size(); ++i) share += share_of(i);
+    entry.second += share;
+  }
 }
 
 /// By set: the share of the states in which losing it stops the quorum. Goes through the states in pieces that stay in
 /// the processor's cache.
-std::vector<double> decisive_shares(const StateTable& table, std::span<const Alive> alive,
-                                    std::span<const Managers> sets) {
-  constexpr std::size_t piece = 4096;
-  static constexpr double counts[] = {0, 1};  // in place of a branch that no processor can predict
-  const std::uint8_t* const size = table.size.data();
-  std::vector<double> shares(sets.size(), 0);
-  for (; !alive.empty(); alive = alive.subspan(std::min(piece, alive.size())))
-    for (std::size_t i = 0; i < sets.size(); ++i) {
-      double share = 0;
-      for (const Alive& state : alive.first(std::min(piece, alive.size())))
-        share += counts[size[sets[i] & ~state.down] >= state.spare] * state.p;
-      shares[i] += share;
-    }
+std::map<Managers, double> decisive_shares(const StateTable& table, int fatal, std::span<const Managers> sets) {
+  constexpr std::size_t piece = 1024;
+  std::map<Managers, double> shares;
+  int largest = 0;
+  for (const Managers set : sets) {
+    shares[set] = 0;
+    largest = std::max<int>(largest, table.size[set]);
+  }
+  std::vector<Layer> by_spare(at(largest) + 1);
+  for (std::size_t state = 0; state < table.p.size(); ++state) {
+    const int spare = fatal - table.size[state];
+    if (spare <= 0 || spare > largest || table.p[state] <= 0) continue;
+    Layer& layer = by_spare[at(spare)];
+    layer.up.push_back(~static_cast<Managers>(state));
+    layer.p.push_back(table.p[state]);
+    if (layer.p.size() == piece) add_decisive(table, std::exchange(layer, {}), spare, shares);
+  }
+  for (int spare = 1; spare <= largest; ++spare) add_decisive(table, by_spare[at(spare)], spare, shares);
   return shares;
 }
 
@@ -152,11 +167,9 @@ Importances importance_in(const StateTable& table, const LossModel& model, std::
     asked.push_back(set_of(set));
     up.push_back(1);
   }
-  int largest = 0;
-  for (const Managers set : asked) largest = std::max<int>(largest, table.size[set]);
-  const std::vector<double> shares = decisive_shares(table, alive_states(table, model.fatal, largest), asked);
+  const std::map<Managers, double> shares = decisive_shares(table, model.fatal, asked);
   std::vector<Importance> found;
-  for (std::size_t i = 0; i < asked.size(); ++i) found.push_back({shares[i] / up[i], 0, true});
+  for (std::size_t i = 0; i < asked.size(); ++i) found.push_back({shares.at(asked[i]) / up[i], 0, true});
   const auto managers = found.begin() + std::ssize(model.domains), others = managers + std::ssize(model.manager_p);
   return {{found.begin(), managers}, {managers, others}, {others, found.end()}};
 }

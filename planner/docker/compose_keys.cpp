@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <unordered_map>
 #include <array>
 
 #include "planner/docker/compose_key_tables.hpp"
@@ -20,11 +21,14 @@ std::span<const std::span<const ComposeKey>> compose_keys() {
 }
 
 const ComposeKey* find_compose_key(std::string_view path) {
-  for (const std::span<const ComposeKey> table : compose_keys()) {
-    const auto found = std::ranges::lower_bound(table, path, {}, &ComposeKey::path);
-    if (found != table.end() && found->path == path) return &*found;
-  }
-  return nullptr;
+  static const auto by_path = [] {
+    std::unordered_map<std::string_view, const ComposeKey*> keys;
+    for (const std::span<const ComposeKey> table : compose_keys())
+      for (const ComposeKey& key : table) keys.emplace(key.path, &key);
+    return keys;
+  }();
+  const auto found = by_path.find(path);
+  return found == by_path.end() ? nullptr : found->second;
 }
 
 const ComposeKey* find_compose_key(std::string_view parent, std::string_view key) {

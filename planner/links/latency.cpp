@@ -129,16 +129,22 @@ struct AfterLoss {
 bool AfterLoss::may_reroute(const std::vector<bool>& down_parts) const {
   if (cluster.links.empty() || !any(down_parts)) return false;
   const auto is_down = [&](int part) { return part >= 0 && down_parts[at(part)]; };
-  for (const RoutingLink& link : map.routing.links)
-    for (const Join& join : link.joins)
-      if (is_down(join.from_part) || is_down(join.to_part)) return true;
   if (!cluster.measured_rtts.empty()) return true;  // they do not add up along a way
+  std::vector<bool> loses_links(at(map.routing.sites), false);
+  for (const RoutingLink& link : map.routing.links)
+    for (const Join& join : link.joins) {
+      if (is_down(join.from_part)) loses_links[at(join.from)] = true;
+      if (is_down(join.to_part)) loses_links[at(join.to)] = true;
+    }
+  for (const int part : before.parts)
+    if (loses_links[at(map.routing.site_of_part[at(part)])]) return true;
   std::vector<bool> site_up(at(map.routing.sites), false);
   for (std::size_t part = 0; part < down_parts.size(); ++part)
     if (!down_parts[part]) site_up[at(map.routing.site_of_part[part])] = true;
   constexpr double rounding = 1 + 1e-9;
   for (std::size_t part = 0; part < down_parts.size(); ++part) {
-    if (site_up[at(map.routing.site_of_part[part])]) continue;
+    const std::size_t site = at(map.routing.site_of_part[part]);
+    if (!down_parts[part] || (site_up[site] && !loses_links[site])) continue;
     for (const int from : before.parts)
       for (const int to : before.parts) {
         if (from >= to || is_down(from) || is_down(to)) continue;

@@ -88,7 +88,15 @@ void LossSearch::choose(std::size_t level, std::size_t from, int left) {
   if (level == levels.size()) return look();
   if (left == 0 || from == levels[level].size())
     return choose(level + 1, 0, level + 1 < counts.size() ? counts[level + 1] : 0);
+  // A last choice changes nothing if it touches no manager and no way between them.
+  const bool last = left == 1 && level + 1 == levels.size() && largest_after() >= majority;
+  const std::vector<bool> needed = last ? sides.needed_parts(loss) : std::vector<bool>();
   for (std::size_t i = from; i < levels[level].size() && steps >= 0; ++i) {
+    if (last && levels[level][i].managers.empty() &&
+        std::ranges::none_of(levels[level][i].parts, [&](int part) { return needed[at(part)]; })) {
+      steps -= cost;
+      continue;
+    }
     take(levels[level][i], 1);
     choose(level, i + 1, left - 1);
     take(levels[level][i], -1);

@@ -68,7 +68,7 @@ struct Finder {
         side(sides(site_map.routing, {down_parts, {}})),
         inside{} {
     for (const model::Link& link : all.links)
-      if (link.rtt_ms) inside.emplace(std::minmax(link.from, link.to), *link.rtt_ms);
+      if (link.rtt_ms && map.site_of_place[link.from] == map.site_of_place[link.to]) inside.emplace(std::minmax(link.from, link.to), *link.rtt_ms);
   }
   /// Round trip between two zones of one region.
   double within(model::PlaceIndex a, model::PlaceIndex b, bool& estimated) const {

@@ -50,6 +50,7 @@ bool Sides::unite(int a, int b) {
 const std::vector<int>& Sides::find(const RoutingLoss& loss) {
   assert(loss.parts.empty() || loss.parts.size() == site_of_part_.size());
   std::ranges::fill(above_, -1);
+  forest_.clear();
   for (std::size_t part = 0; part < site_of_part_.size(); ++part)
     if (!is_down(loss.parts, static_cast<int>(part))) above_[at(site_of_part_[part])] = site_of_part_[part];
   auto apart = above_.size() - static_cast<std::size_t>(std::ranges::count(above_, -1));
@@ -58,7 +59,9 @@ const std::vector<int>& Sides::find(const RoutingLoss& loss) {
     if (is_down(loss.links, link) || above_[at(join.from)] < 0 || above_[at(join.to)] < 0) continue;
     if (join.from_part >= 0 && is_down(loss.parts, join.from_part)) continue;
     if (join.to_part >= 0 && is_down(loss.parts, join.to_part)) continue;
-    if (unite(join.from, join.to)) --apart;
+    if (!unite(join.from, join.to)) continue;
+    forest_.push_back(join);
+    --apart;
   }
   int count = 0;
   for (int site = 0; site < static_cast<int>(side_.size()); ++site) {
@@ -80,6 +83,41 @@ int Sides::heaviest(const RoutingLoss& loss, const std::vector<bool>& manager_up
     most = std::max(most, ++managers_[at(side_[at(site_of_part_[at(part)])])]);
   }
   return most;
+}
+
+// Removes leaves without a manager from the forest, until none is left.
+std::vector<bool> Sides::needed_parts(const RoutingLoss& loss) const {
+  std::vector<bool> needed(site_of_part_.size(), false), removed(forest_.size(), false);
+  std::vector<int> degree(side_.size(), 0);
+  std::vector<std::size_t> joins(side_.size(), 0);  // their numbers XORed: for a leaf, its one join
+  const auto count = [&](std::size_t join, int by) {
+    for (const int site : {forest_[join].from, forest_[join].to}) {
+      degree[at(site)] += by;
+      joins[at(site)] ^= join;
+    }
+  };
+  for (std::size_t join = 0; join < forest_.size(); ++join) count(join, 1);
+  for (const int part : part_of_manager_) {
+    needed[at(part)] = true;
+    degree[at(site_of_part_[at(part)])] += 2;
+  }
+  for (std::size_t first = 0; first < degree.size(); ++first)
+    for (std::size_t site = first; degree[site] == 1;) {
+      const std::size_t join = joins[site];
+      removed[join] = true;
+      count(join, -1);
+      site = at(forest_[join].from + forest_[join].to) - site;
+    }
+  std::vector<int> any_up(side_.size(), 0);
+  for (int part = 0; part < std::ssize(site_of_part_); ++part)
+    if (!is_down(loss.parts, part)) any_up[at(site_of_part_[at(part)])] = part;
+  for (std::size_t i = 0; i < forest_.size(); ++i) {
+    if (removed[i]) continue;
+    const Join& join = forest_[i];
+    needed[at(join.from_part < 0 ? any_up[at(join.from)] : join.from_part)] = true;
+    needed[at(join.to_part < 0 ? any_up[at(join.to)] : join.to_part)] = true;
+  }
+  return needed;
 }
 
 std::vector<int> sides(const Routing& routing, const RoutingLoss& loss) { return Sides(routing).find(loss); }

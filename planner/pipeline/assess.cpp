@@ -195,7 +195,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
     std::ranges::move(rules::silence(report.findings, each.file, each.allowances, facts.today),
                       std::back_inserter(allowed));
   if (ask.stack && compose.empty()) {
-    StackJudged judged = judge_stack(report, comments, inputs.size);
+    StackJudged judged = judge_stack(report, comments, inputs.size, !ask.findings);
     compose = std::move(judged.refused);
     std::ranges::move(judged.kept, std::back_inserter(report.findings));
     std::ranges::move(judged.allowed, std::back_inserter(allowed));

@@ -23,6 +23,6 @@ std::vector<stackfile::StackFile> comments_of(const model::ComposeSource& source
 /// silence it. Empty for a plan without a Swarm or with placeholder services. `size_of` finds files of secrets and
 /// configs that are absent.
 StackJudged judge_stack(const report::Report& report, const std::vector<stackfile::StackFile>& comments,
-                        const model::FileSize& size_of = {});
+                        const model::FileSize& size_of = {}, bool only_refused = false);
 
 }  // namespace planner::pipeline

@@ -53,8 +53,7 @@ void restart(State& state, TaskIndex index) {
 
 /// Removes tasks from a node that is down or drained. Tasks of a global service are not replaced elsewhere.
 void leave(State& state, NodeIndex node) {
-  const std::vector<TaskIndex> tasks = state.uses[node].tasks;
-  for (const TaskIndex task : tasks)
+  for (const TaskIndex task : tasks_on(state, node))
     if (state.tasks[task].wanted) restart(state, task);
   for (const TaskIndex task : state.preassigned)
     if (state.tasks[task].slot == node.value()) restart(state, task);

@@ -78,7 +78,15 @@ void release(State& state, TaskIndex index) {
   take(state, task, -1);
   NodeUse& here = state.uses[*task.node];
   drop_ports(here, state.layout->services[task.service]);
-  std::erase(here.tasks, index);
+  if (2 * ++here.released <= here.tasks.size()) return;  // erasing each at once would be quadratic
+  here.tasks = tasks_on(state, *task.node);
+  here.released = 0;
+}
+
+std::vector<TaskIndex> tasks_on(const State& state, NodeIndex node) {
+  std::vector<TaskIndex> tasks = state.uses[node].tasks;
+  std::erase_if(tasks, [&](TaskIndex task) { return !state.tasks[task].holds || state.tasks[task].node != node; });
+  return tasks;
 }
 
 bool runs(const Task& task) { return task.wanted && task.holds; }

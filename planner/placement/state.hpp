@@ -46,7 +46,8 @@ struct NodeUse {
   std::int64_t nano_cpus = 0, memory = 0;  // free
   std::vector<std::int64_t> generic;       // free, in the order of Node::generic
   std::vector<HostPort> ports;             // in use
-  std::vector<TaskIndex> tasks;            // wanted or still using resources
+  std::vector<TaskIndex> tasks;            // read by tasks_on
+  std::size_t released = 0;  // of these, the ones that are gone
 };
 
 struct ServiceState {
@@ -87,6 +88,9 @@ void abandon(State& state, TaskIndex task);
 
 /// The task has stopped and frees its resources.
 void release(State& state, TaskIndex task);
+
+/// The tasks that use resources of the node, oldest first.
+std::vector<TaskIndex> tasks_on(const State& state, NodeIndex node);
 
 /// Running, as far as Swarm knows: wanted, and on a node.
 bool runs(const Task& task);

@@ -105,6 +105,7 @@ void record(OverlapSearch& search, const Union& now) {
 
 // Returns the managers lost after adding the `left` largest gains.
 int best_reach(const Union& now, std::vector<int> gains, int left) {
+  if (left == 1) return std::accumulate(gains.begin(), gains.end(), 0, [](int a, int b) { return std::max(a, b); }) + now.lost;
   const auto taken = static_cast<std::ptrdiff_t>(std::min(at(left), gains.size()));
   std::partial_sort(gains.begin(), gains.begin() + taken, gains.end(), std::greater<>());
   return std::accumulate(gains.begin(), gains.begin() + taken, now.lost);
@@ -115,8 +116,8 @@ bool grow(OverlapSearch& search, const Union& now, std::size_t from, int left) {
   const auto words = static_cast<std::int64_t>(now.once.size());
   search.steps -= static_cast<std::int64_t>(search.bits.size() - from) * words;
   if (search.steps < 0) return false;
-  std::vector<int> gains;
-  for (std::size_t i = from; i < search.bits.size(); ++i) gains.push_back(count_outside(search.bits[i], now.once));
+  std::vector<int> gains(search.bits.size() - from);
+  for (std::size_t i = 0; i < gains.size(); ++i) gains[i] = count_outside(search.bits[from + i], now.once);
   int reach = std::accumulate(gains.begin(), gains.end(), now.lost);  // with all domains from the present one on
   if (reach < search.fatal) return true;
   if (best_reach(now, gains, left) < search.fatal) {

@@ -211,6 +211,10 @@ std::vector<text::Finding> check_unused(const Facts& facts, std::span<const Allo
 
 std::vector<text::Finding> check_alone(const Facts& facts) { return run(OnFiles{facts}, looks_at_files_alone); }
 
+std::vector<text::Finding> check_refused(const Facts& facts) {
+  return run(OnFiles{facts}, [](const Rule& rule) { return rule.refused && looks_at_files_alone(rule); });
+}
+
 Checked check_files(const Facts& facts) { return on_files(facts, any_rule, same_wherever); }
 
 Checked check_practice(const Facts& facts) { return on_files(facts, is_practice, is_practice); }

@@ -128,6 +128,9 @@ std::vector<text::Finding> check_alone(const Facts& facts);
 /// The findings of one rule on StackFile or FileAndLayout, without a layout.
 std::vector<text::Finding> check_file(const Rule& rule, const stackfile::StackFile& stack);
 
+/// Like check_alone, for the rules that are `refused`.
+std::vector<text::Finding> check_refused(const Facts& facts);
+
 /// Like check_alone, for the rules that are `running`.
 std::vector<text::Finding> check_running(const Facts& facts);
 
