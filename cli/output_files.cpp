@@ -3,6 +3,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -122,6 +123,8 @@ struct Temporary {
   }
 };
 
+std::string own_copy_of(const std::string& path) { return fmt::format("{}.swarmplan-{}", path, getpid()); }
+
 /// For a pipe, a terminal or a device, which is no file to replace.
 void write_into(const std::string& path, const std::string& content) {
   OpenFile file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
@@ -130,6 +133,9 @@ void write_into(const std::string& path, const std::string& content) {
 
 /// Replaces the content, not the file: for a file that has other names too, or an owner that a new file could not have.
 void overwrite(const std::string& path, const std::string& content, Temporary& copy) {
+  std::string lasting = own_copy_of(path);  // no later run may replace the only whole text
+  if (rename(copy.path.c_str(), lasting.c_str()) != 0) fail(path, "cannot be written");
+  copy.path = std::move(lasting);
   OpenFile file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
   if (file.number < 0) fail(path, "cannot be written");
   if (write_all(file.number, content) && ftruncate(file.number, static_cast<off_t>(content.size())) == 0 &&
@@ -188,7 +194,11 @@ void write_file(const std::string& path, const std::string& content, bool execut
       replace ? fs::canonical(path, failed) : fs::path(path);  // a link stays, what it points to changes
   const std::string target = failed ? path : real.string();
   const std::optional<struct stat> old = replace ? look_at(target) : std::nullopt;
-  Temporary temporary{fmt::format("{}.swarmplan-{}", target, getpid())};
+  // Whoever has the folder's lock uses one name, and so replaces what a killed run left.
+  const OpenFile folder(open((fs::path(target).parent_path() / ".").c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
+  const bool alone = folder.number >= 0 && flock(folder.number, LOCK_EX | LOCK_NB) == 0;
+  Temporary temporary{alone ? target + ".swarmplan-new" : own_copy_of(target)};
+  unlink(temporary.path.c_str());
   const struct stat fresh = put(temporary.path, content, {.executable = executable}, old, path);
   if (old && (old->st_nlink > 1 || ((old->st_uid != fresh.st_uid || old->st_gid != fresh.st_gid) &&
                                     chown(temporary.path.c_str(), old->st_uid, old->st_gid) != 0)))

@@ -99,6 +99,17 @@ std::string message_line(std::string_view line) {
   return std::string(line);
 }
 
+std::string with_visible_controls(std::string_view text) {
+  std::string shown;
+  while (!text.empty()) {
+    const planner::text::VisibleCharacter next = planner::text::visible_character(text, 0);
+    const bool layout = text.front() == '\n' || text.front() == '\t' || text.starts_with("\r\n");
+    shown += layout ? text.substr(0, 1) : next.text;
+    text.remove_prefix(next.bytes);
+  }
+  return shown;
+}
+
 }  // namespace
 
 bool wants_colour(const char* no_color, const char* force_color, bool terminal) {
@@ -125,6 +136,9 @@ std::string coloured(std::string_view text, Look look) {
 }
 
 void print(Streams& streams, std::string_view text, Look look) {
+  // `fmt` and diffs copy a file's own lines: a pipe gets their bytes, a terminal shows them.
+  const std::string shown = streams.columns_out ? with_visible_controls(text) : std::string();
+  if (streams.columns_out) text = shown;
   if (streams.colour_out)
     streams.out << coloured(text, look);
   else
