@@ -16,4 +16,12 @@ constexpr double kOwnWorkMs = 50;
 // Calls that a manager passes on to the leader for `docker service update --detach NAME`.
 constexpr double kServiceUpdateCalls = 4;
 
+// A manager that joins: round trips to the leader until it is Ready (TLS, its certificate, the Raft log, its session),
+// and the engine's own work.
+constexpr double kJoinTripsLeast = 12, kJoinTripsMost = 60;
+constexpr double kJoinWorkMs = 1500;
+
+// From an election until the first change: round trips for the votes, and for the new leader's own changes.
+constexpr double kTakeOfficeTrips = 25;
+
 }  // namespace planner::docker

@@ -7,6 +7,7 @@
 #include "planner/docker/duration.hpp"
 #include "planner/docker/timing.hpp"
 #include "planner/drills/booted.hpp"
+#include "planner/links/round_trips.hpp"
 
 namespace planner::drills {
 namespace {
@@ -20,7 +21,9 @@ std::optional<double> read_percent(std::string_view value) {
 }
 
 /// Lost packets never are: TCP may lose the same one many times. A shorter heartbeat than Swarm's was not tried.
-bool is_harmless(const PoorLink& link, const model::Network& network) {
+bool is_harmless(const PoorLink& link, const model::Cluster& cluster) {
+  const model::Network& network = cluster.network;
+  if (links::has_link_quality(cluster)) return false;
   if (network.dispatcher_heartbeat && network.dispatcher_heartbeat->seconds < docker::kDispatcherHeartbeat)
     return false;
   return link.rtt_ms && *link.rtt_ms <= docker::kHarmlessRttMs;
@@ -62,7 +65,7 @@ PoorLink place_poor_link(PoorLink link, const model::Cluster& booted, const std:
     for (const std::size_t a : here)
       for (const std::size_t b : there) link.zones.emplace_back(a, b);
   }
-  link.effect = is_harmless(link, booted.network) ? LinkEffect::none : spared ? LinkEffect::nodes : LinkEffect::unknown;
+  link.effect = is_harmless(link, booted) ? LinkEffect::none : spared ? LinkEffect::nodes : LinkEffect::unknown;
   return link;
 }
 

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/model/link.hpp"
 #include "planner/model/topology.hpp"
 #include "planner/text/index.hpp"
 
@@ -97,11 +98,18 @@ struct Drill {
   std::optional<PoorLink> link = {};  // of slow, lossy and flap
 };
 
+/// The links from one zone to another, taken together.
+struct ZoneWay {
+  model::LinkQuality quality;
+  int narrowest = 0;  // a number for its narrowest link and the direction; such ways share the bandwidth
+};
+
 /// Round trips between zones.
 struct ZoneDistances {
   std::vector<std::vector<double>> ms;    // by RehearsalPlan::zones; infinity: no traffic passes
   bool estimated = false;                 // some are estimated from coordinates
   std::vector<std::string> sources = {};  // those that were used of "latency", "links", "coordinates"
+  std::vector<std::vector<ZoneWay>> ways = {};  // as `ms`; empty if no link has loss, jitter or bandwidth
 };
 
 /// Everything that a rehearsal does.

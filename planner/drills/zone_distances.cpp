@@ -15,6 +15,28 @@ std::size_t zone_of(const RehearsalPlan& plan, EngineIndex engine) {
   return static_cast<std::size_t>(std::ranges::find(plan.zones, zone) - plan.zones.begin());
 }
 
+ZoneWay way_along(const model::Cluster& cluster, const std::vector<links::Hop>& hops) {
+  ZoneWay way;
+  for (const links::Hop& hop : hops) {
+    const model::LinkQuality& link = cluster.links[hop.link].quality;
+    way.quality.loss += (1 - way.quality.loss) * link.loss;
+    way.quality.jitter_ms += link.jitter_ms;
+    if (link.mbit == 0 || (way.quality.mbit > 0 && way.quality.mbit <= link.mbit)) continue;
+    way.quality.mbit = link.mbit;
+    way.narrowest = 2 * static_cast<int>(hop.link) + (hop.forward ? 0 : 1);
+  }
+  return way;
+}
+
+std::vector<std::vector<ZoneWay>> ways_between(const model::Cluster& cluster, const links::SiteMap& map, const std::vector<int>& parts) {
+  std::vector<std::vector<ZoneWay>> ways(parts.size());
+  for (const int to : parts) {
+    const std::vector<std::vector<links::Hop>> hops = links::ways_to(cluster, map, to);
+    for (std::size_t from = 0; from < parts.size(); ++from) ways[from].push_back(way_along(cluster, hops[at(parts[from])]));
+  }
+  return ways;
+}
+
 }  // namespace
 
 std::optional<ZoneDistances> distances_between(const model::Cluster& cluster, const std::vector<std::string>& zones) {
@@ -43,6 +65,7 @@ std::optional<ZoneDistances> distances_between(const model::Cluster& cluster, co
   if (from_cells) distances.sources.emplace_back("latency");
   if (others && !cluster.links.empty()) distances.sources.emplace_back("links");
   if (others && trips.estimated) distances.sources.emplace_back("coordinates");
+  if (links::has_link_quality(cluster)) distances.ways = ways_between(cluster, map, parts);
   return distances;
 }
 

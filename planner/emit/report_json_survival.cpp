@@ -82,6 +82,8 @@ Json json_latency(const model::Cluster& cluster, const links::LatencyJudged& jud
          {"change_ms", {{"best", each.best_ms}, {"typical", each.typical_ms}, {"slow", each.slow_ms}}},
          {"service_update_ms",
           {{"best", each.update_best_ms}, {"mean", each.update_mean_ms}, {"worst", each.update_worst_ms}}}});
+  for (const auto& [key, time] : {std::pair("form_s", latency.form), std::pair("elect_s", latency.elect)})
+    json[key] = time ? Json::array({time->least, time->most}) : Json(nullptr);
   json["best_ms"] = latency.best_ms;
   json["mean_ms"] = latency.mean_ms;
   json["worst_ms"] = latency.worst_ms;

@@ -122,6 +122,9 @@ model::Link model_of(const LinkSpec& spec) {
   model::Link link;
   link.where = spec.where;
   if (spec.rtt_ms.size() == 1) link.rtt_ms = spec.rtt_ms[0].value;
+  if (spec.loss) link.quality.loss = spec.loss->value;
+  if (spec.jitter_ms) link.quality.jitter_ms = spec.jitter_ms->value;
+  if (spec.mbit) link.quality.mbit = spec.mbit->value;
   if (spec.mtu) link.mtu = static_cast<int>(spec.mtu->value);
   if (spec.p) link.p = spec.p->value;
   if (spec.mtbf && spec.mttr) link.p = spec.mttr->value / (spec.mtbf->value + spec.mttr->value);

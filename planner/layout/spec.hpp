@@ -93,6 +93,7 @@ struct LinkSpec {
   Text from;
   Numbers rtt_ms;
   Integer mtu;
+  Number loss, jitter_ms, mbit;
   Number p, mtbf, mttr;
 };
 

@@ -15,6 +15,7 @@
 #include <cmath>
 
 #include "planner/docker/distance_limits.hpp"
+#include "planner/docker/timing.hpp"
 
 namespace planner::links {
 
@@ -25,6 +26,22 @@ ChangeTimes change_times(double commit_ms, double to_leader_ms) {
   const double messages = std::ceil(2 * docker::kFullQueueRttMs / (docker::kFullQueueRttMs - commit_ms));
   times.in_a_row_ms = std::max(times.slow_ms, messages * commit_ms + docker::kOwnWorkMs);
   return times;
+}
+
+std::optional<Seconds> time_to_form(std::span<const double> to_first_ms) {
+  double least_ms = 0, most_ms = 0;
+  for (const double ms : to_first_ms) {
+    if (ms >= docker::kFullQueueRttMs) return std::nullopt;
+    least_ms += docker::kJoinTripsLeast * ms;
+    most_ms += docker::kJoinTripsMost * ms + docker::kJoinWorkMs;
+  }
+  return Seconds{std::floor(least_ms / 1000), std::ceil(most_ms / 1000)};
+}
+
+// The followers count ticks of a second from the leader's last message, which it sent up to a tick before its end.
+std::optional<Seconds> time_to_elect(double longest_ms) {
+  if (longest_ms >= docker::kFullQueueRttMs) return std::nullopt;
+  return Seconds{docker::kElectionLeast - 2, std::ceil(docker::kElectionMost + (docker::kTakeOfficeTrips * longest_ms + docker::kOwnWorkMs) / 1000)};
 }
 
 }  // namespace planner::links

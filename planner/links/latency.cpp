@@ -233,6 +233,16 @@ std::vector<Operator> operators_of(const Neighbours& neighbours, const std::vect
   return operators;
 }
 
+void time_membership(const SiteMap& map, const Neighbours& neighbours, Latency& latency) {
+  const std::vector<int>& parts = map.routing.part_of_manager;
+  std::vector<double> to_first;
+  for (const int part : parts) to_first.push_back(neighbours.trips.ms[at(parts.front())][at(part)]);
+  latency.form = time_to_form(to_first);
+  double longest = 0;
+  for (std::size_t i = 0; i < neighbours.parts.size(); ++i) longest = std::max(longest, neighbours.ms(i, neighbours.nearest[i].back()));
+  if (parts.size() >= 3) latency.elect = time_to_elect(longest);
+}
+
 }  // namespace
 
 std::optional<SlowLeader> slowest_leader(const model::Cluster& cluster, const SiteMap& map, const std::vector<bool>& up,
@@ -255,6 +265,7 @@ LatencyJudged judge_latency(const model::Cluster& cluster, const SiteMap& map,
   if (!judge_leaders(map, neighbours, count, quorum::majority_of(static_cast<int>(managers.size())), latency))
     return {std::nullopt, "the round trip from some managers to a majority is not known"};
   find_longest(cluster, map, neighbours, latency);
+  time_membership(map, neighbours, latency);
   latency.operators = operators_of(neighbours, latency.leaders, static_cast<int>(managers.size()));
   AfterLoss after{cluster, map, managers, neighbours, steps, {}, {}};
   for (const Loss& loss : single_losses_of(cluster, map, managers)) after.judge(loss);

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/links/change_times.hpp"
 #include "planner/links/site_map.hpp"
 #include "planner/model/cluster.hpp"
 
@@ -42,6 +43,8 @@ struct Latency {
   double longest_rtt_ms = 0;                   // between a zone with managers and any zone with nodes of the Swarm
   model::PlaceIndex longest_from{}, longest_to{};
   std::vector<Operator> operators;  // quickest updates first; zones with a known round trip to every manager
+  std::optional<Seconds> form = {};  // from the first manager of the plan
+  std::optional<Seconds> elect = {};  // also nullopt if the quorum is lost with the leader
 };
 
 struct LatencyJudged {

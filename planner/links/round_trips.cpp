@@ -124,6 +124,37 @@ RoundTrips round_trips(const model::Cluster& cluster, const SiteMap& map, const 
   return result;
 }
 
+std::vector<std::vector<Hop>> ways_to(const model::Cluster& cluster, const SiteMap& map, int to) {
+  constexpr double hop_ms = 1e-6, last_choice_ms = 1e7;  // every hop must come nearer
+  WeightedLinks links = weigh(cluster, map, MeasuredRtts(cluster), std::vector<bool>(map.part_places.size(), false));
+  for (double& weight : links.weights) weight = std::min(weight, last_choice_ms) + hop_ms;
+  const int goal = map.routing.site_of_part[at(to)];
+  const std::vector<double> left = graph::shortest_paths(links.graph, links.weights, goal);
+  const std::vector<int> link_of_edge = graph_of(map.routing).link_of_edge;
+  std::map<int, std::pair<Hop, int>> next;  // by site
+  for (std::size_t i = 0; i < links.weights.size(); ++i) {
+    const auto [a, b] = links.graph.edges[i];
+    const bool forward = left[at(b)] < left[at(a)];
+    const int far = forward ? a : b, near = forward ? b : a;
+    if (left[at(near)] < left[at(far)] && left[at(near)] + links.weights[i] <= left[at(far)])
+      next.try_emplace(far, Hop{map.link_of[at(link_of_edge[i])], forward}, near);
+  }
+  std::vector<std::vector<Hop>> ways(map.part_places.size());
+  for (std::size_t part = 0; part < ways.size(); ++part)
+    for (auto hop = next.find(map.routing.site_of_part[part]); hop != next.end(); hop = next.find(hop->second.second))
+      ways[part].push_back(hop->second.first);
+  for (std::size_t i = 0; i < cluster.links.size(); ++i) {  // between zones of one region
+    const int a = map.part_of_place[cluster.links[i].from], b = map.part_of_place[cluster.links[i].to];
+    const int other = a == b ? -1 : a == to ? b : b == to ? a : -1;
+    if (other >= 0 && map.routing.site_of_part[at(other)] == goal && ways[at(other)].empty()) ways[at(other)] = {{i, b == to}};
+  }
+  return ways;
+}
+
+bool has_link_quality(const model::Cluster& cluster) {
+  return std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.quality != model::LinkQuality{}; });
+}
+
 bool knows_round_trips(const model::Cluster& cluster) {
   return !cluster.measured_rtts.empty() ||
          std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.rtt_ms.has_value(); }) ||

@@ -18,6 +18,18 @@ struct RoundTrips {
 RoundTrips round_trips(const model::Cluster& cluster, const SiteMap& map, const std::vector<int>& from,
                        const std::vector<bool>& down_parts);
 
+/// A link on a way.
+struct Hop {
+  std::size_t link = 0;  // index in Cluster::links
+  bool forward = true;   // from its `from` to its `to`
+};
+
+/// By part: the links on its shortest way to the part `to`; none if there is no way. A link without a known round trip is the last choice.
+std::vector<std::vector<Hop>> ways_to(const model::Cluster& cluster, const SiteMap& map, int to);
+
+/// Returns whether some link states loss, jitter or bandwidth.
+bool has_link_quality(const model::Cluster& cluster);
+
 /// Returns whether the spec has any data for round-trip times.
 bool knows_round_trips(const model::Cluster& cluster);
 

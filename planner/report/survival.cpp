@@ -8,6 +8,7 @@
 #include "planner/docker/timing.hpp"
 #include "planner/failure/failover.hpp"
 #include "planner/links/change_times.hpp"
+#include "planner/links/round_trips.hpp"
 #include "planner/report/outlook.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/wording.hpp"
@@ -123,8 +124,10 @@ std::optional<Paragraph> latency_paragraph(const rules::Facts& facts) {
   if (latency.worst_after_loss && latency.worst_after_loss->commit_ms > latency.worst_ms)
     text += fmt::format("; {} at worst after losing {}", text::milliseconds(latency.worst_after_loss->commit_ms),
                         latency.worst_after_loss->lost);
-  return Paragraph{text + "." + in_a_row(latency.worst_ms) + (latency.estimated ? " Estimated from coordinates." : ""),
-                   "Latency.", "", 0};
+  text += "." + in_a_row(latency.worst_ms);
+  if (latency.estimated) text += " Estimated from coordinates.";
+  if (links::has_link_quality(facts.cluster)) text += " Loss, jitter and bandwidth are not counted; a rehearsal shows them.";
+  return Paragraph{text, "Latency.", "", 0};
 }
 
 std::optional<Paragraph> chance_paragraph(const rules::Facts& facts) {
