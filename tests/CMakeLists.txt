@@ -15,14 +15,22 @@ target_compile_definitions(unit_tests PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 precompile(unit_tests ${PRECOMPILED} <filesystem> <fstream> <random> <sstream>
   <doctest/doctest.h>)
 # In parts of about the same length, so that they may run side by side; the last takes what no other names.
-set(UNIT_ROOMS emit quorum rules stackfile)
+set(UNIT_ROOMS chance cli edges emit failure fuzz golden links quorum stackfile)
 foreach(room ${UNIT_ROOMS})
-  add_test(NAME unit_${room} COMMAND unit_tests -sf=*tests/${room}/*)
-  list(APPEND UNIT_OTHERS *tests/${room}/*)
+  add_test(NAME unit_${room} COMMAND unit_tests -sf=*tests/${room}*)
+  list(APPEND UNIT_OTHERS *tests/${room}*)
 endforeach()
 list(JOIN UNIT_OTHERS "," UNIT_OTHERS)
 add_test(NAME unit_others COMMAND unit_tests -sfe=${UNIT_OTHERS})
-set_tests_properties(unit_emit unit_quorum unit_rules unit_stackfile unit_others PROPERTIES COST 1000 FAIL_REGULAR_EXPRESSION "test cases: +0 ")
+list(TRANSFORM UNIT_ROOMS PREPEND unit_)
+set_tests_properties(${UNIT_ROOMS} unit_others PROPERTIES COST 1000 FAIL_REGULAR_EXPRESSION "test cases: +0 ")
+
+# A program that prints what the planner computes, for an oracle or a benchmark. Arguments as of add_executable.
+function(add_planner_program name)
+  add_executable(${name} ${ARGN})
+  target_link_libraries(${name} PRIVATE planner own_warnings third_party nlohmann_json::nlohmann_json)
+  target_precompile_headers(${name} REUSE_FROM planner_text)
+endfunction()
 
 # Writing with failures injected: it defines the C library's calls itself, so the program is its own.
 add_executable(output_failures tests/cli/output_failures.cpp)
@@ -33,6 +41,7 @@ add_test(NAME output_failures COMMAND output_failures)
 # add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [AGAIN] [COST number])
 # A test that asks something which is not ours, and may be absent: then it is skipped, loudly, and in CI it fails
 # (tests/oracle). ENGINE: it starts Docker engines; NEWER: the newer one, in NEWER_ENGINE; CLIENT: it asks docker's client.
+# COST: the higher, the earlier it starts.
 # AGAIN: it repeats on one engine what another test shows on the other; only `./dev test engines` runs it.
 # The newer engine is one for all presets, for it may have to be downloaded.
 set(NEWER_ENGINE ${CMAKE_SOURCE_DIR}/build/newer_engine)
@@ -79,17 +88,17 @@ foreach(test deploy restart_attempts)
   add_oracle_test(NAME ${test}_on_newer_engine NEWER COMMAND ${SWARM}/${test}_on_engine ${NEWER_ENGINE})
 endforeach()
 add_oracle_test(NAME deploy_differs_on_engine ENGINE COMMAND ${SWARM}/deploy_on_engine system differing)
-add_oracle_test(NAME simulate_on_engines ENGINE
+add_oracle_test(NAME simulate_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/simulate_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/simulate.toml)
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
-add_oracle_test(NAME snapshot_on_engines ENGINE COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan>)
-add_oracle_test(NAME snapshot_on_newer_engines NEWER
+add_oracle_test(NAME snapshot_on_engines ENGINE COST 2000 COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME snapshot_on_newer_engines NEWER COST 2000
   COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 # Between the two, the engine of Debian's stable release.
 set(STABLE_ENGINE ${CMAKE_SOURCE_DIR}/build/stable_engine)
 add_oracle_test(NAME stable_engine ENGINE COMMAND ${SWARM}/newer_engine ${STABLE_ENGINE} trixie 26)
-add_oracle_test(NAME snapshot_on_stable_engines ENGINE
+add_oracle_test(NAME snapshot_on_stable_engines ENGINE COST 2000
   COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan> ${STABLE_ENGINE})
 set_tests_properties(stable_engine PROPERTIES FIXTURES_SETUP stable_engine)
 set_tests_properties(snapshot_on_stable_engines PROPERTIES FIXTURES_REQUIRED stable_engine)
@@ -99,13 +108,13 @@ add_oracle_test(NAME firewall_in_namespaces ENGINE
   COMMAND ${CMAKE_SOURCE_DIR}/tests/network/firewall_in_namespaces $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME haproxy_in_namespaces ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/network/haproxy_in_namespaces
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples/balanced.toml)
-add_oracle_test(NAME dns_on_servers ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/geodns/dns_on_servers
+add_oracle_test(NAME dns_on_servers ENGINE COST 2000 COMMAND ${CMAKE_SOURCE_DIR}/tests/geodns/dns_on_servers
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/world.toml)
 
 # Rehearsals, one of them with a prediction that is made wrong.
 add_executable(wrong_prediction EXCLUDE_FROM_ALL tests/cli/rehearse/wrong_prediction.cpp)
 target_link_libraries(wrong_prediction PRIVATE cli own_warnings)
-add_oracle_test(NAME rehearse_on_engines ENGINE
+add_oracle_test(NAME rehearse_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/rehearse_on_engines $<TARGET_FILE:swarmplan> $<TARGET_FILE:wrong_prediction>)
 
 add_oracle_test(NAME rehearse_autolocked ENGINE AGAIN COMMAND $<TARGET_FILE:swarmplan> rehearse ${SWARM}/rehearse_locked.toml)
@@ -114,15 +123,14 @@ add_oracle_test(NAME rehearse_autolocked ENGINE AGAIN COMMAND $<TARGET_FILE:swar
 add_executable(steered_switch EXCLUDE_FROM_ALL tests/distance/steered_switch.cpp cli/rehearse/packet_switch.cpp)
 target_include_directories(steered_switch PRIVATE ${CMAKE_SOURCE_DIR})
 target_link_libraries(steered_switch PRIVATE planner_text third_party own_warnings)
-add_oracle_test(NAME distance_on_engines ENGINE
+add_oracle_test(NAME distance_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/distance_on_engines $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas/rehearse.schema.json)
 
-add_oracle_test(NAME rehearse_network ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/network/rehearse_network
+add_oracle_test(NAME rehearse_network ENGINE COST 2000 COMMAND ${CMAKE_SOURCE_DIR}/tests/network/rehearse_network
   $<TARGET_FILE:swarmplan> $<TARGET_FILE:wrong_prediction>)
 
 # The chance of a loss against SCRAM, a tool for fault trees.
-add_executable(print_loss tests/chance/print_loss.cpp)
-target_link_libraries(print_loss PRIVATE planner own_warnings)
+add_planner_program(print_loss tests/chance/print_loss.cpp)
 # Debian's own interpreter: it is the one that sees Debian's python3-jsonschema and python3-yaml.
 set(PYTHON /usr/bin/python3 -B)
 add_oracle_test(NAME scram
@@ -133,27 +141,23 @@ add_oracle_test(NAME dns_provider_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/te
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/providers.toml)
 
 # report.json against its schema.
-add_executable(report_samples tests/layout.cpp tests/emit/report_samples.cpp)
-target_link_libraries(report_samples PRIVATE planner own_warnings)
+add_planner_program(report_samples tests/layout.cpp tests/emit/report_samples.cpp)
 add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/report_schema_test.py
   $<TARGET_FILE:report_samples> ${CMAKE_SOURCE_DIR}/schemas/report.schema.json)
 # Diagrams before an XML parser, a real font's metrics, and Graphviz.
 add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/diagrams_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-add_executable(print_yaml tests/emit/print_yaml.cpp)
-target_link_libraries(print_yaml PRIVATE planner own_warnings)
+add_planner_program(print_yaml tests/emit/print_yaml.cpp)
 add_oracle_test(NAME yaml_readers
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/yaml_readers_test.py $<TARGET_FILE:print_yaml>)
 
 # The table of compose keys before docker's own client.
-add_executable(print_compose_keys tests/swarm/print_compose_keys.cpp)
-target_link_libraries(print_compose_keys PRIVATE planner own_warnings)
+add_planner_program(print_compose_keys tests/swarm/print_compose_keys.cpp)
 add_oracle_test(NAME compose_keys_on_client CLIENT
   COMMAND ${PYTHON} ${SWARM}/compose_keys_on_client.py $<TARGET_FILE:print_compose_keys>)
 
 # What the scheduler's model foretells for a case: for tests on real engines, and for the eye.
-add_executable(foretell EXCLUDE_FROM_ALL tests/placement/foretell.cpp)
-target_link_libraries(foretell PRIVATE planner own_warnings third_party nlohmann_json::nlohmann_json)
+add_planner_program(foretell EXCLUDE_FROM_ALL tests/placement/foretell.cpp)
 # The same cases on a Swarm: a few random ones, and those made for a question. More, of another seed:
 # tests/swarm/scheduler_on_engines build/release/foretell system 100 7
 set(SCHEDULER_ON_ENGINES ${SWARM}/scheduler_on_engines $<TARGET_FILE:foretell>)
@@ -182,8 +186,7 @@ add_oracle_test(NAME compose_on_client CLIENT COMMAND ${PYTHON} ${CMAKE_SOURCE_D
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/golden)
 
 # The same texts before another parser of TOML, which Python has from 3.11 on.
-add_executable(print_readings tests/layout/print_readings.cpp tests/layout/toml_generator.cpp)
-target_link_libraries(print_readings PRIVATE planner own_warnings third_party)
+add_planner_program(print_readings tests/layout/print_readings.cpp tests/layout/toml_generator.cpp)
 add_oracle_test(NAME tomllib COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/layout/compare_with_tomllib.py $<TARGET_FILE:print_readings>)
 
 # Fuzzers (preset fuzz): each tries one property of tests/fuzz on texts that libFuzzer makes.
@@ -191,6 +194,9 @@ option(SWARMPLAN_FUZZ "Build the fuzzers (clang only)" OFF)
 if(SWARMPLAN_FUZZ)
   foreach(room ${ROOMS} cli)
     target_compile_options(${room} PRIVATE -fsanitize=fuzzer-no-link)
+    if(NOT room MATCHES "yaml|docker|toml_text|layout|live|stackfile|compose|cli")  # only readers compare with the input
+      target_compile_options(${room} PRIVATE -fno-sanitize-coverage=trace-cmp)
+    endif()
   endforeach()
   file(GLOB FUZZER_FILES CONFIGURE_DEPENDS tests/fuzz/*.cpp)
   list(FILTER FUZZER_FILES EXCLUDE REGEX "_test[.]cpp$")
@@ -226,8 +232,7 @@ endif()
 add_test(NAME golden COMMAND ${CMAKE_SOURCE_DIR}/tests/golden/compare $<TARGET_FILE:swarmplan>)
 set_tests_properties(golden PROPERTIES LABELS golden)
 foreach(part capacity cuts dns edges loss partitions placement)
-  add_executable(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)
-  target_link_libraries(bench_${part} PRIVATE planner own_warnings)
+  add_planner_program(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)
 endforeach()
 add_test(NAME bench COMMAND ${CMAKE_SOURCE_DIR}/tests/bench/run $<TARGET_FILE:swarmplan> --smoke)
 set_tests_properties(bench PROPERTIES LABELS bench)

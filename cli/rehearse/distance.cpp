@@ -12,7 +12,8 @@ Passage usual_passage(const planner::drills::RehearsalPlan& plan, std::size_t fr
   if (!std::isfinite(ms)) return {.loss = 1};
   planner::drills::ZoneWay way;
   if (plan.distances && !plan.distances->ways.empty()) way = plan.distances->ways[from][to];
-  return {static_cast<float>(ms / 2), static_cast<float>(way.quality.loss), static_cast<float>(way.quality.jitter_ms / 2), static_cast<float>(way.quality.mbit), way.narrowest};
+  return {static_cast<float>(ms / 2), static_cast<float>(way.quality.loss),
+          static_cast<float>(way.quality.jitter_ms / 2), static_cast<float>(way.quality.mbit), way.narrowest};
 }
 
 PacketSwitch join_zones(const Programs& programs, const planner::drills::RehearsalPlan& plan) {

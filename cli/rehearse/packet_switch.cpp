@@ -43,8 +43,8 @@ struct PacketSwitch::Shared {
   static constexpr std::size_t kSteps = 1000;                 // of a tenth of a millisecond
   std::array<std::atomic<std::uint64_t>, kSteps + 1> late{};  // frames by how late they left; the last: later
   std::atomic<std::uint64_t> lost{0};
-  std::atomic<std::uint64_t> peak{0};        // most frames in one second
-  Setting* passages = nullptr;  // a row for each port
+  std::atomic<std::uint64_t> peak{0};  // most frames in one second
+  Setting* passages = nullptr;         // a row for each port
 };
 
 namespace {

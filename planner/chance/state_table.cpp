@@ -57,10 +57,17 @@ void add_manager(std::vector<double>& table, double p) {
 }
 
 void add_domain(std::vector<double>& table, Managers inside, double p) {
-  for (std::size_t state = 0; state < table.size(); ++state) {
-    if ((state & inside) == inside) continue;
-    table[state | inside] += p * table[state];
-    table[state] *= 1 - p;
+  double* const states = table.data();
+  const std::size_t outside = (table.size() - 1) & ~std::size_t{inside};
+  for (std::size_t others = outside;; others = (others - 1) & outside) {  // every subset
+    double moved = 0;
+    for (Managers own = inside; own != 0;) {
+      own = (own - 1) & inside;
+      moved += states[others | own];
+      states[others | own] *= 1 - p;
+    }
+    states[others | inside] += p * moved;
+    if (others == 0) return;
   }
 }
 
@@ -82,7 +89,8 @@ void add_decisive(const StateTable& table, const Layer& layer, int spare, std::m
     const auto share_of = [&](std::size_t i) { return counts[size[set & up[i]] >= spare] * p[i]; };
     double share = 0;
     std::size_t i = 0;
-    for (; i + 4 <= layer.p.size(); i += 4) share += (share_of(i) + share_of(i + 1)) + (share_of(i + 2) + share_of(i + 3));
+    for (; i + 4 <= layer.p.size(); i += 4)
+      share += (share_of(i) + share_of(i + 1)) + (share_of(i + 2) + share_of(i + 3));
     for (; i < layer.p.size(); ++i) share += share_of(i);
     entry.second += share;
   }
@@ -146,7 +154,9 @@ double loss_in(const StateTable& table, int fatal) { return loss_in(table, fatal
 double loss_in(const StateTable& table, int fatal, int moved, double new_p) {
   const Managers counted = ~(moved < 0 ? Managers{0} : Managers{1} << moved);
   std::array<double, managers_at_most + 1> by_size{};
-  for (std::size_t state = 0; state < table.p.size(); ++state) by_size[table.size[state & counted]] += table.p[state];
+  const std::uint8_t* const size = table.size.data();
+  double* const sums = by_size.data();
+  for (std::size_t state = 0; const double p : table.p) sums[size[state++ & counted]] += p;
   double loss = new_p * by_size[at(fatal - 1)];
   for (int lost = fatal; lost <= table.managers; ++lost) loss += by_size[at(lost)];
   return loss;

@@ -59,7 +59,12 @@ std::string manager_endpoint(std::string_view address) {
 }
 
 std::vector<std::string> force_words(std::string_view address) {
-  return {"docker", "swarm", "init", "--force-new-cluster", "--advertise-addr", manager_endpoint(address.empty() ? "ITS-IP" : address)};
+  return {"docker",
+          "swarm",
+          "init",
+          "--force-new-cluster",
+          "--advertise-addr",
+          manager_endpoint(address.empty() ? "ITS-IP" : address)};
 }
 
 std::string force_command(std::string_view address) { return text::shell_command(force_words(address)); }

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <unordered_map>
 #include <array>
+#include <unordered_map>
 
 #include "planner/docker/compose_key_tables.hpp"
 #include "planner/docker/docker_values.hpp"
@@ -32,12 +32,17 @@ const ComposeKey* find_compose_key(std::string_view path) {
 }
 
 const ComposeKey* find_compose_key(std::string_view parent, std::string_view key) {
-  const std::string prefix = parent.empty() ? std::string() : std::string(parent) + ".";
-  if (key.find_first_of(".*[") == std::string_view::npos)
-    if (const ComposeKey* own = find_compose_key(prefix + std::string(key))) return own;
+  const auto below = [&](std::string_view name) {
+    if (parent.empty()) return find_compose_key(name);
+    fmt::memory_buffer path;
+    for (const std::string_view part : {parent, std::string_view("."), name}) path.append(part);
+    return find_compose_key(std::string_view(path.data(), path.size()));
+  };
+  if (std::ranges::none_of(key, [](char c) { return c == '.' || c == '*' || c == '['; }))
+    if (const ComposeKey* own = below(key)) return own;
   if (key.starts_with("x-"))
-    if (const ComposeKey* extension = find_compose_key(prefix + "x-*")) return extension;
-  return find_compose_key(prefix + "*");
+    if (const ComposeKey* extension = below("x-*")) return extension;
+  return below("*");
 }
 
 Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key) {

@@ -243,8 +243,9 @@ std::vector<std::string> split_template(std::string_view text, char separator) {
 }
 
 std::string escape_dollars(std::string_view text) {
+  if (text.find('$') == std::string_view::npos) return std::string(text);
   std::string result;
-  for (const char c : text) result += c == '$' ? std::string("$$") : std::string(1, c);
+  for (const char c : text) result.append(c == '$' ? 2 : 1, c);
   return result;
 }
 

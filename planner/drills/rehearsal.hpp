@@ -106,9 +106,9 @@ struct ZoneWay {
 
 /// Round trips between zones.
 struct ZoneDistances {
-  std::vector<std::vector<double>> ms;    // by RehearsalPlan::zones; infinity: no traffic passes
-  bool estimated = false;                 // some are estimated from coordinates
-  std::vector<std::string> sources = {};  // those that were used of "latency", "links", "coordinates"
+  std::vector<std::vector<double>> ms;          // by RehearsalPlan::zones; infinity: no traffic passes
+  bool estimated = false;                       // some are estimated from coordinates
+  std::vector<std::string> sources = {};        // those that were used of "latency", "links", "coordinates"
   std::vector<std::vector<ZoneWay>> ways = {};  // as `ms`; empty if no link has loss, jitter or bandwidth
 };
 

@@ -28,11 +28,13 @@ ZoneWay way_along(const model::Cluster& cluster, const std::vector<links::Hop>& 
   return way;
 }
 
-std::vector<std::vector<ZoneWay>> ways_between(const model::Cluster& cluster, const links::SiteMap& map, const std::vector<int>& parts) {
+std::vector<std::vector<ZoneWay>> ways_between(const model::Cluster& cluster, const links::SiteMap& map,
+                                               const std::vector<int>& parts) {
   std::vector<std::vector<ZoneWay>> ways(parts.size());
   for (const int to : parts) {
     const std::vector<std::vector<links::Hop>> hops = links::ways_to(cluster, map, to);
-    for (std::size_t from = 0; from < parts.size(); ++from) ways[from].push_back(way_along(cluster, hops[at(parts[from])]));
+    for (std::size_t from = 0; from < parts.size(); ++from)
+      ways[from].push_back(way_along(cluster, hops[at(parts[from])]));
   }
   return ways;
 }

@@ -49,8 +49,8 @@ Markdown services_without_node(const rules::Facts& facts, const report::Outlook&
     if (!reading.errors.empty()) continue;
     const std::vector<std::string> names = failure::stranded_services(facts.cluster, facts.stack, reading.failure);
     if (!names.empty())
-      text += Markdown("- Without {}, {} cannot run: only nodes there meet the constraints.\n",
-                          markdown_code(lost.id), deployed_names(facts, names));
+      text += Markdown("- Without {}, {} cannot run: only nodes there meet the constraints.\n", markdown_code(lost.id),
+                       deployed_names(facts, names));
   }
   return text.empty() ? "" : text + "\n";
 }

@@ -2,9 +2,9 @@
 // The part of the runbook that follows when one manager leads again: more managers, the services, and new hosts.
 #include <string>
 
+#include "planner/emit/markdown_text.hpp"
 #include "planner/report/outlook.hpp"
 #include "planner/rules/facts.hpp"
-#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 

@@ -9,13 +9,13 @@
 #include "planner/docker/address.hpp"
 #include "planner/emit/dns_provider.hpp"
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/geodns/confidence.hpp"
 #include "planner/geodns/providers.hpp"
 #include "planner/layout/failover_time.hpp"
 #include "planner/text/text_layout.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
-#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -80,8 +80,10 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
     out += fmt::format("\n(counted as clients in {}, where the nearest large city is)", asked.nearest_country);
   if (choices.empty() && !asked.entrances.regions.empty())
     return terminal_lines(out + "\n\nNO ANSWER: residency.users keeps these clients in " +
-           text::join(ids_of(topology, cluster.residency->places), " and ") + ", where no load balancer is up.\n");
-  if (choices.empty()) return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that is up.\n");
+                          text::join(ids_of(topology, cluster.residency->places), " and ") +
+                          ", where no load balancer is up.\n");
+  if (choices.empty())
+    return terminal_lines(out + "\n\nNO ANSWER: no region with a location has a load balancer that is up.\n");
   std::size_t width = 6;
   const std::span shown = std::span(choices).first(std::min(choices.size(), kMostRows));
   for (const geodns::Choice& choice : shown) width = std::max(width, topology.places[region(choice).region].id.size());

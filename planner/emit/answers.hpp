@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/geodns/decision_table.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/geodns/decision_table.hpp"
 
 namespace planner::emit {
 

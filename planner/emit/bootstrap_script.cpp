@@ -29,7 +29,8 @@ void append_machines(Shell& script, const model::Topology& topology, model::Role
         if (run) script += "\n";
         run = pool.availability;
         line_start = script.size();
-        script += Shell("  machines_are {} {}", role == model::Role::manager ? "manager" : "worker", model::name_of(*run));
+        script +=
+            Shell("  machines_are {} {}", role == model::Role::manager ? "manager" : "worker", model::name_of(*run));
       } else if (script.size() - line_start > kWidth) {
         line_start = script.size();
         script += " \\\n   ";
@@ -109,7 +110,7 @@ bool has_manager(const model::Topology& topology) {
 }
 
 Shell refusing(Shell script, std::string_view reason) {
-  script += "printf 'bootstrap.sh: %s\\n' ";
+  script += "# Written by swarmplan.\nprintf 'bootstrap.sh: %s\\n' ";
   script += Shell::of(reason);
   script += " >&2\nexit 2\n";
   return script;

@@ -47,7 +47,7 @@ void draw_place(DotDrawing& drawing, model::PlaceIndex index, int depth) {
     return;
   }
   drawing.text += Dot("{0:{1}}subgraph cluster_{2} {{\n{0:{1}}  graph [label={3}{4}]\n", "", 2 * depth, id,
-                              dot_label({title}), dashed_if(shown.down));
+                      dot_label({title}), dashed_if(shown.down));
   if (const diagram::Shown own = own_nodes(drawing.diagram, index); own.nodes.total() > 0) {
     draw_box(drawing, id, "in no rack", own, depth + 1);
     drawing.box[index] = id;
@@ -103,9 +103,8 @@ void draw_homes(DotDrawing& drawing) {
 void draw_surroundings(DotDrawing& drawing) {
   const diagram::Surroundings around = diagram::surroundings_of(drawing.diagram.cluster);
   const auto station = [&](const std::string& id, const diagram::Station& each) {
-    drawing.text +=
-        Dot("  {} [shape=oval label={}]\n", id,
-                    dot_label(each.words.empty() ? std::vector{each.title} : std::vector{each.title, each.words}));
+    drawing.text += Dot("  {} [shape=oval label={}]\n", id,
+                        dot_label(each.words.empty() ? std::vector{each.title} : std::vector{each.title, each.words}));
     return End{id, ""};
   };
   std::optional<End> last;
@@ -132,15 +131,15 @@ Dot draw_dot(const diagram::Diagram& diagram) {
   DotDrawing drawing{diagram, diagram::readable_depth(topology, kDotPlaces), 0,
                      IndexedVector<model::PlaceIndex, bool>(topology.places.size()),
                      IndexedVector<model::PlaceIndex, std::string>(topology.places.size())};
-  drawing.text = Dot(
-      "digraph {{\n  graph [label={} labelloc=t rankdir=LR compound=true style=rounded fontname=Helvetica]\n"
-      "  node [shape=box style=rounded fontname=Helvetica]\n  edge [fontname=Helvetica]\n",
-      dot_label({diagram.cluster.name, diagram.headline}));
+  drawing.text =
+      Dot("digraph {{\n  graph [label={} labelloc=t rankdir=LR compound=true style=rounded fontname=Helvetica]\n"
+          "  node [shape=box style=rounded fontname=Helvetica]\n  edge [fontname=Helvetica]\n",
+          dot_label({diagram.cluster.name, diagram.headline}));
   for (const model::PlaceIndex place : topology.places.indices())
     if (!topology.places[place].parent) draw_place(drawing, place, 1);
   if (drawing.drawn > kDotPlaces)
     drawing.text += Dot("  more [label={}]\n",
-                                dot_label({fmt::format("and {} places more, not drawn", drawing.drawn - kDotPlaces)}));
+                        dot_label({fmt::format("and {} places more, not drawn", drawing.drawn - kDotPlaces)}));
   draw_connections(drawing);
   draw_homes(drawing);
   draw_surroundings(drawing);

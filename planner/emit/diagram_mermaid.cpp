@@ -36,7 +36,7 @@ void draw_roles(Drawing& drawing, model::PlaceIndex index, int depth) {
                        std::string_view noun, const Mermaid& close) {
     if (own.nodes.*role > 0)
       drawing.text += Mermaid("{}p{}{}{}{}{}\n", in, index.value(), letter, open,
-                                  mermaid_label(count_words(own.up.*role, own.nodes.*role, noun)), close);
+                              mermaid_label(count_words(own.up.*role, own.nodes.*role, noun)), close);
   };
   box(&model::RoleCounts::loadbalancer, "l", "([", "load balancer", "])");
   box(&model::RoleCounts::manager, "m", "{{", "manager", "}}");
@@ -54,13 +54,12 @@ void draw_place(Drawing& drawing, model::PlaceIndex index, int depth) {
   const diagram::Shown& all = drawing.diagram.places[index];
   const bool closed = place.level == drawing.deepest && !place.children.empty();
   if (closed || all.nodes.total() == 0) {
-    drawing.text +=
-        Mermaid("{}p{}[{}]\n", indented(depth), index.value(),
-                    mermaid_label(title_words(drawing.diagram, index), text::join(counts_words(all), ", ")));
+    drawing.text += Mermaid("{}p{}[{}]\n", indented(depth), index.value(),
+                            mermaid_label(title_words(drawing.diagram, index), text::join(counts_words(all), ", ")));
     return;
   }
   drawing.text += Mermaid("{}subgraph p{}[{}]\n", indented(depth), index.value(),
-                              mermaid_label(title_words(drawing.diagram, index)));
+                          mermaid_label(title_words(drawing.diagram, index)));
   draw_roles(drawing, index, depth + 1);
   if (has_children)
     for (model::PlaceIndex child : place.children) draw_place(drawing, child, depth + 1);
@@ -75,8 +74,7 @@ void draw_homes(Drawing& drawing) {
     for (std::size_t rank = 0; rank < places[i].home.size(); ++rank) {
       const std::string words = home_words(drawing.diagram, i, rank);
       if (words.empty() || !drawing.shown[places[i].home[rank]] || ++lines > lines_at_most) continue;
-      drawing.text +=
-          Mermaid("  p{} -. {} .-> p{}\n", i.value(), mermaid_label(words), places[i].home[rank].value());
+      drawing.text += Mermaid("  p{} -. {} .-> p{}\n", i.value(), mermaid_label(words), places[i].home[rank].value());
     }
   }
 }
@@ -91,7 +89,7 @@ void draw_declared(Drawing& drawing) {
   if (drawn > places_at_most)
     drawing.text +=
         Mermaid("  moredomains[{}]\n",
-                    mermaid_label(fmt::format("and {} declared domains more, not drawn", drawn - places_at_most)));
+                mermaid_label(fmt::format("and {} declared domains more, not drawn", drawn - places_at_most)));
 }
 
 /// Users and GeoDNS before the outermost places, the shared database and storage behind them.
@@ -102,8 +100,8 @@ void draw_surroundings(Drawing& drawing) {
   for (const model::PlaceIndex i : places.indices())
     if (!places[i].parent && drawing.shown[i]) outermost.push_back(i);
   const auto station = [&](std::string_view id, const diagram::Station& drawn) {
-    drawing.text += Mermaid(
-        "  {}([{}])\n", id, drawn.words.empty() ? mermaid_label(drawn.title) : mermaid_label(drawn.title, drawn.words));
+    drawing.text += Mermaid("  {}([{}])\n", id,
+                            drawn.words.empty() ? mermaid_label(drawn.title) : mermaid_label(drawn.title, drawn.words));
   };
   std::string last;
   for (std::size_t i = 0; i < around.before.size(); ++i) {

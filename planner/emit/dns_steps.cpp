@@ -31,8 +31,7 @@ Markdown server_files(const model::Cluster& cluster) {
 
 Zone delegation(const geodns::DnsZone& zone) {
   Zone records;
-  for (const geodns::NameServer& server : zone.servers)
-    records += Zone("{}. 3600 NS {}.\n", zone.name, server.name);
+  for (const geodns::NameServer& server : zone.servers) records += Zone("{}. 3600 NS {}.\n", zone.name, server.name);
   for (const geodns::NameServer& server : zone.servers)
     if (!server.address.empty()) records += address_record(server);
   return records;
@@ -112,8 +111,8 @@ Markdown first_check(const model::Cluster& cluster, const geodns::DnsZone* zone)
     const std::vector<std::size_t>& order = zone->orders[country->second];
     const geodns::NameServer& server = zone->servers.front();
     commands += Shell("dig +short +subnet={} @{} {}    # as a client in France: {}\n", sample_network,
-                        Shell::of(server.address.empty() ? server.name : server.address), host,
-                        shell_comment(order.empty() ? "no answer" : zone->regions[order.front()].id));
+                      Shell::of(server.address.empty() ? server.name : server.address), host,
+                      shell_comment(order.empty() ? "no answer" : zone->regions[order.front()].id));
   }
   return "Then ask. The answer is the load balancers that are nearest to you:\n\n" + markdown_commands(commands) + "\n";
 }

@@ -2,8 +2,8 @@
 // What to do with the files for DNS: publish the zone, ask it, and take load balancers out before maintenance.
 #include <string>
 
-#include "planner/rules/facts.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/rules/facts.hpp"
 
 namespace planner::emit {
 

@@ -8,12 +8,12 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/docker/address.hpp"
+#include "planner/emit/csv_text.hpp"
 #include "planner/emit/dns_provider.hpp"
 #include "planner/emit/dns_text.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
 #include "planner/geodns/confidence.hpp"
-#include "planner/emit/csv_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -36,8 +36,8 @@ std::span<const geodns::Choice> first_choices(const geodns::Order& order) {
 JsonText json_answers(const rules::Facts& facts, const geodns::Order& order) {
   JsonText text = "[";
   for (const geodns::Choice& choice : first_choices(order))
-    text += JsonText("{}{{\"place\":{},\"km\":{}}}", text.size() == 1 ? JsonText() : ",",
-                   id_of(facts, choice.entrance), choice.km);
+    text += JsonText("{}{{\"place\":{},\"km\":{}}}", text.size() == 1 ? JsonText() : ",", id_of(facts, choice.entrance),
+                     choice.km);
   return text + "]";
 }
 
@@ -75,18 +75,18 @@ JsonText emit_dns_json(const report::Report& report) {
     return JsonText("  {}: {},\n", key, json_text(value, -1));
   };
   JsonText text = "{\n" + field("names", dns.names) + field("ttl", dns.ttl) + field("failover_s", dns.failover_s) +
-                     field("places", places) + field("without_location", without) +
-                     field("elsewhere", json_ids(facts, facts.dns->elsewhere)) + "  \"countries\": [\n";
+                  field("places", places) + field("without_location", without) +
+                  field("elsewhere", json_ids(facts, facts.dns->elsewhere)) + "  \"countries\": [\n";
   for (const geodns::Row& row : facts.dns->rows) {
     text += JsonText("    {{\"country\":{},\"answers\":{},\"also_nearest\":{},\"sure\":{}}}{}\n", row.country,
-                   json_answers(facts, row.order), json_text(json_ids(facts, row.order.also_nearest), -1),
-                   geodns::is_sure(row.order), &row == &facts.dns->rows.back() ? JsonText() : ",");
+                     json_answers(facts, row.order), json_text(json_ids(facts, row.order.also_nearest), -1),
+                     geodns::is_sure(row.order), &row == &facts.dns->rows.back() ? JsonText() : ",");
   }
   if (facts.dns->networks.empty()) return text + "  ]\n}\n";
   text += "  ],\n  \"networks\": [\n";
   for (const geodns::NetworkRow& row : facts.dns->networks)
-    text += JsonText("    {{\"network\":{},\"answers\":{}}}{}\n", row.name,
-                   json_answers(facts, row.order), &row == &facts.dns->networks.back() ? JsonText() : ",");
+    text += JsonText("    {{\"network\":{},\"answers\":{}}}{}\n", row.name, json_answers(facts, row.order),
+                     &row == &facts.dns->networks.back() ? JsonText() : ",");
   return text + "  ]\n}\n";
 }
 
@@ -96,8 +96,7 @@ Csv emit_dns_csv(const report::Report& report) {
   const auto add = [&](std::string_view clients, const geodns::Order& order) {
     int number = 0;
     for (const geodns::Choice& choice : first_choices(order))
-      text += Csv("{},{},{},{}\n", clients, ++number, id_of(facts, choice.entrance),
-                     choice.km);
+      text += Csv("{},{},{},{}\n", clients, ++number, id_of(facts, choice.entrance), choice.km);
   };
   for (const geodns::Row& row : facts.dns->rows) add(row.country, row.order);
   for (const geodns::NetworkRow& row : facts.dns->networks) add(row.name, row.order);

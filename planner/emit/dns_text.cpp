@@ -78,18 +78,20 @@ std::vector<std::string> dns_head(const rules::Facts& facts, const geodns::DnsZo
   return lines;
 }
 
-Gdnsd GdnsdLanguage::comments(const std::vector<std::string>& lines) { return Gdnsd::unchecked(dns_comments(lines, "#")); }
+Gdnsd GdnsdLanguage::comments(const std::vector<std::string>& lines) {
+  return Gdnsd::unchecked(dns_comments(lines, "#"));
+}
 
 Zone ZoneLanguage::comments(const std::vector<std::string>& lines) { return Zone::unchecked(dns_comments(lines, ";")); }
 
 Zone address_record(const geodns::NameServer& server) {
   return Zone("{}. 3600 {} {}\n", server.name, server.address.find(':') == std::string::npos ? "A" : "AAAA",
-                     server.address);
+              server.address);
 }
 
 Zone zone_head(const geodns::DnsZone& zone) {
   Zone text = Zone("@ {0} SOA {1}. hostmaster.{2}. ( 1 7200 1800 1209600 {0} )\n", kNegativeTtl,
-                                 zone.servers.front().name, zone.name);
+                   zone.servers.front().name, zone.name);
   for (const geodns::NameServer& server : zone.servers) text += Zone("@ 3600 NS {}.\n", server.name);
   for (const geodns::NameServer& server : zone.servers)
     if (!server.address.empty()) text += address_record(server);

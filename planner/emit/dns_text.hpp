@@ -4,9 +4,9 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/emit/quoted.hpp"
 #include "planner/geodns/dns_zone.hpp"
 #include "planner/report/report.hpp"
-#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 

@@ -9,7 +9,8 @@
 namespace planner::emit {
 
 struct DotLanguage {
-  /// For the inside of a label, where Graphviz replaces entities (&lt;) and sequences (\N). https://graphviz.org/docs/attr-types/escString/
+  /// For the inside of a label, where Graphviz replaces entities (&lt;) and sequences (\N).
+  /// https://graphviz.org/docs/attr-types/escString/
   static std::string quote(std::string_view text);
 };
 

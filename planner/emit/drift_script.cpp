@@ -204,7 +204,7 @@ Shell mend_plan(const drift::Drift& drift) {
 
 Shell emit_drift_script(const drift::Drift& drift, const Compared& compared) {
   return Shell("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
-                     shell_comment(compared.cluster), drift.differences.size()) +
+               shell_comment(compared.cluster), drift.differences.size()) +
          mend_head + mend_plan(drift) + mend_main;
 }
 

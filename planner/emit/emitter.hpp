@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/report/report.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/report/report.hpp"
 
 namespace planner::emit {
 
@@ -36,7 +36,7 @@ const Emitter* find_emitter(std::string_view name);
 Terminal emit_report_text(const report::Report& report);
 JsonText emit_report_json(const report::Report& report);
 Markdown emit_report_markdown(const report::Report& report);
-Yaml emit_stack_yaml(const report::Report& report);     // centralized
+Yaml emit_stack_yaml(const report::Report& report);         // centralized
 Terminal emit_stack_changes(const report::Report& report);  // how compose files were changed
 Yaml emit_compose_yaml(const report::Report& report);
 Yaml emit_edge_yaml(const report::Report& report);  // one service host of an edge

@@ -61,8 +61,8 @@ std::vector<AddressSet> address_sets(const model::Cluster& cluster) {
 void append_set(Shell& text, std::string_view name, int family, const std::vector<std::string>& addresses) {
   constexpr std::size_t kWidth = 110;
   if (addresses.empty()) return;
-  text += Shell("  set {}{} {{\n    type ipv{}_addr; flags interval; auto-merge\n    elements = {{", name, family,
-                      family);
+  text +=
+      Shell("  set {}{} {{\n    type ipv{}_addr; flags interval; auto-merge\n    elements = {{", name, family, family);
   std::size_t line_start = text.size() - 16;
   for (std::size_t i = 0; i < addresses.size(); ++i) {
     if (i > 0) text += ",";
@@ -105,8 +105,7 @@ void append_flow(Shell& text, const Flow& flow, const std::vector<AddressSet>& s
   }
 }
 
-void append_flows(Shell& text, const Kind& kind, const std::vector<Flow>& flows,
-                  const std::vector<AddressSet>& sets) {
+void append_flows(Shell& text, const Kind& kind, const std::vector<Flow>& flows, const std::vector<AddressSet>& sets) {
   for (const Flow& flow : flows)
     if (std::ranges::find(flow.to, kind.role) != flow.to.end() && (kind.in_swarm || flow.from != Origin::swarm))
       append_flow(text, flow, sets);

@@ -17,7 +17,8 @@ constexpr int kLeastInterval = 2, kMostInterval = 3600;
 
 Gdnsd list_of(const geodns::DnsZone& zone, const std::vector<std::size_t>& order) {
   Gdnsd list = "[";
-  for (const std::size_t region : order) list += (list.size() > 1 ? ", " : Gdnsd()) + Gdnsd::of(zone.regions[region].id);
+  for (const std::size_t region : order)
+    list += (list.size() > 1 ? ", " : Gdnsd()) + Gdnsd::of(zone.regions[region].id);
   return list + "]";
 }
 
@@ -30,7 +31,9 @@ Gdnsd addresses_in(const geodns::ZoneRegion& region, const geodns::Entrances& en
     if (addresses->empty()) continue;
     std::vector<Gdnsd> list;
     for (const std::string& address : *addresses)
-      list.push_back(weighted ? Gdnsd("lb{} => [{}, {}]", list.size() + 1, address, geodns::weight_of(entrances, address)) : Gdnsd::of(address));
+      list.push_back(weighted
+                         ? Gdnsd("lb{} => [{}, {}]", list.size() + 1, address, geodns::weight_of(entrances, address))
+                         : Gdnsd::of(address));
     if (!text.empty()) text += ", ";
     const Gdnsd all = Gdnsd::join(list, ", ");
     text += weighted ? Gdnsd("{} => {{ {} }}", key, all) : Gdnsd("{} => [{}]", key, all);
@@ -42,11 +45,10 @@ Gdnsd addresses_in(const geodns::ZoneRegion& region, const geodns::Entrances& en
 Gdnsd check_plugin(const geodns::PortCheck& check, const std::string& host, int timeout) {
   if (check.path.empty()) return Gdnsd("plugin => tcp_connect, port => {}", check.port);
   if (!check.https)
-    return Gdnsd("plugin => http_status, port => {}, url_path => {}, vhost => {}, ok_codes => [200, 204]",
-                       check.port, check.path, host);
+    return Gdnsd("plugin => http_status, port => {}, url_path => {}, vhost => {}, ok_codes => [200, 204]", check.port,
+                 check.path, host);
   return Gdnsd("plugin => extmon, cmd => [/usr/bin/curl, -fsk, -o, /dev/null, --max-time, {}, --resolve, {}, {}]",
-                     timeout, fmt::format("{}:{}:%%ITEM%%", host, check.port),
-                     fmt::format("https://{}{}", host, check.path));
+               timeout, fmt::format("{}:{}:%%ITEM%%", host, check.port), fmt::format("https://{}{}", host, check.path));
 }
 
 Gdnsd service_type(const model::Cluster& cluster, const geodns::DnsZone& zone) {
@@ -118,12 +120,11 @@ Zone emit_gdnsd_zone(const report::Report& report) {
   const rules::Facts& facts = report.facts;
   const geodns::DnsZone zone = geodns::make_zone(facts.cluster, *facts.dns, facts.endpoints);
   const int ttl = facts.cluster.dns->ttl;
-  Zone text =
-      Zone("; {}, printed by swarmplan: /etc/gdnsd/zones/{} (gdnsd.conf says how)\n", zone.name, zone.name) +
-      zone_head(zone);
+  Zone text = Zone("; {}, printed by swarmplan: /etc/gdnsd/zones/{} (gdnsd.conf says how)\n", zone.name, zone.name) +
+              zone_head(zone);
   for (const geodns::ZoneRecord& record : zone.records)
     text += Zone("{0}. {1}/{1} DYNA geoip!nearest{2}\n", record.name, ttl,
-                        record.region ? "/" + zone.regions[*record.region].id : "");
+                 record.region ? "/" + zone.regions[*record.region].id : "");
   return text;
 }
 

@@ -165,7 +165,7 @@ void append_haproxy_plan(Shell& script, const model::Cluster& cluster) {
   script += "\nplan() {\n";
   for (const int port : ports.tcp)
     script += Shell("  publish {} {}{}\n", port, port == kHttpPort ? "http" : "tcp",
-                          std::ranges::find(ports.at_edges, port) == ports.at_edges.end() ? Shell() : " edge");
+                    std::ranges::find(ports.at_edges, port) == ports.at_edges.end() ? Shell() : " edge");
   IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> near;
   if (is_decentralized(cluster)) near = taking_over(cluster, regions.balanced);
   for (const model::PlaceIndex i : cluster.topology.places.indices()) {

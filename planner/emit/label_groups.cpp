@@ -55,7 +55,9 @@ void append_pools(Shell& script, const model::Topology& topology, const LabelGro
   for (const model::PoolIndex index : group.pools) {
     const model::Pool& pool = pool_at(topology, index);
     if (!pool.scaling) continue;
-    script += Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)), pool.scaling->min, pool.match);
+    script +=
+        Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)),
+              pool.scaling->min, pool.match);
   }
 }
 

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/topology.hpp"
 #include "planner/emit/shell.hpp"
+#include "planner/model/topology.hpp"
 
 namespace planner::emit {
 

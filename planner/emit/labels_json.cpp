@@ -16,8 +16,7 @@ JsonText object_of(const model::Labels& labels) {
   return json_text(object, -1);
 }
 
-void append_entry(JsonText& text, bool first, std::string_view key, const std::string& name,
-                  const JsonText& labels) {
+void append_entry(JsonText& text, bool first, std::string_view key, const std::string& name, const JsonText& labels) {
   if (!first) text += ",";
   text += JsonText("\n    {{{}: {}, \"labels\": {}}}", key, name, labels);
 }

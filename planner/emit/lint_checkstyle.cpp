@@ -14,10 +14,9 @@ Xml emit_lint_checkstyle(const LintOutput& output) {
       text += Xml("{}  <file name=\"{}\">\n", file == nullptr ? Xml() : "  </file>\n", finding.file);
       file = &finding.file;
     }
-    text +=
-        Xml("    <error line=\"{}\" column=\"{}\" severity=\"{}\" message=\"{}\" source=\"swarmplan.{}\"/>\n",
-                    finding.where.line, finding.where.column, text::name_of(finding.severity),
-                    message_and_help(finding), finding.rule);
+    text += Xml("    <error line=\"{}\" column=\"{}\" severity=\"{}\" message=\"{}\" source=\"swarmplan.{}\"/>\n",
+                finding.where.line, finding.where.column, text::name_of(finding.severity), message_and_help(finding),
+                finding.rule);
   }
   return text + (file == nullptr ? Xml() : "  </file>\n") + "</checkstyle>\n";
 }

@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/text/finding.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/text/finding.hpp"
 
 namespace planner::emit {
 

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "planner/emit/lint_formats.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/text/path.hpp"
-#include "planner/text/visible_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -12,8 +12,8 @@ namespace {
 /// `property`: between the commas before the text, where : and , have a meaning too.
 std::string command_text(std::string_view text, bool property) {
   std::string escaped;
-  for (const char c : text::visible_text(text)) {
-    const bool special = c == '%' || (property && (c == ':' || c == ','));
+  for (const char c : terminal_lines(text).text()) {
+    const bool special = c == '%' || c == '\n' || (property && (c == ':' || c == ','));
     escaped += special ? fmt::format("%{:02X}", static_cast<unsigned char>(c)) : std::string(1, c);
   }
   return escaped;
@@ -34,7 +34,9 @@ struct WorkflowLanguage {
 Workflow emit_lint_github(const LintOutput& output) {
   Workflow text;
   for (const text::Finding& finding : output.findings)
-    text += Workflow("::{} file={},line={},col={},title={}::{}\n", command_of(finding.severity), text::path_from("", finding.file), finding.where.line, finding.where.column, finding.rule, WorkflowLanguage::message(message_and_help(finding)));
+    text += Workflow("::{} file={},line={},col={},title={}::{}\n", command_of(finding.severity),
+                     text::path_from("", finding.file), finding.where.line, finding.where.column, finding.rule,
+                     WorkflowLanguage::message(message_and_help(finding)));
   return text;
 }
 

@@ -3,8 +3,8 @@
 #include <span>
 #include <string>
 
-#include "planner/text/finding.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/text/finding.hpp"
 
 namespace planner::emit {
 

@@ -11,13 +11,12 @@ namespace planner::emit {
 namespace {
 
 Xml case_of(const text::Finding& finding) {
-  const Xml start = Xml("  <testcase classname=\"{}\" name=\"{}:{}: {}\">", finding.file,
-                                        finding.where.line, finding.where.column, finding.rule);
+  const Xml start = Xml("  <testcase classname=\"{}\" name=\"{}:{}: {}\">", finding.file, finding.where.line,
+                        finding.where.column, finding.rule);
   const std::string message = message_and_help(finding);
   if (finding.severity == text::Severity::info)
     return Xml("{}<system-out>{}</system-out></testcase>\n", start, message);
-  return Xml("{}<failure type=\"{}\" message=\"{}\"/></testcase>\n", start, text::name_of(finding.severity),
-                     message);
+  return Xml("{}<failure type=\"{}\" message=\"{}\"/></testcase>\n", start, text::name_of(finding.severity), message);
 }
 
 }  // namespace

@@ -10,11 +10,10 @@ namespace planner::emit {
 Markdown emit_lint_markdown(const LintOutput& output) {
   if (output.findings.empty()) return "swarmplan lint: no findings\n";
   Markdown text = Markdown("swarmplan lint: {}\n\n| severity | where | finding | fix |\n|---|---|---|---|\n",
-                                 text::counted(static_cast<int>(output.findings.size()), "finding"));
+                           text::counted(static_cast<int>(output.findings.size()), "finding"));
   for (const text::Finding& finding : output.findings)
     text += Markdown("| {} | {}:{} | {} ({}) | {} |\n", text::name_of(finding.severity), finding.file,
-                        finding.where.line, finding.message, finding.rule,
-                        finding.help);
+                     finding.where.line, finding.message, finding.rule, finding.help);
   return text;
 }
 

@@ -6,12 +6,12 @@
 #include <map>
 
 #include "planner/emit/excerpt.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/byte_order_mark.hpp"
 #include "planner/text/text_index.hpp"
 #include "planner/text/text_layout.hpp"
 #include "planner/text/visible_text.hpp"
-#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -48,7 +48,7 @@ std::string shown(std::string_view text) {
 }
 
 Terminal excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
-                         std::optional<int> columns) {
+                      std::optional<int> columns) {
   const Excerpt excerpt =
       excerpt_at(index, finding.where, columns ? std::min(page_columns, *columns - 2) : page_columns);
   if (excerpt.line.empty()) return "";
@@ -62,13 +62,15 @@ std::string broken(const std::string& text, std::optional<int> columns) {
 }
 
 Terminal finding_text(const text::Finding& finding, const text::TextIndex* index, const Paint& paint,
-                         std::optional<int> columns) {
+                      std::optional<int> columns) {
   const std::string place = fmt::format("{}:{}:{}:", shown(finding.file), finding.where.line, finding.where.column);
   const std::string severity = fmt::format("{}:", text::name_of(finding.severity));
   const std::string start = place + " " + severity;
   const std::string head =
       broken(fmt::format("{} {} [{}]", start, shown(finding.message), shown(finding.rule)), columns) + "\n";
-  Terminal text = head.starts_with(start) ? paint(bold, place) + " " + paint(colour_of(finding.severity), severity) + terminal_lines(head.substr(start.size())) : terminal_lines(head);
+  Terminal text = head.starts_with(start) ? paint(bold, place) + " " + paint(colour_of(finding.severity), severity) +
+                                                terminal_lines(head.substr(start.size()))
+                                          : terminal_lines(head);
   if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
   if (finding.help.empty()) return text;
   const std::string fix = broken("fix: " + shown(finding.help), columns);
@@ -82,7 +84,7 @@ Terminal link_line(const std::string& name, const Paint& paint) {
       rule == nullptr ? std::string_view::npos : rule->why.find("https://", rule->why.find("Source"));
   if (begin == std::string_view::npos) return "";
   return Terminal("  {} {}\n", paint(bold, "see:"),
-                     rule->why.substr(begin, rule->why.find_first_of(" ,;\n", begin) - begin));
+                  rule->why.substr(begin, rule->why.find_first_of(" ,;\n", begin) - begin));
 }
 
 std::string summary(std::span<const text::Finding> findings, int allowed) {
@@ -117,7 +119,7 @@ struct Indices {
 }  // namespace
 
 Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                               std::optional<int> columns) {
+                            std::optional<int> columns) {
   Indices indices{sources, {}};
   std::map<std::string_view, std::size_t> of_rule;
   std::size_t printed = 0;
@@ -136,7 +138,7 @@ Terminal emit_findings_text(std::span<const text::Finding> findings, const text:
 }
 
 Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                           std::optional<int> columns, int allowed) {
+                        std::optional<int> columns, int allowed) {
   const Terminal text = emit_findings_text(findings, sources, colour, columns);
   return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(findings, allowed));
 }

@@ -4,9 +4,9 @@
 #include <span>
 #include <string>
 
+#include "planner/emit/quoted.hpp"
 #include "planner/text/finding.hpp"
 #include "planner/text/sources.hpp"
-#include "planner/emit/quoted.hpp"
 
 namespace planner::emit {
 
@@ -20,10 +20,10 @@ namespace planner::emit {
 /// Only the first 100 findings show their line. If a rule has more than 50 findings, only their number follows.
 /// Breaks longer messages at `columns`; without it each has one line, so that programs can search for it.
 Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                               std::optional<int> columns = std::nullopt);
+                            std::optional<int> columns = std::nullopt);
 
 /// The same, followed by a summary: "1 error, 4 warnings, 1 hint; 2 allowed by comments" or "no findings".
 Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                           std::optional<int> columns = std::nullopt, int allowed = 0);
+                        std::optional<int> columns = std::nullopt, int allowed = 0);
 
 }  // namespace planner::emit

@@ -23,7 +23,7 @@ constexpr std::size_t names_at_most = 200;    // in a sentence, or one command e
 constexpr std::size_t removed_at_most = 100;  // in one command
 
 Shell commands_on(const std::vector<Host>& hosts, const Shell& command) {
-  Shell commands ;
+  Shell commands;
   for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i) commands += on(hosts[i], command);
   if (hosts.size() > names_at_most) commands += Shell("# and {} more\n", hosts.size() - names_at_most);
   return commands;
@@ -31,7 +31,8 @@ Shell commands_on(const std::vector<Host>& hosts, const Shell& command) {
 
 /// Restarts docker, each command in a block of its own: who copies one block restarts one host.
 void add_restarts(RunbookSteps& steps, const std::vector<Host>& hosts) {
-  for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i) steps.add_block(on(hosts[i], "sudo systemctl restart docker"));
+  for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i)
+    steps.add_block(on(hosts[i], "sudo systemctl restart docker"));
   if (hosts.size() > names_at_most) steps.add_block(Shell("# and {} more\n", hosts.size() - names_at_most));
 }
 
@@ -80,9 +81,9 @@ Markdown named(const std::vector<std::string>& managers) {
 void add_fence(RunbookSteps& steps, const std::vector<std::string>& dead) {
   steps.add("Are they dead?",
             Markdown(" A host that answers from any network is only cut off, and may still lead: go back to step 1. "
-                        "Switch off at the provider, so that none returns by itself: {}. If you cannot be certain that "
-                        "they are off, stop here, or there will be two Swarms.",
-                        dead.empty() ? "every manager that you give up" : named(dead)));
+                     "Switch off at the provider, so that none returns by itself: {}. If you cannot be certain that "
+                     "they are off, stop here, or there will be two Swarms.",
+                     dead.empty() ? "every manager that you give up" : named(dead)));
 }
 
 /// On engines with this fact one that becomes a manager again asks the manager through which it joined, until docker
@@ -95,11 +96,11 @@ bool is_one(const std::vector<Host>& others) { return others.size() == 1 && othe
 
 void add_restart_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
   if (others.empty()) return;
-  steps.add(Markdown("Only on Docker before {}: restart docker on the other {}", docker::over_since(keeps_asking),
-                        is_one(others) ? "survivor" : "survivors"),
-            Markdown(
-                "{}. Else it may ask a dead manager for ever. Containers there may stay down until one manager leads.",
-                is_one(others) ? "" : ", one after another"));
+  steps.add(
+      Markdown("Only on Docker before {}: restart docker on the other {}", docker::over_since(keeps_asking),
+               is_one(others) ? "survivor" : "survivors"),
+      Markdown("{}. Else it may ask a dead manager for ever. Containers there may stay down until one manager leads.",
+               is_one(others) ? "" : ", one after another"));
   add_restarts(steps, others);
 }
 
@@ -137,16 +138,15 @@ void add_check_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
       Markdown("Check the other {}", one ? "survivor" : "survivors"),
       Markdown(" after two minutes, not before. {} must print `{}`:", one ? "It" : "Each", docker::kWorkingManager),
       commands_on(others, Shell("docker info --format {}", docker::kMembershipFormat)));
-  steps.add(
-      Markdown("If {} prints `{}`", one ? "it" : "one", docker::kCountedManager),
-      Markdown(", as Docker {} and later do, restart docker there, and check again after a minute. If {} prints "
-                  "anything else, see step 3.",
-                  docker::over_since(keeps_asking), one ? "it" : "one"));
+  steps.add(Markdown("If {} prints `{}`", one ? "it" : "one", docker::kCountedManager),
+            Markdown(", as Docker {} and later do, restart docker there, and check again after a minute. If {} prints "
+                     "anything else, see step 3.",
+                     docker::over_since(keeps_asking), one ? "it" : "one"));
   add_restarts(steps, others);
 }
 
 Markdown steps_of(const model::Cluster& cluster, const Host& host, const std::vector<Host>& others,
-                     const std::vector<std::string>& managers, const std::vector<std::string>& nodes) {
+                  const std::vector<std::string>& managers, const std::vector<std::string>& nodes) {
   const bool mended = docker::holds_on_any(keeps_asking, cluster.engines) == docker::Holds::no;
   RunbookSteps steps;
   add_fence(steps, managers);

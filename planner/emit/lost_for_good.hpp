@@ -2,8 +2,8 @@
 // The part of the runbook for managers that never return: one survivor forces a new cluster. One section for each loss.
 #include <string>
 
-#include "planner/report/outlook.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/report/outlook.hpp"
 
 namespace planner::emit {
 

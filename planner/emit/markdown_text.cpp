@@ -58,12 +58,12 @@ Markdown print(const report::Table& table) {
 Markdown print(const report::FindingList& list) {
   Markdown text;
   for (const text::Finding& finding : list.findings)
-    text += Markdown("- {} {}: {}\n",
-                        finding.severity == text::Severity::info ? "hint" : text::name_of(finding.severity),
-                        markdown_code(finding.rule), Markdown::of(finding.message));
+    text +=
+        Markdown("- {} {}: {}\n", finding.severity == text::Severity::info ? "hint" : text::name_of(finding.severity),
+                 markdown_code(finding.rule), Markdown::of(finding.message));
   if (list.findings.size() < list.all)
     text += Markdown("- all {}: {}\n", text::counted(static_cast<int>(list.all), "finding"),
-                        markdown_code("swarmplan lint " + list.file));
+                     markdown_code("swarmplan lint " + list.file));
   return text;
 }
 
@@ -86,7 +86,7 @@ Markdown MarkdownLanguage::code(std::string_view text) {
 }
 
 Markdown MarkdownLanguage::fenced(const Markdown& kind, std::string_view lines, int indent) {
-  const std::string margin(static_cast<std::size_t>(indent), ' ');
+  const std::string margin = fmt::format("{:{}}", "", indent);
   const std::string fence = margin + std::string(std::max<std::size_t>(3, longest_ticks(lines) + 1), '`');
   std::string block = fence + kind.text() + "\n";
   while (!lines.empty()) {
@@ -97,7 +97,9 @@ Markdown MarkdownLanguage::fenced(const Markdown& kind, std::string_view lines, 
   return Markdown::unchecked(block + fence + "\n");
 }
 
-Markdown markdown_commands(const Shell& commands, int depth) { return MarkdownLanguage::fenced("sh", commands, 3 * depth); }
+Markdown markdown_commands(const Shell& commands, int depth) {
+  return MarkdownLanguage::fenced("sh", commands, 3 * depth);
+}
 
 Markdown markdown_sentence(std::string_view text) {
   if (std::ranges::count(text, '`') % 2 != 0) return Markdown::of(text);

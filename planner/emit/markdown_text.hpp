@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "planner/report/story.hpp"
 #include "planner/emit/shell.hpp"
+#include "planner/report/story.hpp"
 
 namespace planner::emit {
 

@@ -8,7 +8,8 @@
 namespace planner::emit {
 
 struct MermaidLanguage {
-  /// Replaces everything but letters, digits and simple punctuation by Mermaid's numeric entities ("#35;"), so that nothing ends a label or is read as HTML or Markdown.
+  /// Replaces everything but letters, digits and simple punctuation by Mermaid's numeric entities ("#35;"), so that
+  /// nothing ends a label or is read as HTML or Markdown.
   static std::string quote(std::string_view text);
 };
 

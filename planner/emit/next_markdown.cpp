@@ -70,14 +70,15 @@ Markdown tunnel_note(const model::Cluster& cluster) {
 Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
   Markdown text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
-                     address_pool_note(cluster.network) + ingress_note(cluster);
+                  address_pool_note(cluster.network) + ingress_note(cluster);
   const Shell flag = hosts_option(topology);
   if (!flag.empty()) {
     text +=
         "   Some managers have no `address` in the spec: write `hosts.txt` first, a line `NAME ADDRESS` for each of "
         "them (`bootstrap.sh` lists those that are missing).\n\n";
   }
-  return text + markdown_commands(Shell("./bootstrap.sh --dry-run{0}\n./bootstrap.sh{0}\n", flag), 1) + "\n   It may be run again after a failure.\n";
+  return text + markdown_commands(Shell("./bootstrap.sh --dry-run{0}\n./bootstrap.sh{0}\n", flag), 1) +
+         "\n   It may be run again after a failure.\n";
 }
 
 Markdown labels_step() {
@@ -115,7 +116,7 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
         as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
   if (!unset.empty())
     text += Markdown("\n   Give {} to the shell first: `stack.yml` has no default for {}.\n", as_code(unset),
-                        unset.size() == 1 ? "it" : "them");
+                     unset.size() == 1 ? "it" : "them");
   return text;
 }
 
@@ -127,9 +128,8 @@ Markdown login_note(const stackfile::Stack& stack) {
         image && docker::may_ask_for_login(image->registry))
       registries.insert(image->registry);
   if (registries.empty()) return {};
-  return Markdown(
-      "\n   If {} asks for a login: `docker login` first, and add `--with-registry-auth` to the command.\n",
-      as_code({registries.begin(), registries.end()}));
+  return Markdown("\n   If {} asks for a login: `docker login` first, and add `--with-registry-auth` to the command.\n",
+                  as_code({registries.begin(), registries.end()}));
 }
 
 Markdown deploy_step(const report::Report& report, int number) {
@@ -138,10 +138,9 @@ Markdown deploy_step(const report::Report& report, int number) {
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   const std::string& name = facts.cluster.name;
-  const Shell command =
-      reads_files(facts.stack)
-          ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), name)
-          : Shell("docker stack deploy -c stack.yml {}", name);
+  const Shell command = reads_files(facts.stack) ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml",
+                                                         Shell::of(facts.spec_from_plan), name)
+                                                 : Shell("docker stack deploy -c stack.yml {}", name);
   const Shell commands = (placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell()) + command + "\n";
   Markdown text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
   if (reads_files(facts.stack))
@@ -154,10 +153,9 @@ Markdown deploy_step(const report::Report& report, int number) {
   text += variables_note(facts, unset);
   text += login_note(facts.stack);
   if (!facts.cluster.compose.empty())
-    text += Markdown(
-        "\n   From {} to `stack.yml`: {}. `swarmplan stack --explain` lists each with its line.\n",
-        facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
-        changes_in_short(facts.cluster.changes));
+    text += Markdown("\n   From {} to `stack.yml`: {}. `swarmplan stack --explain` lists each with its line.\n",
+                     facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
+                     changes_in_short(facts.cluster.changes));
   if (placeholder)
     text +=
         "\n   The spec names no services: `stack.yml` holds placeholders, and `APP_IMAGE` is the image of yours. "
@@ -205,7 +203,7 @@ Markdown mesh_section(const rules::Facts& facts) {
   for (const edges::MeshTraffic& each : facts.mesh)
     if (each.leaves_zone > 0)
       rows += Markdown("| {} | {:.0f} % | {:.0f} % |\n", Markdown::of(each.service), 100 * each.leaves_zone,
-                          100 * each.leaves_region);
+                       100 * each.leaves_region);
   if (rows.empty()) return "";
   return "\n## Traffic between zones\n\nThe routing mesh gives each request to the next task of its service, wherever "
          "that runs. If requests "
@@ -243,7 +241,8 @@ Markdown decentralized(const rules::Facts& facts) {
         "./services.sh "
         "--dry-run\n   ./services.sh\n   ```\n\n   No Swarm is made, and none is needed: a host knows nothing of the "
         "others.\n",
-        placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n" : Markdown());
+        placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n"
+                    : Markdown());
   else
     text += Markdown(
         "3. On each service host, in a folder with `compose.yml`:\n\n   ```sh\n   {}docker compose up -d\n   ```\n\n",

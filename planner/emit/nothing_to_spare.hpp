@@ -2,9 +2,9 @@
 // The runbook for a loss that keeps the quorum and leaves no manager to spare.
 #include <string>
 
+#include "planner/emit/markdown_text.hpp"
 #include "planner/model/cluster.hpp"
 #include "planner/quorum/quorum.hpp"
-#include "planner/emit/markdown_text.hpp"
 
 namespace planner::emit {
 

@@ -95,13 +95,12 @@ Zone country_lines(const geodns::DnsZone& zone) {
 Zone network_lines(const geodns::DnsZone& zone) {
   Zone text;
   for (const auto& [network, order] : zone.networks)
-    text += Zone("  \"  {}if netmask({{{}}}) then order='{}' \"\n", text.empty() ? "" : "else",
-                        lua_in_zone(network), order + 1);
+    text += Zone("  \"  {}if netmask({{{}}}) then order='{}' \"\n", text.empty() ? "" : "else", lua_in_zone(network),
+                 order + 1);
   return text.empty() ? "" : text + "  \"  end \"\n";
 }
 
-Zone shared_record(const model::Cluster& cluster, const geodns::DnsZone& zone,
-                          const geodns::Entrances& entrances) {
+Zone shared_record(const model::Cluster& cluster, const geodns::DnsZone& zone, const geodns::Entrances& entrances) {
   return "_geo 60 IN LUA LUA (" + country_lines(zone) +
          alive_function(geodns::port_check(cluster), checked_host(zone), cluster.dns->check.timeout) +
          weights_function(entrances) +
@@ -115,8 +114,7 @@ Zone shared_record(const model::Cluster& cluster, const geodns::DnsZone& zone,
          "  \"end\" )\n";
 }
 
-Zone order_record(const geodns::DnsZone& zone, std::size_t number, const std::vector<std::size_t>& order,
-                         int family) {
+Zone order_record(const geodns::DnsZone& zone, std::size_t number, const std::vector<std::size_t>& order, int family) {
   Zone groups;
   for (std::size_t i = 0; i < std::min(order.size(), kMostChoices); ++i)
     groups += (i == 0 ? Zone() : ",") + group_of(zone.regions[order[i]], family);
@@ -155,12 +153,11 @@ Zone emit_powerdns_zone(const report::Report& report) {
   Zone text = ZoneLanguage::comments(lines) + Zone("$ORIGIN {}.\n", zone.name) + zone_head(zone);
   for (const geodns::ZoneRecord& record : zone.records)
     for (const int family : families_of(zone)) {
-      const Zone answer = record.region
-                                     ? Zone("alive({{{}}})", group_of(zone.regions[*record.region], family))
-                                     : Zone("nearest({})", family);
+      const Zone answer = record.region ? Zone("alive({{{}}})", group_of(zone.regions[*record.region], family))
+                                        : Zone("nearest({})", family);
       text += Zone("{}. {} IN LUA {} \";include('_geo') return {}\"\n", record.name, facts.cluster.dns->ttl,
-                          family == 4 ? "A" : "AAAA",
-                          facts.dns->entrances.weights.empty() ? answer : Zone("weighted({})", answer));
+                   family == 4 ? "A" : "AAAA",
+                   facts.dns->entrances.weights.empty() ? answer : Zone("weighted({})", answer));
     }
   text += shared_record(facts.cluster, zone, facts.dns->entrances);
   for (const int family : families_of(zone)) {

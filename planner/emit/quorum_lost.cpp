@@ -7,12 +7,12 @@
 #include "planner/emit/after_takeover.hpp"
 #include "planner/emit/lost_for_good.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/emit/rebalance_formats.hpp"
 #include "planner/emit/shell.hpp"
 #include "planner/emit/uncounted_managers.hpp"
 #include "planner/failure/forecast.hpp"
 #include "planner/report/outlook.hpp"
 #include "planner/text/wording.hpp"
-#include "planner/emit/rebalance_formats.hpp"
 
 namespace planner::emit {
 namespace {
@@ -44,12 +44,11 @@ Markdown start_first(const report::Outlook& outlook) {
   for (const report::Case& each : outlook.cases)
     if (!single)
       text += Markdown("- {} gone: {} left, start {} of {}.\n", markdown_code(each.id), each.left, each.need,
-                          each.managers.size());
+                       each.managers.size());
   if (!single && !outlook.cases.empty()) text += "\n";
   if (outlook.cluster.autolock)
-    text +=
-        Markdown("{} asks for the unlock key when it has started: `docker swarm unlock`. It counts only then.\n\n",
-                    single ? "It" : "Each of them");
+    text += Markdown("{} asks for the unlock key when it has started: `docker swarm unlock`. It counts only then.\n\n",
+                     single ? "It" : "Each of them");
   return text;
 }
 
@@ -60,10 +59,9 @@ Markdown manager_table(const model::Topology& topology) {
     const model::Node& node = topology.nodes[managers[i]];
     const model::Place& place = topology.places[model::place_of(topology, managers[i])];
     text += Markdown("| {} | {} | {} |\n", Markdown::of(place.id), Markdown::of(node.id),
-                        node.address.empty() ? "not in the spec" : Markdown::of(node.address));
+                     node.address.empty() ? "not in the spec" : Markdown::of(node.address));
   }
-  if (managers.size() > managers_at_most)
-    text += Markdown("| and {} more | | |\n", managers.size() - managers_at_most);
+  if (managers.size() > managers_at_most) text += Markdown("| and {} more | | |\n", managers.size() - managers_at_most);
   return text + "\n";
 }
 
@@ -88,7 +86,8 @@ Markdown even_out(int step, const stackfile::Stack& stack) {
   if (commands.empty())
     text += "Nothing to do: no service has several tasks that may move.\n";
   else
-    text += Markdown("Nothing moves back by itself. For each service, when all nodes are up:\n\n{}", markdown_commands(commands));
+    text += Markdown("Nothing moves back by itself. For each service, when all nodes are up:\n\n{}",
+                     markdown_commands(commands));
   if (!held.empty())
     text += Markdown("\nNot {}: a task that moves leaves its data behind.\n", markdown_sentence(text::enumerate(held)));
   if (changes_order)

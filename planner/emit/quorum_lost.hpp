@@ -2,8 +2,8 @@
 // The runbook for a lost quorum, as Markdown, with the host names and addresses of one layout.
 #include <string>
 
-#include "planner/rules/facts.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/rules/facts.hpp"
 
 namespace planner::emit {
 

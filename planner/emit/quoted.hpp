@@ -86,18 +86,18 @@ class Quoted {
   std::string text_;
 };
 
-using Csv = Quoted<struct CsvLanguage>;  // csv_text.hpp
-using Dot = Quoted<struct DotLanguage>;  // dot_text.hpp
-using Gdnsd = Quoted<struct GdnsdLanguage>;  // dns_text.hpp
-using JsonText = Quoted<struct JsonLanguage>;  // json_text.hpp
+using Csv = Quoted<struct CsvLanguage>;            // csv_text.hpp
+using Dot = Quoted<struct DotLanguage>;            // dot_text.hpp
+using Gdnsd = Quoted<struct GdnsdLanguage>;        // dns_text.hpp
+using JsonText = Quoted<struct JsonLanguage>;      // json_text.hpp
 using Markdown = Quoted<struct MarkdownLanguage>;  // markdown_text.hpp
-using Mermaid = Quoted<struct MermaidLanguage>;  // mermaid_text.hpp
-using Shell = Quoted<struct ShellLanguage>;  // shell.hpp
+using Mermaid = Quoted<struct MermaidLanguage>;    // mermaid_text.hpp
+using Shell = Quoted<struct ShellLanguage>;        // shell.hpp
 using Terminal = Quoted<struct TerminalLanguage>;  // terminal_text.hpp
 using Workflow = Quoted<struct WorkflowLanguage>;  // lint_github.cpp
-using Xml = Quoted<struct XmlLanguage>;  // xml_text.hpp
-using Yaml = Quoted<struct YamlLanguage>;  // yaml_file.hpp
-using Zone = Quoted<struct ZoneLanguage>;  // dns_text.hpp
+using Xml = Quoted<struct XmlLanguage>;            // xml_text.hpp
+using Yaml = Quoted<struct YamlLanguage>;          // yaml_file.hpp
+using Zone = Quoted<struct ZoneLanguage>;          // dns_text.hpp
 
 /// A function in a table of formats. It must return quoted text, of any language.
 template <class Input>

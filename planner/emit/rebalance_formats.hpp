@@ -2,14 +2,14 @@
 // The updates that spread the tasks of a running Swarm evenly again, as text and as a script.
 #include <string>
 
-#include "planner/failure/rebalance.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/failure/rebalance.hpp"
 
 namespace planner::emit {
 
 /// `cluster` and `file`: for the heading.
-Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
-                                const std::string& file, int columns);
+Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster, const std::string& file,
+                             int columns);
 
 Shell force_update_command(const failure::ForceUpdate& update);
 

@@ -4,9 +4,9 @@
 
 #include "planner/emit/rebalance_formats.hpp"
 #include "planner/emit/shell.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/wording.hpp"
-#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {
@@ -29,8 +29,8 @@ std::string restart_words(const failure::Rebalancing& rebalancing) {
 
 }  // namespace
 
-Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster,
-                                const std::string& file, int columns) {
+Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster, const std::string& file,
+                             int columns) {
   const auto updates = static_cast<int>(rebalance.updates.size());
   report::Story story{cluster, updates == 0 ? "nothing to update" : text::counted(updates, "update"), file, {}};
   story.columns = columns;

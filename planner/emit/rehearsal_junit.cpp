@@ -27,8 +27,7 @@ Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   const std::vector<std::string> wrong = drills::differences(plan, drill, seen.drills[number]);
   const Xml start = Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
   if (wrong.empty()) return start + "/>\n";
-  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(),
-                     Xml::join(wrong, "; "));
+  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(), Xml::join(wrong, "; "));
 }
 
 template <class Plan, class Seen>

@@ -3,8 +3,8 @@
 #include <string>
 #include <string_view>
 
-#include "planner/model/cluster.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/model/cluster.hpp"
 
 namespace planner::emit {
 
@@ -15,8 +15,7 @@ struct Host {
 };
 
 /// Prints 0 on a manager whose key is not locked.
-inline constexpr char kCountLockedKeys[] =
-    "sudo grep -c ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key";
+inline constexpr char kCountLockedKeys[] = "sudo grep -c ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key";
 
 /// Asks for the unlock key, which needs a terminal.
 inline constexpr char kUnlockHost[] = "ssh -t HOST docker swarm unlock\n";

@@ -2,8 +2,8 @@
 // The output of `simulate --format json`.
 #include <string>
 
-#include "planner/report/simulation_report.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/report/simulation_report.hpp"
 
 namespace planner::emit {
 

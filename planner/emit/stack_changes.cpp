@@ -6,10 +6,10 @@
 #include <algorithm>
 
 #include "planner/emit/emitter.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/stackfile/update_policy.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
-#include "planner/emit/terminal_text.hpp"
 
 namespace planner::emit {
 
@@ -102,8 +102,8 @@ std::string with_notes(std::string text, const stackfile::Stack& stack) {
 Terminal emit_stack_changes(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.compose.empty())
-    return terminal_lines(with_notes("The spec defines all services and names no compose file, so there are no changes.\n",
-                      report.facts.stack));
+    return terminal_lines(with_notes(
+        "The spec defines all services and names no compose file, so there are no changes.\n", report.facts.stack));
   std::string out = fmt::format("{}: {}\n", text::visible_text(report.facts.file), changes_in_short(cluster.changes));
   for (const model::ComposeChange& change : cluster.changes)
     out += fmt::format("\n{}:{}  {}\n  {}{}\n", text::visible_text(change.file), change.where.line,

@@ -49,22 +49,22 @@ text{fill:#e2e9f0}.s{fill:#a3b1be}.a{fill:#ff8f8a}
 
 void Sheet::box(const diagram::Box& box, std::string_view look) {
   text += Xml("<rect class=\"{}\" x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" rx=\"6\"/>\n", look, px(box.x),
-                      px(box.y), px(box.width), px(box.height));
+              px(box.y), px(box.width), px(box.height));
 }
 
 void Sheet::words(double x, double y, std::string_view words, const Look& look) {
-  text += Xml("<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
-                      px(y + kBaseline * look.size), words);
+  text +=
+      Xml("<text class=\"{}\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x), px(y + kBaseline * look.size), words);
 }
 
 void Sheet::words_ending_at(double x, double y, std::string_view words, const Look& look) {
-  text += Xml("<text class=\"{} e\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x),
-                      px(y + kBaseline * look.size), words);
+  text +=
+      Xml("<text class=\"{} e\" x=\"{}\" y=\"{}\">{}</text>\n", look.name, px(x), px(y + kBaseline * look.size), words);
 }
 
 void Sheet::icon(double x, double y, model::Role role) {
   text += Xml("<path class=\"{}\" d=\"M{} {}{}\"/>\n", model::name_of(role), px(x), px(y - kIconSize / 2),
-                      outline_of(role));
+              outline_of(role));
 }
 
 void Sheet::path(std::string_view data, std::string_view look) {
@@ -74,9 +74,9 @@ void Sheet::path(std::string_view data, std::string_view look) {
 void Sheet::cross(double x, double y) { path(fmt::format("M{} {}l14 14m0-14-14 14", px(x - 7), px(y - 7)), "cross"); }
 
 void Sheet::open_window(const diagram::Box& on_page, const diagram::Box& shown) {
-  text += Xml("<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" viewBox=\"{} {} {} {}\">\n", px(on_page.x),
-                      px(on_page.y), px(on_page.width), px(on_page.height), px(shown.x), px(shown.y), px(shown.width),
-                      px(shown.height));
+  text +=
+      Xml("<svg x=\"{}\" y=\"{}\" width=\"{}\" height=\"{}\" viewBox=\"{} {} {} {}\">\n", px(on_page.x), px(on_page.y),
+          px(on_page.width), px(on_page.height), px(shown.x), px(shown.y), px(shown.width), px(shown.height));
 }
 
 void Sheet::close_window() { text += "</svg>\n"; }

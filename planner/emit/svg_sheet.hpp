@@ -5,8 +5,8 @@
 
 #include "planner/diagram/arrange.hpp"
 #include "planner/emit/svg_text.hpp"
-#include "planner/model/topology.hpp"
 #include "planner/emit/xml_text.hpp"
+#include "planner/model/topology.hpp"
 
 namespace planner::emit {
 

@@ -99,11 +99,10 @@ Markdown expired_host() {
 }  // namespace
 
 Markdown uncounted_managers(int step) {
-  return Markdown(
-             "### {}. A manager is up and does not count\n\nHOST is its address. This prints the reason:\n\n",
-             step) +
-         markdown_commands(on({"HOST", ""}, "docker info --format '{{.Swarm.Error}}'")) + "\n" + autolocked() + without_networks() +
-         expired() + expired_host();
+  return Markdown("### {}. A manager is up and does not count\n\nHOST is its address. This prints the reason:\n\n",
+                  step) +
+         markdown_commands(on({"HOST", ""}, "docker info --format '{{.Swarm.Error}}'")) + "\n" + autolocked() +
+         without_networks() + expired() + expired_host();
 }
 
 }  // namespace planner::emit

@@ -226,14 +226,14 @@ Shell plan_of(const model::Cluster& cluster) {
   bool relays = false;
   for (const links::TunnelWay& way : found.ways) {
     script += Shell("  way {} {}", topology.places[found.regions[at(way.from)]].id,
-                          topology.places[found.regions[at(way.through)]].id);
+                    topology.places[found.regions[at(way.through)]].id);
     for (const int to : way.to) script += Shell(" {}", topology.places[found.regions[at(to)]].id);
     script += "\n";
     relays = relays || way.to.size() > 1;
   }
   script += "}\n";
-  script += Shell("port={} mtu={} relays={}\n", *cluster.network.wireguard_port,
-                        *stackfile::underlay_mtu(cluster), relays ? "1" : Shell());
+  script += Shell("port={} mtu={} relays={}\n", *cluster.network.wireguard_port, *stackfile::underlay_mtu(cluster),
+                  relays ? "1" : Shell());
   return script;
 }
 

@@ -4,8 +4,8 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/yaml/yaml_value.hpp"
 #include "planner/emit/quoted.hpp"
+#include "planner/yaml/yaml_value.hpp"
 
 namespace planner::emit {
 

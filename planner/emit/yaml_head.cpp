@@ -4,7 +4,6 @@
 
 #include <string_view>
 
-
 namespace planner::emit {
 
 std::vector<std::string> head_lines(const rules::Facts& facts) {

@@ -3,8 +3,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/rules/facts.hpp"
 #include "planner/emit/yaml_file.hpp"
+#include "planner/rules/facts.hpp"
 
 namespace planner::emit {
 

@@ -36,9 +36,10 @@ namespace {
 
 constexpr int kSeeds = 1000;
 constexpr int kFewestSeeds = 10;
-constexpr std::size_t kManyServices = 50;     // a stack with more gets a third of the runs
-constexpr std::int64_t kStepsOfService = 60;  // to count the tasks of a service at each moment
-constexpr std::int64_t kSteps = 14'000'000;   // nodes and tasks visited; about a quarter of a second
+constexpr std::size_t kManyServices = 50;           // a stack with more gets a third of the runs
+constexpr std::int64_t kStepsOfService = 60;        // to count the tasks of a service at each moment
+constexpr std::int64_t kSteps = 14'000'000;         // nodes and tasks visited; about a quarter of a second
+constexpr std::int64_t kStepsAtMost = 40 * kSteps;  // even if that leaves only two runs
 
 // The heartbeats of a zone expire within five to six seconds, and the scheduler runs at most one second after the first
 // change. If more than kOneByOne nodes fail, it therefore sees them in kGroups groups instead of one by one.
@@ -195,8 +196,9 @@ bool SeedRuns::run_seed(std::uint64_t seed) {
 
 int seeds_for(std::optional<int> asked, std::int64_t steps_of_one, const Effort& effort) {
   if (asked) return *asked;
-  return static_cast<int>(
-      std::clamp<std::int64_t>(effort.steps / std::max<std::int64_t>(1, steps_of_one), effort.fewest, effort.most));
+  const std::int64_t steps = std::max<std::int64_t>(1, steps_of_one);
+  const std::int64_t wanted = std::clamp<std::int64_t>(effort.steps / steps, effort.fewest, effort.most);
+  return static_cast<int>(std::min(wanted, std::max<std::int64_t>(2, kStepsAtMost / steps)));
 }
 
 std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile::Stack& stack, const Failure& failure,

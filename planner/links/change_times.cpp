@@ -41,7 +41,9 @@ std::optional<Seconds> time_to_form(std::span<const double> to_first_ms) {
 // The followers count ticks of a second from the leader's last message, which it sent up to a tick before its end.
 std::optional<Seconds> time_to_elect(double longest_ms) {
   if (longest_ms >= docker::kFullQueueRttMs) return std::nullopt;
-  return Seconds{docker::kElectionLeast - 2, std::ceil(docker::kElectionMost + (docker::kTakeOfficeTrips * longest_ms + docker::kOwnWorkMs) / 1000)};
+  return Seconds{
+      docker::kElectionLeast - 2,
+      std::ceil(docker::kElectionMost + (docker::kTakeOfficeTrips * longest_ms + docker::kOwnWorkMs) / 1000)};
 }
 
 }  // namespace planner::links

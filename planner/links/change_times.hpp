@@ -20,10 +20,12 @@ struct Seconds {
   double least = 0, most = 0;
 };
 
-/// From `swarm init` until all managers are Ready, if they join one after another. `to_first_ms`: the round trip of each to the first, itself included. Returns nullopt if one may never be Ready.
+/// From `swarm init` until all managers are Ready, if they join one after another. `to_first_ms`: the round trip of
+/// each to the first, itself included. Returns nullopt if one may never be Ready.
 std::optional<Seconds> time_to_form(std::span<const double> to_first_ms);
 
-/// From the loss of the leader until the next change, if one election decides. `longest_ms`: the longest round trip between managers. Returns nullopt if the new leader's changes may pile up.
+/// From the loss of the leader until the next change, if one election decides. `longest_ms`: the longest round trip
+/// between managers. Returns nullopt if the new leader's changes may pile up.
 std::optional<Seconds> time_to_elect(double longest_ms);
 
 }  // namespace planner::links

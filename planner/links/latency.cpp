@@ -239,7 +239,8 @@ void time_membership(const SiteMap& map, const Neighbours& neighbours, Latency& 
   for (const int part : parts) to_first.push_back(neighbours.trips.ms[at(parts.front())][at(part)]);
   latency.form = time_to_form(to_first);
   double longest = 0;
-  for (std::size_t i = 0; i < neighbours.parts.size(); ++i) longest = std::max(longest, neighbours.ms(i, neighbours.nearest[i].back()));
+  for (std::size_t i = 0; i < neighbours.parts.size(); ++i)
+    longest = std::max(longest, neighbours.ms(i, neighbours.nearest[i].back()));
   if (parts.size() >= 3) latency.elect = time_to_elect(longest);
 }
 

@@ -42,8 +42,8 @@ struct Latency {
   std::optional<SlowLeader> worst_after_loss;  // nullopt: no single loss is survived, or a limit was reached
   double longest_rtt_ms = 0;                   // between a zone with managers and any zone with nodes of the Swarm
   model::PlaceIndex longest_from{}, longest_to{};
-  std::vector<Operator> operators;  // quickest updates first; zones with a known round trip to every manager
-  std::optional<Seconds> form = {};  // from the first manager of the plan
+  std::vector<Operator> operators;    // quickest updates first; zones with a known round trip to every manager
+  std::optional<Seconds> form = {};   // from the first manager of the plan
   std::optional<Seconds> elect = {};  // also nullopt if the quorum is lost with the leader
 };
 

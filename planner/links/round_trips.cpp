@@ -68,7 +68,8 @@ struct Finder {
         side(sides(site_map.routing, {down_parts, {}})),
         inside{} {
     for (const model::Link& link : all.links)
-      if (link.rtt_ms && map.site_of_place[link.from] == map.site_of_place[link.to]) inside.emplace(std::minmax(link.from, link.to), *link.rtt_ms);
+      if (link.rtt_ms && map.site_of_place[link.from] == map.site_of_place[link.to])
+        inside.emplace(std::minmax(link.from, link.to), *link.rtt_ms);
   }
   /// Round trip between two zones of one region.
   double within(model::PlaceIndex a, model::PlaceIndex b, bool& estimated) const {
@@ -146,13 +147,15 @@ std::vector<std::vector<Hop>> ways_to(const model::Cluster& cluster, const SiteM
   for (std::size_t i = 0; i < cluster.links.size(); ++i) {  // between zones of one region
     const int a = map.part_of_place[cluster.links[i].from], b = map.part_of_place[cluster.links[i].to];
     const int other = a == b ? -1 : a == to ? b : b == to ? a : -1;
-    if (other >= 0 && map.routing.site_of_part[at(other)] == goal && ways[at(other)].empty()) ways[at(other)] = {{i, b == to}};
+    if (other >= 0 && map.routing.site_of_part[at(other)] == goal && ways[at(other)].empty())
+      ways[at(other)] = {{i, b == to}};
   }
   return ways;
 }
 
 bool has_link_quality(const model::Cluster& cluster) {
-  return std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.quality != model::LinkQuality{}; });
+  return std::ranges::any_of(cluster.links,
+                             [](const model::Link& link) { return link.quality != model::LinkQuality{}; });
 }
 
 bool knows_round_trips(const model::Cluster& cluster) {

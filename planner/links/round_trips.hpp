@@ -24,7 +24,8 @@ struct Hop {
   bool forward = true;   // from its `from` to its `to`
 };
 
-/// By part: the links on its shortest way to the part `to`; none if there is no way. A link without a known round trip is the last choice.
+/// By part: the links on its shortest way to the part `to`; none if there is no way. A link without a known round trip
+/// is the last choice.
 std::vector<std::vector<Hop>> ways_to(const model::Cluster& cluster, const SiteMap& map, int to);
 
 /// Returns whether some link states loss, jitter or bandwidth.

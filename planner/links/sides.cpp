@@ -87,24 +87,24 @@ int Sides::heaviest(const RoutingLoss& loss, const std::vector<bool>& manager_up
 
 // Removes leaves without a manager from the forest, until none is left.
 std::vector<bool> Sides::needed_parts(const RoutingLoss& loss) const {
-  std::vector<bool> needed(site_of_part_.size(), false), removed(forest_.size(), false);
-  std::vector<int> degree(side_.size(), 0);
+  std::vector<bool> needed(site_of_part_.size(), false), pruned(forest_.size(), false);
+  std::vector<int> ends(side_.size(), 0);
   std::vector<std::size_t> joins(side_.size(), 0);  // their numbers XORed: for a leaf, its one join
   const auto count = [&](std::size_t join, int by) {
     for (const int site : {forest_[join].from, forest_[join].to}) {
-      degree[at(site)] += by;
+      ends[at(site)] += by;
       joins[at(site)] ^= join;
     }
   };
   for (std::size_t join = 0; join < forest_.size(); ++join) count(join, 1);
   for (const int part : part_of_manager_) {
     needed[at(part)] = true;
-    degree[at(site_of_part_[at(part)])] += 2;
+    ends[at(site_of_part_[at(part)])] += 2;
   }
-  for (std::size_t first = 0; first < degree.size(); ++first)
-    for (std::size_t site = first; degree[site] == 1;) {
+  for (std::size_t leaf = 0; leaf < ends.size(); ++leaf)
+    for (std::size_t site = leaf; ends[site] == 1;) {
       const std::size_t join = joins[site];
-      removed[join] = true;
+      pruned[join] = true;
       count(join, -1);
       site = at(forest_[join].from + forest_[join].to) - site;
     }
@@ -112,7 +112,7 @@ std::vector<bool> Sides::needed_parts(const RoutingLoss& loss) const {
   for (int part = 0; part < std::ssize(site_of_part_); ++part)
     if (!is_down(loss.parts, part)) any_up[at(site_of_part_[at(part)])] = part;
   for (std::size_t i = 0; i < forest_.size(); ++i) {
-    if (removed[i]) continue;
+    if (pruned[i]) continue;
     const Join& join = forest_[i];
     needed[at(join.from_part < 0 ? any_up[at(join.from)] : join.from_part)] = true;
     needed[at(join.to_part < 0 ? any_up[at(join.to)] : join.to_part)] = true;

@@ -26,7 +26,8 @@ class Sides {
   /// The most managers on one side. `manager_up` by manager; a manager in a part that is down always counts as down.
   int heaviest(const RoutingLoss& loss, const std::vector<bool>& manager_up);
 
-  /// By part: whether the sides that `find` returned last for this loss connect their managers through it. The loss of other parts separates no managers.
+  /// By part: whether the sides that `find` returned last for this loss connect their managers through it. The loss of
+  /// other parts separates no managers.
   std::vector<bool> needed_parts(const RoutingLoss& loss) const;
 
  private:
@@ -42,7 +43,7 @@ class Sides {
   std::vector<int> part_of_manager_;
   std::vector<Edge> edges_;
   std::vector<Join> forest_;  // the joins that united two sides
-  std::vector<int> above_;  // towards the root, the lowest site of the side; −1: the site is down
+  std::vector<int> above_;    // towards the root, the lowest site of the side; −1: the site is down
   std::vector<int> side_;
   std::vector<int> managers_;  // by side
 };

@@ -65,7 +65,9 @@ StackJudged judge_stack(const report::Report& report, const std::vector<stackfil
   stackfile::look_up_sizes(facts.stack_files.back(), size_of);
   facts.on_layout.push_back(
       {capacity::rooms_of(cluster.topology, facts.stack_files.back()), {}, report.facts.capacity});
-  std::vector<text::Finding> found = cluster.live ? rules::check_running(facts) : only_refused ? rules::check_refused(facts) : rules::check_alone(facts);
+  std::vector<text::Finding> found = cluster.live   ? rules::check_running(facts)
+                                     : only_refused ? rules::check_refused(facts)
+                                                    : rules::check_alone(facts);
   for (text::Finding& finding : found)
     if (finding.file == name)
       finding.file = finding.where.file == 0

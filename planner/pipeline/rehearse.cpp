@@ -16,6 +16,7 @@
 #include "planner/emit/quorum_lost.hpp"
 #include "planner/emit/rehearsal_formats.hpp"
 #include "planner/emit/stack_changes.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/live/import_spec.hpp"
 #include "planner/pipeline/assess.hpp"
@@ -198,7 +199,7 @@ std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::Reh
   report::Story story = report::rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  return report::story_text(std::move(story));
+  return emit::terminal_lines(report::story_text(std::move(story)));
 }
 
 }  // namespace planner::pipeline

@@ -9,6 +9,7 @@
 #include "planner/emit/dns_text.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/rehearsal_formats.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/geodns/country_database.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
@@ -144,7 +145,7 @@ std::string print_network_rehearsal(const drills::NetworkPlan& plan, const drill
   report::Story story = report::network_rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  return report::story_text(std::move(story));
+  return emit::terminal_lines(report::story_text(std::move(story)));
 }
 
 }  // namespace planner::pipeline

@@ -7,6 +7,7 @@
 #include "planner/capacity/capacity_words.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/simulation_json.hpp"
+#include "planner/emit/terminal_text.hpp"
 #include "planner/failure/capacity_goals.hpp"
 #include "planner/failure/unaddressed.hpp"
 #include "planner/live/live_cluster.hpp"
@@ -145,7 +146,8 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   report::Story story = report::simulation_story(simulated);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  answer.content = format == "markdown" ? emit::story_markdown(story).text() : report::story_text(std::move(story));
+  answer.content = format == "markdown" ? emit::story_markdown(story).text()
+                                        : emit::terminal_lines(report::story_text(std::move(story))).text();
   return answer;
 }
 

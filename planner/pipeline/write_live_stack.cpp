@@ -2,10 +2,10 @@
 
 #include <fmt/format.h>
 
-#include "planner/text/shell_word.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/live/live_stack.hpp"
 #include "planner/live/read_dump.hpp"
+#include "planner/text/shell_word.hpp"
 #include "planner/text/wording.hpp"
 #include "planner/yaml/print_yaml.hpp"
 

@@ -17,7 +17,8 @@ void fill_slot(State& state, ServiceIndex service, Slot& slot) {
 
 Slot* find_slot(ServiceState& service, int number) {
   // Mostly the slots are 1, 2, 3, …
-  if (number >= 1 && at(number) <= service.slots.size() && service.slots[at(number - 1)].number == number) return &service.slots[at(number - 1)];
+  if (number >= 1 && at(number) <= service.slots.size() && service.slots[at(number - 1)].number == number)
+    return &service.slots[at(number - 1)];
   const auto found = std::ranges::lower_bound(service.slots, number, {}, &Slot::number);
   return found != service.slots.end() && found->number == number ? &*found : nullptr;
 }

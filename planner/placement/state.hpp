@@ -47,7 +47,7 @@ struct NodeUse {
   std::vector<std::int64_t> generic;       // free, in the order of Node::generic
   std::vector<HostPort> ports;             // in use
   std::vector<TaskIndex> tasks;            // read by tasks_on
-  std::size_t released = 0;  // of these, the ones that are gone
+  std::size_t released = 0;                // of these, the ones that are gone
 };
 
 struct ServiceState {

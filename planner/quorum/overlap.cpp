@@ -66,20 +66,19 @@ Words bits_of(const Domain& domain, std::size_t words) {
 }
 
 // Returns the number of elements of `of` that are not in `without`.
-int count_outside(const Words& of, const Words& without) {
+inline int count_outside(const Words& of, const Words& without) {
   int count = 0;
-  for (std::size_t i = 0; i < of.size(); ++i) count += std::popcount(of[i] & ~without[i]);
+  for (auto other = without.begin(); const std::uint64_t word : of) count += std::popcount(word & ~*other++);
   return count;
 }
 
-Union joined(const Union& before, const Words& bits, int gain) {
-  Union after = before;
+void join(const Union& before, const Words& bits, int gain, Union& after) {
+  after = before;
   for (std::size_t i = 0; i < bits.size(); ++i) {
     after.twice[i] |= after.once[i] & bits[i];
     after.once[i] |= bits[i];
   }
   after.lost += gain;
-  return after;
 }
 
 // Returns the smallest number of managers that only one chosen domain contains. Without that domain, they are not lost.
@@ -105,7 +104,8 @@ void record(OverlapSearch& search, const Union& now) {
 
 // Returns the managers lost after adding the `left` largest gains.
 int best_reach(const Union& now, std::vector<int> gains, int left) {
-  if (left == 1) return std::accumulate(gains.begin(), gains.end(), 0, [](int a, int b) { return std::max(a, b); }) + now.lost;
+  if (left == 1)
+    return std::accumulate(gains.begin(), gains.end(), 0, [](int a, int b) { return std::max(a, b); }) + now.lost;
   const auto taken = static_cast<std::ptrdiff_t>(std::min(at(left), gains.size()));
   std::partial_sort(gains.begin(), gains.begin() + taken, gains.end(), std::greater<>());
   return std::accumulate(gains.begin(), gains.begin() + taken, now.lost);
@@ -117,13 +117,15 @@ bool grow(OverlapSearch& search, const Union& now, std::size_t from, int left) {
   search.steps -= static_cast<std::int64_t>(search.bits.size() - from) * words;
   if (search.steps < 0) return false;
   std::vector<int> gains(search.bits.size() - from);
-  for (std::size_t i = 0; i < gains.size(); ++i) gains[i] = count_outside(search.bits[from + i], now.once);
+  std::ranges::transform(std::span(search.bits).subspan(from), gains.begin(),
+                         [&](const Words& bits) { return count_outside(bits, now.once); });
   int reach = std::accumulate(gains.begin(), gains.end(), now.lost);  // with all domains from the present one on
   if (reach < search.fatal) return true;
   if (best_reach(now, gains, left) < search.fatal) {
     search.larger_alive = true;
     return true;
   }
+  Union next;  // keeps its memory
   for (std::size_t i = from; i < search.bits.size() && reach >= search.fatal; ++i) {
     const int gain = gains[i - from];
     const bool cut = now.lost + gain >= search.fatal;
@@ -131,7 +133,7 @@ bool grow(OverlapSearch& search, const Union& now, std::size_t from, int left) {
     if (!cut && left == 1 && reach + gain >= search.fatal) search.larger_alive = true;
     if (gain == 0 || cut != (left == 1)) continue;
     search.steps -= static_cast<std::int64_t>(search.chosen.size() + 1) * words;
-    const Union next = joined(now, search.bits[i], gain);
+    join(now, search.bits[i], gain, next);
     search.chosen.push_back(i);
     const int own = least_own(search, next);
     bool goes_on = true;

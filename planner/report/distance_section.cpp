@@ -84,7 +84,8 @@ Section distance_section(const drills::RehearsalPlan& plan, const drills::Rehear
   section.blocks.emplace_back(
       plain("In a row a change waits until the other managers have answered the messages before it."));
   section.blocks.emplace_back(plain(sources_sentence(*plan.distances)));
-  if (!plan.distances->ways.empty()) section.blocks.emplace_back(plain("Packets have the loss, jitter and bandwidth of the links along their way."));
+  if (!plan.distances->ways.empty())
+    section.blocks.emplace_back(plain("Packets have the loss, jitter and bandwidth of the links along their way."));
   if (seen.frames) section.blocks.emplace_back(plain(frames_sentence(*seen.frames)));
   return section;
 }

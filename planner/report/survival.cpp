@@ -126,7 +126,8 @@ std::optional<Paragraph> latency_paragraph(const rules::Facts& facts) {
                         latency.worst_after_loss->lost);
   text += "." + in_a_row(latency.worst_ms);
   if (latency.estimated) text += " Estimated from coordinates.";
-  if (links::has_link_quality(facts.cluster)) text += " Loss, jitter and bandwidth are not counted; a rehearsal shows them.";
+  if (links::has_link_quality(facts.cluster))
+    text += " Loss, jitter and bandwidth are not counted; a rehearsal shows them.";
   return Paragraph{text, "Latency.", "", 0};
 }
 

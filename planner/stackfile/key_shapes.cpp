@@ -49,13 +49,17 @@ bool is_true(const yaml::YamlValue& value) {
   return value.is_scalar() && yaml::type_of(value) == yaml::ScalarType::boolean && (value.text[0] | 0x20) == 't';
 }
 
+/// Refers to the places above it and to their names.
 struct Place {
-  std::string pattern, path, service;
+  std::string_view pattern, name, service;
+  const Place* parent = nullptr;
 
-  Place below(std::string_view known, std::string_view name) const {
-    return {pattern.empty() ? std::string(known) : fmt::format("{}.{}", pattern, known),
-            path.empty() ? std::string(name) : fmt::format("{}.{}", path, name),
-            pattern == "services" ? std::string(name) : service};
+  Place below(std::string_view its_pattern, std::string_view its_name) const {
+    return {its_pattern, its_name, pattern == "services" ? its_name : service, this};
+  }
+  std::string path() const {
+    const std::string above = parent == nullptr ? "" : parent->path();
+    return above.empty() ? std::string(name) : fmt::format("{}.{}", above, name);
   }
 };
 
@@ -87,8 +91,8 @@ void Walk::tell(Kind kind, const Place& place, text::SourceRange where, std::str
                 const docker::ComposeKey* key) {
   if (troubles_.size() > most_troubles) return;
   troubles_.push_back({.kind = kind,
-                       .path = place.path,
-                       .service = place.service,
+                       .path = place.path(),
+                       .service = std::string(place.service),
                        .where = where,
                        .pattern = key != nullptr ? key->path : std::string_view(),
                        .instead = key != nullptr ? key->instead : std::string_view(),
@@ -108,13 +112,13 @@ void Walk::field(const yaml::YamlField& entry, const Place& parent) {
   const docker::ComposeKey* key = docker::find_compose_key(parent.pattern, entry.key);
   const std::string name = text::shortened(entry.key);
   if (key == nullptr) {
-    const Place here = parent.below(name, name);
-    return tell(
-        Kind::unknown, here, entry.where,
-        guesses_++ < most_guesses ? docker::cure_of_unknown_key({parent.pattern, parent.path}, name, entry.value) : "");
+    const Place here = parent.below({}, name);
+    return tell(Kind::unknown, here, entry.where,
+                guesses_++ < most_guesses
+                    ? docker::cure_of_unknown_key({std::string(parent.pattern), parent.path()}, name, entry.value)
+                    : "");
   }
-  const std::size_t dot = key->path.rfind('.');
-  const Place here = parent.below(dot == std::string_view::npos ? key->path : key->path.substr(dot + 1), name);
+  const Place here = parent.below(key->path, name);
   if (key->path.ends_with('*') && !key->path.ends_with("x-*") && !docker::may_be_named(*key, entry.key))
     return tell(Kind::misshapen, here, entry.where, "named with one or more of A-Z a-z 0-9 . _ -");
   if (key->path == "networks.*" && !docker::may_be_named(*docker::find_compose_key("volumes.*"), entry.key) &&
@@ -122,10 +126,11 @@ void Walk::field(const yaml::YamlField& entry, const Place& parent) {
     return;  // not checked
   if (key->since == docker::kNever) return tell(Kind::refused, here, entry.where, "", key);
   if (key->since > version_) return tell(Kind::too_new, here, entry.where, "", key);
-  const docker::ComposeKey* around = docker::find_compose_key(parent.pattern);
-  if (key->treatment != docker::Treatment::taken &&
-      (around == nullptr || around->treatment == docker::Treatment::taken))
-    tell(kind_of(key->treatment), here, entry.where, "", key);
+  if (key->treatment != docker::Treatment::taken) {
+    const docker::ComposeKey* around = docker::find_compose_key(parent.pattern);
+    if (around == nullptr || around->treatment == docker::Treatment::taken)
+      tell(kind_of(key->treatment), here, entry.where, "", key);
+  }
   value(entry.value, here, *key, entry.where);
 }
 
@@ -164,10 +169,12 @@ void Walk::scalar(const yaml::YamlValue& value, const Place& place, const docker
 void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::ComposeKey& key) {
   const bool once = key.value.has(docker::kOnce);
   std::set<std::string> seen;
-  const docker::ComposeKey* of_items = docker::find_compose_key(place.pattern + ".[]");
+  const std::string pattern = std::string(place.pattern) + ".[]";
+  const docker::ComposeKey* of_items = docker::find_compose_key(pattern);
   for (std::size_t i = 0; i < list.items.size(); ++i) {
     const yaml::YamlValue& item = list.items[i];
-    const Place here{place.pattern + ".[]", fmt::format("{}.{}", place.path, i), place.service};
+    const std::string number = std::to_string(i);
+    const Place here{pattern, number, place.service, &place};
     if (once && !seen.insert(fingerprint(item)).second)
       tell(Kind::misshapen, here, item.where, "written once, and the list has it already");
     if (of_items != nullptr)
@@ -178,7 +185,7 @@ void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::C
 }
 
 void Walk::dollars(const yaml::YamlValue& value, const Place& place) {
-  if (value.is_scalar()) {
+  if (value.is_scalar() && value.text.find('$') != std::string::npos) {
     const docker::VariableUses variables = docker::variables_of(value.text);
     if (variables.malformed)
       tell(docker::is_overlooked(value.text, *variables.malformed) ? Kind::unseen_dollar : Kind::malformed_dollar,
@@ -210,7 +217,7 @@ void Walk::required(const yaml::YamlValue& map, const Place& place, const docker
   const yaml::YamlField* test = map.find("test");
   if (disable == nullptr || test == nullptr || !is_true(disable->value)) return;
   if (test->value.is_scalar() || !test->value.items.empty())
-    tell(Kind::ill_formed, place.below("test", "test"), test->where, "left out where disable is true");
+    tell(Kind::ill_formed, place.below({}, "test"), test->where, "left out where disable is true");
 }
 
 /// An alias repeats the same mistake wherever it is used. Reports it once, for the first use.

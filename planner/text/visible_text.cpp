@@ -14,7 +14,8 @@ struct Range {
 };
 
 // C0, DEL and C1; soft hyphen; zero-width spaces; direction marks, embeddings and overrides; line and paragraph
-// separators; byte order mark; what is no character, which XML refuses; tags. https://www.unicode.org/reports/tr36/#Bidirectional_Text_Spoofing
+// separators; byte order mark; what is no character, which XML refuses; tags.
+// https://www.unicode.org/reports/tr36/#Bidirectional_Text_Spoofing
 constexpr std::array<Range, 11> hidden{{{0x00, 0x1F},
                                         {0x7F, 0x9F},
                                         {0xAD, 0xAD},

@@ -305,6 +305,19 @@ const std::vector<Artifact> kNew{{"report.txt", "same\n", false},
                                  {"labels.sh", "#!/bin/bash\n# by swarmplan\n", true},
                                  {"NEXT.md", std::string(5000, 'x'), false}};
 
+/// Acts in a process that ends at its k-th call. Returns false if it needs fewer.
+bool ends_at_call(const Scene& scene, const fs::path& root, long k) {
+  const pid_t child = fork();
+  if (child == 0) {
+    watch = {true, {}, k, 0, 0, 0, nullptr, plain_rename};
+    scene.act(root);
+    _exit(0);
+  }
+  int status = 0;
+  REQUIRE(waitpid(child, &status, 0) == child);
+  return WEXITSTATUS(status) == 9;
+}
+
 std::vector<Scene> scenes() {
   const auto plan = [](const char* where, bool force) {
     return [where, force](const fs::path& root) { cli::write_artifacts((root / where).string(), kNew, force); };
@@ -427,15 +440,7 @@ TEST_CASE("a process that ends at any call leaves the old plan or the new one to
         CAPTURE(k);
         const Folder folder;
         scene.prepare(folder.path);
-        const pid_t child = fork();
-        if (child == 0) {
-          watch = {true, {}, k, 0, 0, 0, nullptr, plain};
-          scene.act(folder.path);
-          _exit(0);
-        }
-        int status = 0;
-        REQUIRE(waitpid(child, &status, 0) == child);
-        ended = WEXITSTATUS(status) == 9;
+        ended = ends_at_call(scene, folder.path, k);
         { const cli::Transaction next(folder.path / scene.plan); }
         const Tree tree = without_empty_folders(tree_of(folder.path));
         old += tree == without_empty_folders(states.before);
@@ -448,6 +453,24 @@ TEST_CASE("a process that ends at any call leaves the old plan or the new one to
     }
   }
   plain_rename = false;
+}
+
+TEST_CASE("a process that ends while it replaces a file leaves the old or the new, and the next run cleans up") {
+  const Scene scene = scenes().back();
+  const States states = states_of(scene);
+  bool ended = true, littered = false;
+  for (long k = 1; ended; ++k) {
+    CAPTURE(k);
+    const Folder folder;
+    scene.prepare(folder.path);
+    ended = ends_at_call(scene, folder.path, k);
+    if (tree_of(folder.path) == states.after) continue;
+    CHECK(text_of(folder.path / "spec.toml") == "old\n");
+    littered = littered || tree_of(folder.path) != states.before;
+    scene.act(folder.path);
+    CHECK(tree_of(folder.path) == states.after);
+  }
+  CHECK(littered);
 }
 
 TEST_CASE("a copy of a folder that an interrupted run left is repaired too") {

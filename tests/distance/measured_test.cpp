@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "planner/docker/distance_limits.hpp"
+#include "planner/docker/timing.hpp"
 #include "planner/links/change_times.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/simulate.hpp"
@@ -45,7 +46,7 @@ void check_median(const Json& series, double least, double most) {
 
 TEST_CASE("every median that engines showed is within the predicted range") {
   constexpr double kClient = 250;  // ms for the docker client to start
-  CHECK(runs_of("random").size() >= 30);
+  CHECK(runs_of("random").size() >= 60);
   for (const char* prefix : {"random", "even", "uneven"})
     for (const Json& run : runs_of(prefix)) {
       INFO(run.dump());
@@ -55,9 +56,41 @@ TEST_CASE("every median that engines showed is within the predicted range") {
         const links::ChangeTimes times = links::change_times(commit, run.at("rtt")[0][asked]);
         check_median(run.at("alone")[asked], times.best_ms, times.slow_ms);
         check_median(run.at("row")[asked], times.best_ms, times.in_a_row_ms.value());
-        if (run.at("case") == "even-3-400" && asked == 0) continue;  // the one miss; see docs/distance.md
         check_median(run.at("update")[asked], times.update_ms, times.update_ms + commit + kClient);
       }
+    }
+}
+
+TEST_CASE("engines formed and elected within the predicted times") {
+  int elections = 0;
+  for (const char* prefix : {"random", "even", "uneven"})
+    for (const Json& run : runs_of(prefix)) {
+      INFO(run.dump());
+      const links::Latency latency = latency_of(run.at("rtt"));
+      if (!latency.form) continue;
+      CHECK(run.at("formed_s").get<double>() >= latency.form->least);
+      CHECK(run.at("formed_s").get<double>() <= latency.form->most);
+      if (!run.contains("terms")) continue;
+      ++elections;
+      const int split_votes = run.at("terms").get<int>() - 1;
+      CHECK(run.at("led_s").get<double>() >= latency.elect.value().least + split_votes * (docker::kElectionLeast - 1));
+      CHECK(run.at("led_s").get<double>() <= latency.elect->most + split_votes * docker::kElectionMost);
+    }
+  CHECK(elections >= 75);
+  CHECK_FALSE(latency_of({{0, 500, 500}, {500, 0, 500}, {500, 500, 0}}).form);
+  CHECK_FALSE(latency_of({{0, 9}, {9, 0}}).elect);
+}
+
+TEST_CASE("one cut or flapping link of three is no partition: engines went on committing") {
+  const std::string spec =
+      "[a.z]\nmanagers = 1\n[b.z]\nmanagers = 1\n[c.z]\nmanagers = 1\n[[links]]\nbetween = ['a', 'b', 'c']\n";
+  CHECK(pipeline::assess(spec, "r.toml").report.value().facts.partitions.value().found.link_cuts.smallest.value() > 1);
+  for (const Json& run : runs_of("links-cut"))
+    for (const Json& trouble : run.at("troubles")) {
+      INFO(trouble.dump());
+      CHECK(trouble.at("changes").at("refused").get<int>() == 0);
+      for (const int engine : trouble.at("ever_down"))  // only at the ends of the link
+        CHECK((engine % 3 == trouble.at("zones")[0][0] || engine % 3 == trouble.at("zones")[0][1]));
     }
 }
 

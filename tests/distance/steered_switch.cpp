@@ -1,5 +1,5 @@
-// steered_switch PORTS: the switch of `rehearse --distance`, for measurements. Reads lines "FROM TO DELAY_MS LOSS JITTER_MS MBIT".
-// Prints its figures as a line of JSON at its start and after each line.
+// steered_switch PORTS: the switch of `rehearse --distance`, for measurements. Reads lines "FROM TO DELAY_MS LOSS
+// JITTER_MS MBIT". Prints its figures as a line of JSON at its start and after each line.
 #include <iostream>
 #include <string>
 

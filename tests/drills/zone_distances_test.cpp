@@ -64,4 +64,38 @@ TEST_CASE("a spec without round trips has no distance") {
   CHECK(none.errors[0].what.find("the spec has no round trips") != std::string::npos);
 }
 
+TEST_CASE("a way has the losses and jitters of all its links, and the bandwidth of the narrowest") {
+  const auto far = planned(three + R"(b = { workers = 1 }
+[[links]]
+between = ["fra", "iad"]
+rtt_ms = 90
+loss = 0.1
+jitter_ms = 4
+mbit = 10
+[[links]]
+between = ["sgp", "iad"]
+rtt_ms = 0
+loss = 0.5
+jitter_ms = 1
+mbit = 100
+[[links]]
+between = ["fra", "sgp"]
+rtt_ms = 300
+mbit = 1
+[[links]]
+between = ["sgp.a", "sgp.b"]
+jitter_ms = 7
+)");
+  const auto& ways = far.plan.distances.value().ways;
+  REQUIRE(ways.size() == 4);
+  CHECK(ways[0][2].quality.loss == doctest::Approx(0.55));
+  CHECK(ways[0][2].quality.jitter_ms == 5);
+  CHECK(ways[0][2].quality.mbit == 10);
+  CHECK(ways[0][2].narrowest == ways[0][1].narrowest);
+  CHECK(ways[0][2].narrowest != ways[2][0].narrowest);
+  CHECK(ways[2][1].quality == model::LinkQuality{0.5, 1, 100});
+  CHECK(ways[3][2].quality == model::LinkQuality{0, 7, 0});
+  CHECK(ways[0][0].quality == model::LinkQuality{});
+}
+
 }  // namespace planner::test::zone_distances_test

@@ -84,7 +84,7 @@ TEST_CASE("no character in a name ends a label or starts code") {
 }
 
 TEST_CASE("an empty layout gives a valid diagram") {
-  CHECK(emit::emit_diagram_mermaid(report_of(model::Cluster{})) == "flowchart TB\n  none[\"no place\"]\n");
+  CHECK(emit::emit_diagram_mermaid(report_of(model::Cluster{})).text() == "flowchart TB\n  none[\"no place\"]\n");
 }
 
 }  // namespace planner::test::diagram_mermaid_test

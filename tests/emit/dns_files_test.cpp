@@ -150,9 +150,9 @@ TEST_CASE("health checks of gdnsd keep its limits") {
 }
 
 TEST_CASE("text for DNS servers is quoted") {
-  CHECK(emit::gdnsd_word("eu.fra-1") == "eu.fra-1");
-  CHECK(emit::gdnsd_word("a\"b\\c\n{") == "\"a\\034b\\092c\\010{\"");
-  CHECK(emit::gdnsd_word("$include{x}") == "\"$include{x}\"");
+  CHECK(emit::Gdnsd::of("eu.fra-1") == "eu.fra-1");
+  CHECK(emit::Gdnsd::of("a\"b\\c\n{") == "\"a\\034b\\092c\\010{\"");
+  CHECK(emit::Gdnsd::of("$include{x}") == "\"$include{x}\"");
   CHECK(emit::lua_in_zone("a'b\"c\\") == "'a\\\\039b\\\\034c\\\\092'");
 }
 

@@ -14,7 +14,7 @@ text::Finding finding(text::SourceRange where, text::Severity severity = text::S
 
 TEST_CASE("one finding: position, line, caret, cure") {
   const text::Finding one = finding({2, 5, 4});
-  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x = 1\n    nmae = 2\n"}}, false) ==
+  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x = 1\n    nmae = 2\n"}}, false).text() ==
         "a.toml:2:5: error: no such key [unknown-key]\n"
         "      nmae = 2\n"
         "      ^~~~\n"
@@ -25,17 +25,17 @@ TEST_CASE("the last line has the counts, or reports no findings") {
   const std::vector<text::Finding> three{finding({1, 1, 1}, text::Severity::info),
                                          finding({1, 1, 1}, text::Severity::warning),
                                          finding({1, 1, 1}, text::Severity::warning)};
-  CHECK(emit::emit_lint_text(three, {}, false).ends_with("\n\n2 warnings, 1 hint\n"));
-  CHECK(emit::emit_lint_text(std::vector{finding({1, 1, 1})}, {}, false).ends_with("\n\n1 error\n"));
-  CHECK(emit::emit_lint_text({}, {}, false) == "no findings\n");
+  CHECK(emit::emit_lint_text(three, {}, false).text().ends_with("\n\n2 warnings, 1 hint\n"));
+  CHECK(emit::emit_lint_text(std::vector{finding({1, 1, 1})}, {}, false).text().ends_with("\n\n1 error\n"));
+  CHECK(emit::emit_lint_text({}, {}, false).text() == "no findings\n");
 }
 
 TEST_CASE("an unknown file, a missing line and an empty help print no lines") {
   text::Finding one = finding({9, 1, 1});
   one.help.clear();
   const std::string bare = "a.toml:9:1: error: no such key [unknown-key]\n";
-  CHECK(emit::emit_findings_text(std::vector{one}, {}, false) == bare);
-  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x\n"}}, false) == bare);
+  CHECK(emit::emit_findings_text(std::vector{one}, {}, false).text() == bare);
+  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x\n"}}, false).text() == bare);
 }
 
 TEST_CASE("colour only adds escapes around severity, position and caret") {
@@ -45,8 +45,8 @@ TEST_CASE("colour only adds escapes around severity, position and caret") {
   CHECK(coloured.find("\x1b[1;31merror:\x1b[0m") != std::string::npos);
   for (std::size_t at = coloured.find('\x1b'); at != std::string::npos; at = coloured.find('\x1b'))
     coloured.erase(at, coloured.find('m', at) - at + 1);
-  CHECK(coloured == emit::emit_findings_text(one, sources, false));
-  CHECK(emit::emit_findings_text(one, sources, false).find('\x1b') == std::string::npos);
+  CHECK(coloured == emit::emit_findings_text(one, sources, false).text());
+  CHECK(emit::emit_findings_text(one, sources, false).text().find('\x1b') == std::string::npos);
 }
 
 TEST_CASE("control characters from a file never reach the terminal") {

@@ -103,7 +103,7 @@ TEST_CASE("the command that forces a new cluster uses the address in the spec") 
   CHECK(docker::force_command("") == "docker swarm init --force-new-cluster --advertise-addr ITS-IP:2377");
   CHECK(docker::force_command("10.0.0.1") == "docker swarm init --force-new-cluster --advertise-addr 10.0.0.1:2377");
   CHECK(docker::force_command("2001:db8::1") ==
-        "docker swarm init --force-new-cluster --advertise-addr [2001:db8::1]:2377");
+        "docker swarm init --force-new-cluster --advertise-addr '[2001:db8::1]:2377'");
 }
 
 }  // namespace planner::test::outlook_test

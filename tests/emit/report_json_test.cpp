@@ -14,7 +14,9 @@ using test::report_of;
 
 namespace {
 
-ordered_json json_of(const report::Report& report) { return ordered_json::parse(emit::emit_report_json(report)); }
+ordered_json json_of(const report::Report& report) {
+  return ordered_json::parse(emit::emit_report_json(report).text());
+}
 
 std::vector<std::string> keys_of(const ordered_json& json) {
   std::vector<std::string> keys;

@@ -111,6 +111,6 @@ int main() {
       with_figures(),
   };
   for (std::size_t i = 0; i < reports.size(); ++i)
-    std::cout << (i == 0 ? "[" : ",") << emit::emit_report_json(reports[i]);
+    std::cout << (i == 0 ? "[" : ",") << emit::emit_report_json(reports[i]).text();
   std::cout << "]\n";
 }

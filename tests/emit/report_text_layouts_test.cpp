@@ -96,7 +96,7 @@ TEST_CASE("every layout: 80 columns, no trailing blanks, deterministic, a correc
           zones.push_back({fmt::format("g{}.r{}.z{}", g, r, z), upto(3), upto(1), 1 + upto(3)});
     const report::Report report = report_of(test::layout(zones));
     const std::string text = emit::emit_report_text(report);
-    CHECK(text == emit::emit_report_text(report));
+    CHECK(text == emit::emit_report_text(report).text());
     CHECK(widest(text) <= 80);
     for (const std::string& line : lines_of(text)) CHECK((line.empty() || line.back() != ' '));
     longest = std::max(longest, lines_of(text).size());

@@ -4,6 +4,8 @@
 
 #include <cstdio>
 
+#include "planner/text/shell_word.hpp"
+
 namespace planner::test::shell_test {
 namespace {
 
@@ -54,15 +56,15 @@ TEST_CASE("a quoted word reaches the command unchanged") {
                                  "e",
                                  "%s",
                                  "\x01\x7f\xff"})
-    CHECK(read_by_sh(emit::shell_word(word)) == word);
+    CHECK(read_by_sh(text::shell_word(word)) == word);
   std::string every;
   for (int c = 1; c < 256; ++c) every += static_cast<char>(c);
-  CHECK(read_by_sh(emit::shell_word(every)) == every);
+  CHECK(read_by_sh(text::shell_word(every)) == every);
 }
 
 TEST_CASE("plain words have no quotes") {
-  CHECK(emit::shell_word("zone=us.west.az-1") == "zone=us.west.az-1");
-  CHECK(emit::shell_word("a b") == "'a b'");
+  CHECK(text::shell_word("zone=us.west.az-1") == "zone=us.west.az-1");
+  CHECK(text::shell_word("a b") == "'a b'");
 }
 
 TEST_CASE("a comment stays on one line") {

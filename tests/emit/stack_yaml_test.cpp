@@ -280,7 +280,7 @@ TEST_CASE("stack.yml does not contain the path of the spec") {
   const std::string here = emit::emit_stack_yaml(report);
   CHECK(here.find("from spec.toml:") != std::string::npos);
   report.facts.file = "/somewhere/else/spec.toml";
-  CHECK(emit::emit_stack_yaml(report) == here);
+  CHECK(emit::emit_stack_yaml(report).text() == here);
 }
 
 }  // namespace planner::test::stack_yaml_test

@@ -98,9 +98,10 @@ std::string broken_by_dump(std::string_view text) {
   const pipeline::Assessed assessed = pipeline::assess(text, "dump.json");
   if (!assessed.report) return assessed.errors.empty() ? "a dump was refused without a word" : "";
   const std::string report = emit::emit_report_text(*assessed.report);
-  if (report != emit::emit_report_text(*pipeline::assess(text, "dump.json").report)) return "not the same bytes twice";
+  if (report != emit::emit_report_text(*pipeline::assess(text, "dump.json").report).text())
+    return "not the same bytes twice";
   if (steers_a_terminal(report)) return "a control character in the report";
-  if (!Json::accept(emit::emit_report_json(*assessed.report))) return "report.json is no JSON";
+  if (!Json::accept(emit::emit_report_json(*assessed.report).text())) return "report.json is no JSON";
   const model::Topology& topology = assessed.report->facts.cluster.topology;
   if (!topology.domains.empty()) {
     pipeline::WhatIf question{{topology.domains.front().id}, {}, {}, ""};

@@ -76,4 +76,24 @@ TEST_CASE("each join becomes an edge with its link") {
   CHECK(graph.link_of_edge == std::vector{0, 0, 2});
 }
 
+TEST_CASE("the loss of all parts that are not needed separates no managers") {
+  std::mt19937 random(5);
+  int spared = 0;
+  for (int round = 0; round < 500; ++round) {
+    const links::Routing routing = random_routing(random, 2 + round % 7, round % 15, 2 + round % 3).routing;
+    links::RoutingLoss loss{random_flags(random, routing.site_of_part.size(), 5),
+                            random_flags(random, routing.links.size(), 9)};
+    const int before = brute_heaviest(routing, loss.parts, loss.links);
+    links::Sides finder(routing);
+    finder.find(loss);
+    const std::vector<bool> needed = finder.needed_parts(loss);
+    for (std::size_t part = 0; part < needed.size(); ++part) {
+      spared += !needed[part] && !loss.parts[part] ? 1 : 0;
+      if (!needed[part]) loss.parts[part] = true;
+    }
+    CHECK(brute_heaviest(routing, loss.parts, loss.links) == before);
+  }
+  CHECK(spared > 500);
+}
+
 }  // namespace planner::test::sides_test

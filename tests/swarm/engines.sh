@@ -178,6 +178,6 @@ wait_for() {
       return 1
     fi
     sleep "$((tenths / 10)).$((tenths % 10))"
-    tenths=$((tenths < 10 ? tenths + 1 : 10))
+    tenths=$((tenths < 20 ? tenths + 3 : 20))
   done
 }

@@ -74,7 +74,9 @@ extern const Rule rule{
         "A change is committed when a majority of the managers has written it, so it takes the round trip from the "
         "leader to its nearest majority. Any manager may lead, and Swarm offers no way to pin the leader, so the "
         "slowest one decides. The finding is a warning where no round-trip time is known. You choose the threshold: "
-        "Docker names no limit. The goal is compared with that round trip, because on Docker Engine 20.10, 26.1 and 28.5 the median of single changes was a few milliseconds above it. Changes in a row take twice as long or more (docs/distance.md).\n"
+        "Docker names no limit. The goal is compared with that round trip, because on Docker Engine 20.10, 26.1 and "
+        "28.5 the median of single changes was a few milliseconds above it. Changes in a row take twice as long or "
+        "more (docs/distance.md).\n"
         "Sources: https://raft.github.io/raft.pdf (5.3), https://docs.docker.com/engine/swarm/raft/",
     .fix =
         "Put the managers where each of them is near a majority, or raise commit_latency. A distant place can have "

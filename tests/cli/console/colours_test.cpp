@@ -100,4 +100,13 @@ TEST_CASE("text is as wide as the terminal") {
   }
 }
 
+TEST_CASE("a terminal shows the hidden characters of a file, and a pipe gets its bytes") {
+  std::stringstream in, out, err;
+  Streams streams{in, out, err};
+  print(streams, "+\ta\x1b[2J\r\n", Look::diff);
+  streams.columns_out = 80;
+  print(streams, "+\ta\x1b[2J\rb\r\n", Look::diff);
+  CHECK(out.str() == "+\ta\x1b[2J\r\n+\ta<U+001B>[2J<U+000D>b\r\n");
+}
+
 }  // namespace cli::test::colours_test

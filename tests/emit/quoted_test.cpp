@@ -1,0 +1,91 @@
+// No emitter can print a string without its language's quoting: the compiler refuses it.
+#include "planner/emit/quoted.hpp"
+
+#include <doctest/doctest.h>
+
+#include "planner/emit/answers.hpp"
+#include "planner/emit/csv_text.hpp"
+#include "planner/emit/diagram_formats.hpp"
+#include "planner/emit/dns_text.hpp"
+#include "planner/emit/drift_formats.hpp"
+#include "planner/emit/emitter.hpp"
+#include "planner/emit/json_text.hpp"
+#include "planner/emit/lint_formats.hpp"
+#include "planner/emit/lint_json.hpp"
+#include "planner/emit/lint_text.hpp"
+#include "planner/emit/markdown_text.hpp"
+#include "planner/emit/rebalance_formats.hpp"
+#include "planner/emit/rehearsal_formats.hpp"
+#include "planner/emit/simulation_json.hpp"
+#include "planner/emit/terminal_text.hpp"
+#include "planner/emit/xml_text.hpp"
+
+namespace planner::test::quoted_test {
+namespace {
+
+using namespace emit;
+
+template <class Text, class Raw>
+concept Takes = std::is_constructible_v<Text, Raw> || std::is_assignable_v<Text&, Raw> || requires(Text text, Raw raw) {
+  text += raw;
+};
+
+template <class Text>
+concept Opens = requires {
+  Text::unchecked("");
+}
+|| requires(Text text) { text.text() += ""; };
+
+template <class... Texts>
+constexpr bool are_closed = (!(Takes<Texts, std::string> || Takes<Texts, std::string_view> ||
+                               Takes<Texts, const char*> || Takes<Texts, char (&)[4]> || Takes<Texts, char> ||
+                               Opens<Texts>)&&...);
+
+static_assert(are_closed<Csv, Dot, Gdnsd, JsonText, Markdown, Mermaid, Shell, Terminal, Workflow, Xml, Yaml, Zone>);
+static_assert(!are_closed<std::string> && Takes<Shell, const char (&)[4]>);
+static_assert(!Takes<Markdown, Shell> && !Takes<Shell, Markdown>);
+
+// The tables of formats take nothing else.
+static_assert(std::is_constructible_v<decltype(Emitter::emit), Shell (*)(const report::Report&)>);
+static_assert(!std::is_constructible_v<decltype(Emitter::emit), std::string (*)(const report::Report&)>);
+static_assert(!std::is_constructible_v<decltype(LintFormat::emit), std::string (*)(const LintOutput&)>);
+
+// The emitters that are in no table.
+template <class Text, class... Arguments>
+constexpr bool quotes(Text (*)(Arguments...)) {
+  return are_closed<Text>;
+}
+static_assert(quotes(answers_text) && quotes(answers_json) && quotes(draw_svg) && quotes(draw_dot) &&
+              quotes(draw_mermaid) && quotes(emit_drift_text) && quotes(emit_drift_json) && quotes(emit_drift_script) &&
+              quotes(emit_rebalance_text) && quotes(emit_rebalance_script) && quotes(emit_lint_text) &&
+              quotes(emit_findings_text) && quotes(emit_lint_json) && quotes(emit_rehearsal_json) &&
+              quotes(emit_rehearsal_junit) && quotes(emit_network_rehearsal_json) &&
+              quotes(emit_network_rehearsal_junit) && quotes(emit_simulation_json) && quotes(story_markdown) &&
+              quotes(terminal_lines));
+
+}  // namespace
+
+TEST_CASE("parts are quoted once, and text of another language counts as a value") {
+  const std::string name = "a; <b>,\"";
+  CHECK(Shell("rm {} {} {}", name, Shell::of(name), 3).text() == "rm 'a; <b>,\"' 'a; <b>,\"' 3");
+  CHECK(Xml("<i>{}</i>", Shell("a > b")).text() == "<i>a &gt; b</i>");
+  CHECK(Markdown::join(std::vector{"*", "_", "c"}, ", ", " and ").text() == "\\*, \\_ and c");
+  CHECK(JsonText("[{}]", name).text() == R"(["a; <b>,\""])");
+  CHECK(Csv::of(name).text() == R"("a; <b>,""")");
+  CHECK(Zone("{}. A", "*.a;\n@").text() == R"(*.a\059\010\064. A)");
+  CHECK(terminal_lines("a\x1b\nb\r").text() == "a<U+001B>\nb<U+000D>");
+}
+
+TEST_CASE("no value closes a block of commands") {
+  CHECK(markdown_commands(Shell("ls {}\n", "\n```\n\x1b"), 1).text() ==
+        "   ````sh\n   ls '\n   ```\n   <U+001B>'\n   ````\n");
+}
+
+TEST_CASE("a command that is not run stays a comment, whatever its service is named") {
+  failure::Rebalance rebalance;
+  rebalance.updates.emplace_back().update.service = "a\nreboot #";
+  rebalance.updates.back().update.risk = "it has data";
+  CHECK(emit_rebalance_script(rebalance).text().ends_with("\n# docker service update --force 'a?reboot #'\n"));
+}
+
+}  // namespace planner::test::quoted_test
