@@ -15,6 +15,7 @@
 #include <optional>
 
 #include "planner/docker/cidr.hpp"
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
 
@@ -35,7 +36,7 @@ std::string text_at(const yaml::YamlValue* definition, std::string_view key) {
 
 bool is_external(const yaml::YamlValue* definition) {
   const yaml::YamlField* external = definition == nullptr ? nullptr : definition->find("external");
-  return external != nullptr && external->value.text != "false";
+  return external != nullptr && docker::docker_boolean(external->value.text) != false;
 }
 
 /// Of the subnets that the stack gives it; none where it gives none. IPv6 subnets add nothing: a task needs IPv4.

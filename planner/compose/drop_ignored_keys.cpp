@@ -7,6 +7,7 @@
 #include "planner/compose/steps.hpp"
 #include "planner/docker/compose_keys.hpp"
 #include "planner/docker/template.hpp"
+#include "planner/text/ascii.hpp"
 #include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::compose {
@@ -33,7 +34,7 @@ std::string explanation_of(const docker::ComposeKey& key) {
 bool asks_nothing(const yaml::YamlValue& value) {
   if (value.is_null()) return true;
   if (!value.is_scalar()) return value.items.empty() && value.entries.empty();
-  return value.text.empty() || docker::default_of(value.text) == "false";
+  return value.text.empty() || text::lower_case(docker::default_of(value.text).value_or("")) == "false";
 }
 
 void drop(Conversion& conversion, yaml::YamlValue& map, std::string_view table, const std::string& path);

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "planner/compose/steps.hpp"
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/names.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
@@ -33,13 +34,18 @@ std::string hashed_name(std::string base, std::string_view content) {
 
 bool is_external(const yaml::YamlValue& object) {
   const yaml::YamlField* external = object.find("external");
-  return external != nullptr && (external->value.is_mapping() || external->value.text == "true");
+  return external != nullptr && (external->value.is_mapping() || docker::docker_boolean(external->value.text) == true);
 }
 
 /// external: {name: X} is the old form of external: true, name: X.
 void settle_external(Conversion& conversion, yaml::YamlValue& object, const std::string& path) {
   yaml::YamlValue* external = yaml::value_in(object, "external");
-  if (external != nullptr && external->text == "false") {  // the default
+  if (external != nullptr && docker::holds_variable(external->text) &&
+      docker::docker_boolean(external->text).has_value()) {
+    conversion.use_default(*external, path + ".external");
+    *external = yaml::new_plain(*docker::docker_boolean(external->text) ? "true" : "false", *external);
+  }
+  if (external != nullptr && docker::docker_boolean(external->text) == false) {  // the default
     yaml::take(object, "external");
     return;
   }

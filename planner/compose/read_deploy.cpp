@@ -65,7 +65,10 @@ void read_mode(Conversion& conversion, yaml::YamlValue& deploy, model::Service& 
     conversion.use_default(mode, path + ".mode");
     if (mode.text.empty()) mode.text = "replicated";
     constexpr std::array<std::string_view, 4> modes{"replicated", "global", "replicated-job", "global-job"};
-    if (std::ranges::find(modes, mode.text) == modes.end())
+    if (docker::holds_variable(mode.text))
+      conversion.error(mode, path + ".mode", "the mode is known only at deploy time, and the plan depends on it",
+                       "give the variable a default, or set it now with --env-file FILE or --interpolate");
+    else if (std::ranges::find(modes, mode.text) == modes.end())
       conversion.error(mode, path + ".mode", fmt::format("\"{}\" is not one of {}", mode.text, fmt::join(modes, ", ")));
     if (mode.text.starts_with("global")) service.scale = model::Scale::global;
     service.job = mode.text.ends_with("-job");

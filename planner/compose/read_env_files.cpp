@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "planner/compose/steps.hpp"
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/env_file.hpp"
 #include "planner/docker/password_name.hpp"
 #include "planner/docker/template.hpp"
@@ -140,7 +141,7 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   if (reading.text)
     add_lines(file, name,
               format == "raw" ? docker::read_raw_env_file(*reading.text) : docker::read_env_file(*reading.text));
-  else if (text_of("required") != "false")
+  else if (docker::docker_boolean(text_of("required")) != false)
     conversion_.error(file, path_, fmt::format("{} cannot be read: {}", shown, reading.why),
                       "create it, or remove it here");
 }

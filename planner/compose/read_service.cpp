@@ -66,7 +66,7 @@ bool take_port(yaml::YamlValue item, model::Service& service) {
   return true;
 }
 
-/// Returns false for a mount with a variable in its type or source, which stays as written.
+/// Returns false for a mount with a variable in read_only, which stays as written.
 bool take_mount(yaml::YamlValue item, model::Service& service) {
   if (!item.is_mapping()) return false;
   model::Mount mount;
@@ -80,7 +80,7 @@ bool take_mount(yaml::YamlValue item, model::Service& service) {
   mount.type = text("type");
   mount.source = text("source");
   mount.target = text("target");
-  mount.read_only = text("read_only") == "true";
+  mount.read_only = docker::docker_boolean(text("read_only")) == true;
   if (!item.entries.empty()) mount.rest = std::move(item);
   service.volumes.push_back(std::move(mount));
   return true;
@@ -149,7 +149,8 @@ void take_healthcheck(Conversion& conversion, yaml::YamlValue& tree, model::Serv
   model::Healthcheck health;
   std::optional<yaml::YamlValue> test = yaml::take(*given, "test");
   const yaml::YamlField* disable = given->find("disable");
-  if (test && disable != nullptr && disable->value.text == "true") {
+  if (test && disable != nullptr && !docker::holds_variable(disable->value.text) &&
+      docker::docker_boolean(disable->value.text) == true) {
     conversion.left_out(*test, path + ".test", "disable: true is also set and takes precedence");
     test.reset();
   }

@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
 
@@ -80,7 +81,8 @@ std::string key_of_host_network(const yaml::YamlValue& networks) {
   for (const yaml::YamlField* taken = networks.find(key); taken != nullptr; taken = networks.find(key)) {
     const yaml::YamlField* name = taken->value.find("name");
     const yaml::YamlField* external = taken->value.find("external");
-    if (external != nullptr && external->value.text != "false" && (name == nullptr ? key : name->value.text) == "host")
+    if (external != nullptr && docker::docker_boolean(external->value.text) != false &&
+        (name == nullptr ? key : name->value.text) == "host")
       break;
     key += "-of-node";
   }

@@ -9,6 +9,7 @@
 
 #include "planner/compose/steps.hpp"
 #include "planner/docker/compose_keys.hpp"
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/docker/unknown_key.hpp"
 #include "planner/yaml/yaml_edit.hpp"
@@ -28,9 +29,7 @@ bool make_fit(yaml::YamlValue& value, const docker::ComposeKey& key) {
   yaml::YamlValue plain = value;
   plain.is_text = false;
   if (yaml::type_of(plain) == yaml::ScalarType::old_boolean)
-    plain.text = (plain.text[0] | 0x20) == 'y' || plain.text == "on" || plain.text == "On" || plain.text == "ON"
-                     ? "true"
-                     : "false";
+    plain.text = docker::docker_boolean(plain.text) == true ? "true" : "false";
   if ((docker::shapes_of(plain, key) & key.value.shapes) == 0) return false;
   value = std::move(plain);
   return true;

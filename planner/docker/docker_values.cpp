@@ -47,6 +47,13 @@ double number_of(const yaml::YamlValue& scalar) {
   return docker_number(text).value_or(std::numeric_limits<double>::quiet_NaN());
 }
 
+std::optional<bool> docker_boolean(std::string_view text) {
+  const std::string word = text::lower_case(default_of(text).value_or(""));
+  if (word == "true" || word == "yes" || word == "on" || word == "y") return true;
+  if (word == "false" || word == "no" || word == "off" || word == "n") return false;
+  return std::nullopt;
+}
+
 bool is_whole_number(const yaml::YamlValue& scalar) {
   const double number = number_of(scalar);
   return std::isfinite(number) && number == std::floor(number);

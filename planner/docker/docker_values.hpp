@@ -17,6 +17,10 @@ std::optional<double> docker_number(std::string_view text);
 /// Returns the number of an unquoted scalar: 3, 3.0, 1_0, 0x10. NaN for all other values.
 double number_of(const yaml::YamlValue& scalar);
 
+/// Reads a key that takes a boolean: true, True, yes, on, y, and their opposites. A variable counts as its default.
+/// Returns nullopt for anything else. Source: docker/cli, cli/compose/loader/interpolate.go, toBoolean.
+std::optional<bool> docker_boolean(std::string_view text);
+
 /// True for 3, 3.0, 1_0 and 0x10, false for "3" in quotes.
 bool is_whole_number(const yaml::YamlValue& scalar);
 

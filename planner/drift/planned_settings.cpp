@@ -9,6 +9,7 @@
 
 #include "planner/docker/docker_values.hpp"
 #include "planner/docker/shell_words.hpp"
+#include "planner/docker/template.hpp"
 #include "planner/docker/variables.hpp"
 #include "planner/stackfile/read_stack_service.hpp"
 #include "planner/stackfile/update_policy.hpp"
@@ -223,7 +224,8 @@ void SettingsReader::read_check() {
   const model::Healthcheck own = service_.healthcheck.value_or(model::Healthcheck{});
   settings_.check = policy(parts_of(own), {"healthcheck"});
   Texts test = own.test;
-  if (const yaml::YamlValue* disabled = unread({"healthcheck", "disable"}); disabled && disabled->text == "true")
+  if (const yaml::YamlValue* disabled = unread({"healthcheck", "disable"});
+      disabled && docker::docker_boolean(disabled->text) == true)
     test = {"NONE"};
   if (const yaml::YamlValue* written = unread({"healthcheck", "test"})) {
     if (written->is_scalar()) test = {"CMD-SHELL", written->text};
@@ -279,7 +281,10 @@ void SettingsReader::read_others() {
   for (const char* key : {"hostname", "stop_signal", "user", "working_dir"})
     if (const yaml::YamlValue* value = unread({key})) add(key, {docker::docker_text(*value)});
   for (const char* key : {"init", "read_only", "stdin_open", "tty"})
-    if (const yaml::YamlValue* value = unread({key})) add(key, {value->text == "false" ? "" : value->text});
+    if (const yaml::YamlValue* value = unread({key}))
+      add(key, {docker::holds_variable(value->text)           ? value->text
+                : docker::docker_boolean(value->text) == true ? "true"
+                                                              : ""});
   if (const yaml::YamlValue* mode = unread({"deploy", "endpoint_mode"})) add("endpoint_mode", {mode->text});
   for (const char* key : {"cap_add", "cap_drop", "dns", "dns_search", "extra_hosts", "sysctls", "ulimits"}) {
     const yaml::YamlValue* value = unread({key});

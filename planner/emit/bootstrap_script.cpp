@@ -110,7 +110,7 @@ bool has_manager(const model::Topology& topology) {
 }
 
 Shell refusing(Shell script, std::string_view reason) {
-  script += "# Written by swarmplan.\nprintf 'bootstrap.sh: %s\\n' ";
+  script += "# Printed by swarmplan.\nprintf 'bootstrap.sh: %s\\n' ";
   script += Shell::of(reason);
   script += " >&2\nexit 2\n";
   return script;

@@ -36,8 +36,7 @@ std::optional<std::int64_t> count_of(const yaml::YamlField* entry) {
 }
 
 bool is_true(const yaml::YamlField* entry) {
-  return entry != nullptr && entry->value.is_scalar() && !entry->value.is_text &&
-         (entry->value.text == "true" || entry->value.text == "True" || entry->value.text == "TRUE");
+  return entry != nullptr && docker::docker_boolean(entry->value.text) == true;
 }
 
 void read_labels(const yaml::YamlField* field, std::vector<StackLabel>& labels) {

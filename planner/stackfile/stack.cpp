@@ -140,7 +140,8 @@ void collect_objects(Stack& stack) {
     const model::Service& service = each.service;
     networks.insert(service.networks.begin(), service.networks.end());
     for (const model::Mount& mount : service.volumes)
-      if (mount.type == "volume" && !mount.source.empty()) volumes.insert(mount.source);
+      if (mount.type == "volume" && !mount.source.empty() && is_name(service, mount.source))
+        volumes.insert(mount.source);
     for (const model::FileGrant& secret : service.secrets)
       if (is_name(service, secret.source)) secrets.insert(secret.source);
     for (const model::FileGrant& config : service.configs)

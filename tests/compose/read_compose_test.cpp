@@ -347,6 +347,25 @@ TEST_CASE("invalid input gives one clear finding each") {
   CHECK(gone.findings.front().where.line == 8);
 }
 
+TEST_CASE("every spelling of a boolean means the same") {
+  for (const std::string yes : {"true", "True", "TRUE"}) {
+    const ComposeResult result =
+        run({service("    volumes: [{type: bind, source: /a, target: /a, read_only: " + yes + "}]\n")});
+    CHECK(result.services.at(0).volumes.at(0).read_only);
+  }
+  for (const std::string yes : {"True", "'${SHARED:-yes}'"})
+    CHECK(wrong(run({service("    secrets: [key]\n") + "secrets: {key: {external: " + yes + "}}\n"})) == "");
+  CHECK(value_at(run({service("    networks: [back]\n") + "networks: {back: {external: False}}\n"}),
+                 "networks.back.external") == "(none)");
+}
+
+TEST_CASE("a variable may choose the volume") {
+  const ComposeResult result = run({service("    volumes: [{type: volume, source: '${V:-data}', target: /a}]\n") +
+                                    "volumes: {data: {driver: local}}\n"});
+  CHECK(wrong(result) == "");
+  CHECK(value_at(result, "volumes.data.driver") == "local");
+}
+
 TEST_CASE("an alias bomb and a very long list give one finding each") {
   std::string bomb = "x-a0: &a0 [x, x, x, x, x, x, x, x, x, x]\n";
   for (int i = 1; i < 10; ++i) {

@@ -3,7 +3,8 @@
 
 usage: same_reading.py SWARMPLAN [ROUNDS] [SEED]. Mutates a compose file ROUNDS times (200). For each that `docker stack
 config` takes and `swarmplan lint` finds no error in: `swarmplan stack` of a spec with it ends with 0, its stack lints
-without an error, and the client takes that stack. Without a client the file counts as taken where lint finds no error;
+without an error, and the client takes that stack. What the client reads as it reads the unchanged file, in another spelling,
+becomes a stack that it reads alike too. Without a client the file counts as taken where lint finds no error;
 with CI=true a missing client is a failure, else said loudly.
 """
 import concurrent.futures
@@ -33,6 +34,7 @@ FORMS = ['"0"', "+10s", "1.s", "2000µs", "2.0", "80.0", '"${UNSET_HERE:-5}"', "
 # Refused on purpose though the client takes them; docs/compose.md has the reason for each.
 ON_PURPOSE = ("cannot be read: there is no such file",  # conversion reads what deploy will read later
               "contains a variable",  # a list of K=V becomes a mapping, in whose keys deploy replaces nothing
+              "the mode is known only at deploy time", "it has no services",  # nothing to plan
               )
 
 
@@ -70,10 +72,11 @@ def run(*words, cwd=None):
     return subprocess.run(words, capture_output=True, text=True, check=False, cwd=cwd)
 
 
-def client_takes(path):
-    """None where the client cannot say: it panics on some files."""
+def client_reads(path):
+    """Its lines, sorted, since some have no order; none if it refuses the file. None where the client panics."""
     done = run("docker", "stack", "config", "-c", path)
-    return None if done.stderr.startswith(("panic", "runtime", "fatal")) else done.returncode == 0
+    lines = tuple(sorted(done.stdout.replace(str(path.parent), "").splitlines()))
+    return None if done.stderr.startswith(("panic", "runtime", "fatal")) else lines
 
 
 def errors_of(binary, path):
@@ -81,13 +84,14 @@ def errors_of(binary, path):
             if f["severity"] == "error"]
 
 
-def judge(binary, folder, number, text, client):
+def judge(binary, folder, number, text, client, stack_of):
+    """stack_of: the client's reading of each stack so far, by its reading of the compose file."""
     home = pathlib.Path(folder, str(number))
     home.mkdir()
     (home / "c.yml").write_text(text, encoding="utf-8")
     (home / "conf.txt").write_text("content\n", encoding="utf-8")
     (home / "spec.toml").write_text(SPEC, encoding="utf-8")
-    if errors_of(binary, str(home / "c.yml")) or (client and not client_takes(str(home / "c.yml"))):
+    if errors_of(binary, str(home / "c.yml")) or (client and not (given := client_reads(home / "c.yml"))):
         return None, False
     done = run(binary, "stack", "spec.toml", cwd=home)
     if done.returncode != 0:
@@ -97,7 +101,10 @@ def judge(binary, folder, number, text, client):
     printed = errors_of(binary, str(home / "stack.yml"))
     if printed:
         return f"printed: {printed[0]['rule']}: {printed[0]['message'][:400]}\n  {text}", True
-    if client and client_takes(str(home / "stack.yml")) is False:
+    made = client_reads(home / "stack.yml") if client else None
+    if made and "$" not in text and (other := stack_of.setdefault(given, made)) != made:
+        return f"another spelling, another stack: {sorted(set(other) ^ set(made))}\n  {text}", True
+    if made == ():
         return f"the client refuses the stack: {run('docker', 'stack', 'config', '-c', str(home / 'stack.yml')).stderr[:400]}\n  {text}", True
     return None, True
 
@@ -107,7 +114,9 @@ def main():
     binary = os.path.abspath(sys.argv[1])
     rounds = int(sys.argv[2]) if len(sys.argv) > 2 else 200
     seed = int(sys.argv[3]) if len(sys.argv) > 3 else 11
-    base_text = mutants.BASE.replace("/dev/null", "./conf.txt")
+    base_text = mutants.BASE.replace("/dev/null", "./conf.txt").replace(
+        '"data:/data"', "{type: volume, source: data, target: /data, read_only: true, volume: {nocopy: true}}").replace(
+        "{driver: overlay,", "{external: false, internal: true, driver: overlay,")
     try:
         client = subprocess.run(["docker", "stack", "config", "-c", "-"], input="services: {a: {image: a}}", text=True,
                                 capture_output=True, check=False).returncode == 0
@@ -118,10 +127,10 @@ def main():
         if os.environ.get("CI") == "true":
             return 1
     mutants.WORDS = mutants.WORDS + FORMS * 2
-    rng, base = random.Random(seed), yaml.safe_load(base_text)
+    rng, base, stack_of = random.Random(seed), yaml.safe_load(base_text), {}
     texts = [base_text] + [mutated(base, rng) for _ in range(rounds)]
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(lambda pair: judge(binary, folder, *pair, client), enumerate(texts)))
+        results = list(pool.map(lambda pair: judge(binary, folder, *pair, client, stack_of), enumerate(texts)))
     wrong = [why for why, _ in results if why]
     asked = sum(1 for _, was in results if was)
     print(f"seed {seed}: {len(texts)} files, {asked} taken by client and lint, {len(wrong)} differences")

@@ -6,6 +6,7 @@ import statistics
 import sys
 
 RESULTS, PAGE = map(pathlib.Path, sys.argv[1:])
+ENGINES = sorted({json.loads(line)["engine"] for line in RESULTS.read_text().splitlines()})
 
 
 def runs(pattern):
@@ -26,26 +27,56 @@ def commit(run):
     return sorted(run["rtt"][0])[run["managers"] // 2]
 
 
+def by_engine(pattern, rows_of):
+    """A column for each engine. rows_of yields the first cells of a row and the engine's own."""
+    rows = {}
+    for run in runs(pattern):
+        for *first, cell in rows_of(run):
+            rows.setdefault((run["case"].removeprefix("rolling-"), *first), {})[run["engine"]] = cell
+    return [(*first, *(cells.get(engine, "-") for engine in ENGINES)) for first, cells in rows.items()]
+
+
+def asked(key, cell):
+    return lambda run: [(commit(run), run["rtt"][0][i] if i else "leader", cell(run, i)) for i in range(len(run.get(key, [])))]
+
+
 def changes():
-    yield "case", "engine", "c", "d", "alone", "in a row", "service update"
-    for run in runs("even|uneven"):
-        for d, alone, row, update in zip(run["rtt"][0], *(run.get(key, []) for key in ("alone", "row", "update"))):
-            yield run["case"], run["engine"], commit(run), d, times(alone), times(row), round(update["median"]) if "best" in update else "-"
+    yield "case", "c", "d", *ENGINES
+    yield from by_engine("even|uneven|line", asked("alone", lambda run, i: times(run["alone"][i])))
+
+
+def rows():
+    yield "case", "c", "d", *ENGINES
+    yield from by_engine("even|uneven|line",
+                         asked("row", lambda run, i: f"{run['row'][i]['median']:.0f}; {run['update'][i]['median']:.0f}"))
+
+
+def rolling():
+    yield "case", "c", "d", *ENGINES
+    yield from by_engine("rolling", asked("rolling", lambda run, i: times(run["rolling"][i])))
+
+
+def rolled():
+    yield "case", "engine", "seconds a task", "elections", "nodes not Ready", "tasks restarted for nothing"
+    for run in runs("rolling"):
+        yield (run["case"].removeprefix("rolling-"), run["engine"], f"{run['rolled_s'] / run['rolled']:.1f}",
+               len(run["leaders"]) - 1, len(run["down"]), run["restarted"])
 
 
 def forming():
-    yield "case", "engine", "formed, s", "elections without a loss", "leader lost: next change, s"
-    for run in runs("even|uneven"):
-        yield (run["case"], run["engine"], run.get("formed_s") or run["failed"].split(":")[0],
-               len(run["leaders"]) - 1 if "leaders" in run else "-", run.get("led_s", "none" if "elected_s" in run else "-"))
+    yield "case", *ENGINES
+    yield from by_engine("even|uneven", lambda run: [[
+        run["failed"].split(":")[0] if "failed" in run else f"{run['formed_s']}; {run['led_s']} ({run['terms']})"]])
 
 
 def elections():
-    yield "c of the lost leader", "losses", "quickest, s", "median, s", "slowest, s", "over 21 s"
-    for least, most in (0, 49), (50, 99), (100, 400):
-        led = [run["led_s"] for run in runs("random|even|uneven") if least <= commit(run) <= most]
-        if led:
-            yield f"{least} to {most}", len(led), min(led), statistics.median_high(led), max(led), sum(each > 21 for each in led)
+    yield "c of the lost leader", "elections", "losses", "quickest, s", "median, s", "slowest, s"
+    for least, most in (0, 49), (50, 199), (200, 400):
+        for several in False, True:
+            led = [run["led_s"] for run in runs("random|even|uneven")
+                   if "terms" in run and least <= commit(run) <= most and (run["terms"] > 1) == several]
+            if led:
+                yield f"{least} to {most}", "several" if several else "one", len(led), min(led), statistics.median_high(led), max(led)
 
 
 def heartbeats():
@@ -68,14 +99,15 @@ def links():
 
 
 def switch():
-    yield "ping", "frames a second", "ping: best / median / 99th percentile", "frames late, 99th percentile", "frames lost"
+    yield "ping", "link", "answers", "frames a second", "ping: best / median / 99th percentile", "frames late, 99th percentile", "frames lost"
     for run in runs("switch"):
         own = run["switch"]
-        yield f"`{run['ping']}`", own["peak"], f"{run['best']} / {run['median']} / {run['p99']}", own["late_ms"], own["lost"]
+        yield f"`{run['ping']}`", listed(f"{key} {value}" for key, value in run.get("line", {}).items()), run["answers"], \
+            own["peak"], f"{run['best']} / {run['median']} / {run['p99']}", own["late_ms"], own["lost"]
 
 
 page = PAGE.read_text()
-for table in changes, forming, elections, heartbeats, links, switch:
+for table in changes, rows, rolling, rolled, forming, elections, heartbeats, links, switch:
     head, *body = table()
     text = "".join("| " + " | ".join(map(str, row)) + " |\n" for row in [head, ["---"] * len(head), *body])
     page = re.sub(rf"(<!-- {table.__name__} -->\n)(\|.*\n)*", lambda found: found[1] + text, page)

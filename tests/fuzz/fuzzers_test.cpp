@@ -36,8 +36,7 @@ TEST_CASE("bytes choose among the alternatives of a pattern") {
 }
 
 TEST_CASE("inputs that once broke a property keep all of them") {
-  std::error_code none_yet;
-  for (const auto& folder : std::filesystem::directory_iterator(repository("tests/fuzz/found"), none_yet))
+  for (const auto& folder : std::filesystem::directory_iterator(repository("tests/fuzz/found")))
     for (const auto& file : std::filesystem::directory_iterator(folder)) {
       CAPTURE(file.path());
       CHECK(named(folder.path().filename()).broken(read_file(file)) == "");

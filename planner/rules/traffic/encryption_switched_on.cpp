@@ -1,6 +1,7 @@
 // driver_opts with `encrypted: false`, which still turns encryption on.
 #include <fmt/format.h>
 
+#include "planner/docker/docker_values.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::encryption_switched_on {
@@ -30,8 +31,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackObject& network : stack.networks)
     for (const stackfile::StackLabel& option : network.driver_opts) {
-      if (option.key != "encrypted" || (option.value != "false" && option.value != "0" && option.value != "no"))
-        continue;
+      if (option.key != "encrypted" || (docker::docker_boolean(option.value) != false && option.value != "0")) continue;
       findings.push_back(
           {.severity = text::Severity::warning,
            .message = fmt::format("networks.{} says encrypted: \"{}\" and is encrypted: the driver checks only that "

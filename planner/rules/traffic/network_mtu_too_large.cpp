@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <charconv>
 
+#include "planner/docker/docker_values.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
 #include "planner/rules/rule.hpp"
@@ -123,7 +124,7 @@ std::vector<text::Finding> check_compose(const Facts& facts) {
     const yaml::YamlField* external = network.value.find("external");
     const yaml::YamlField* given = network.value.find("name");
     const std::string& name = given == nullptr ? network.key : given->value.text;
-    if (external == nullptr || external->value.text == "false" || is_of_node(name)) continue;
+    if (external == nullptr || docker::docker_boolean(external->value.text) == false || is_of_node(name)) continue;
     findings.push_back(external_finding(network.key, name, *carried, facts.cluster));
     findings.back().file = facts.cluster.compose_source.files.at(static_cast<std::size_t>(network.where.file));
     findings.back().where = network.where;

@@ -68,8 +68,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     const std::string key = text::lower_case(label.key);
     if (!key.starts_with(prefix)) continue;
     on_service = true;
-    if (key == "traefik.enable") off = label.value == "false";
-    if (key == "traefik.enable" && label.value == "true" && !route) first = &label;  // it gets a default route
+    if (key == "traefik.enable") off = text::lower_case(label.value) == "false";
+    if (key == "traefik.enable" && text::lower_case(label.value) == "true" && !route)
+      first = &label;  // it gets a default route
     port = port || is_port(key);
     if (!is_route(key)) continue;
     if (!route) first = &label;
@@ -87,7 +88,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   }
   const auto label = std::ranges::find_if(service.container_labels, [](const stackfile::StackLabel& each) {
     return is_route(text::lower_case(each.key)) ||
-           (text::lower_case(each.key) == "traefik.enable" && each.value == "true");
+           (text::lower_case(each.key) == "traefik.enable" && text::lower_case(each.value) == "true");
   });
   if (label == service.container_labels.end() || reads_containers(in.stack)) return {};
   return {
