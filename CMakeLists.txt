@@ -47,6 +47,10 @@ if(SWARMPLAN_STATIC)  # asserts name their file, and a release has the same byte
   add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/= -ffile-prefix-map=${CMAKE_BINARY_DIR}/=)
 endif()
 
+if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)  # the same last digits as there
+  add_compile_options(-ffp-contract=off)
+endif()
+
 add_library(own_warnings INTERFACE)
 target_compile_options(own_warnings INTERFACE
   -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Wsign-conversion -Wold-style-cast -Wcast-align

@@ -136,7 +136,8 @@ Lines print(const FindingList& list, std::size_t room, int columns) {
   if (shown < list.all)
     add(lines, hanging("", 0,
                        fmt::format("{}: swarmplan lint {}",
-                                   others.empty() ? "All findings" : text::folded(others, rules_at_once), text::shell_word(list.file)),
+                                   others.empty() ? "All findings" : text::folded(others, rules_at_once),
+                                   text::shell_word(list.file)),
                        columns));
   return lines;
 }
@@ -182,7 +183,7 @@ std::pair<std::string, std::string> name_and_count(const std::string& name) {
   const std::size_t start = std::min(name.find(" ("), name.size());
   std::string count = name.substr(start);
   for (const std::string_view end : {")", " each"})
-    if (count.ends_with(end)) count.resize(count.size() - end.size());
+    if (count.ends_with(end)) count.erase(count.size() - end.size());
   return {name.substr(0, start), count};
 }
 

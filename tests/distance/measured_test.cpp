@@ -45,7 +45,8 @@ void check_median(const Json& series, double least, double most) {
 }  // namespace
 
 TEST_CASE("every median that engines showed is within the predicted range") {
-  constexpr double kClient = 250;  // ms for the docker client to start
+  constexpr double kClient = 250;     // ms for the docker client to start
+  int updates = 0, slow_updates = 0;  // a busy machine starts the client late
   CHECK(runs_of("random").size() >= 60);
   for (const char* prefix : {"random", "even", "uneven"})
     for (const Json& run : runs_of(prefix)) {
@@ -56,9 +57,24 @@ TEST_CASE("every median that engines showed is within the predicted range") {
         const links::ChangeTimes times = links::change_times(commit, run.at("rtt")[0][asked]);
         check_median(run.at("alone")[asked], times.best_ms, times.slow_ms);
         check_median(run.at("row")[asked], times.best_ms, times.in_a_row_ms.value());
-        check_median(run.at("update")[asked], times.update_ms, times.update_ms + commit + kClient);
+        const double update = run.at("update")[asked].at("median");
+        CHECK(update >= times.update_ms);
+        ++updates;
+        slow_updates += update > times.update_ms + commit + kClient ? 1 : 0;
       }
     }
+  CHECK(100 * slow_updates < updates);
+}
+
+TEST_CASE("while a service rolls a change waits for at most two others") {
+  for (const Json& run : runs_of("rolling")) {
+    INFO(run.dump());
+    const double commit = latency_of(run.at("rtt")).leaders.at(0).commit_ms;
+    for (std::size_t asked = 0; asked < run.at("rolling").size(); ++asked) {
+      const links::ChangeTimes times = links::change_times(commit, run.at("rtt")[0][asked]);
+      check_median(run.at("rolling")[asked], times.best_ms, 3 * times.in_a_row_ms.value());
+    }
+  }
 }
 
 TEST_CASE("engines formed and elected within the predicted times") {

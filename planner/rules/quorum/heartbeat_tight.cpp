@@ -67,7 +67,7 @@ extern const Rule rule{
         "Every node sends a heartbeat to a manager every 5 s (dispatcher heartbeat). After three missed heartbeats "
         "Swarm marks the node down and starts its tasks elsewhere, while the old ones may still run. Over a long "
         "distance a heartbeat needs several round trips, and more after a lost packet. Docker does not say how many "
-        "should fit. On Docker Engine 28.5 live nodes were marked down where 2 or fewer fitted, and never where 2.5 or "
+        "should fit. On three releases live nodes were marked down where 2.5 or fewer fitted, and never where 5 or "
         "more did, with up to 5 % of the packets lost (docs/distance.md). Those runs took minutes, so the default of "
         "network.heartbeat_rtts, 10, leaves a margin. Swarm's heartbeat call itself gives up after 5 s, whatever the "
         "period.\n"
