@@ -24,17 +24,17 @@ extern char** environ;
 namespace cli {
 namespace {
 
-constexpr double first_answer = 15;           // seconds; a context over SSH needs some
-constexpr double later_answer = 120;          // for thousands of objects
-constexpr std::size_t objects_at_once = 250;  // objects that one call inspects
-constexpr std::size_t calls_at_once = 4;
+constexpr double kFirstAnswer = 15;          // seconds; a context over SSH needs some
+constexpr double kLaterAnswer = 120;         // for thousands of objects
+constexpr std::size_t kObjectsAtOnce = 250;  // objects that one call inspects
+constexpr std::size_t kCallsAtOnce = 4;
 
 struct Refusal {
   const char* said;  // by docker
   const char* meaning;
 };
 
-constexpr std::array refusals{
+constexpr std::array kRefusals{
     Refusal{"permission denied", "this user has no access to the Docker Engine: use sudo, or join the group docker"},
     Refusal{"Cannot connect to the Docker daemon",
             "no Docker Engine answers: start it, or name another one with --context or DOCKER_HOST"},
@@ -57,7 +57,7 @@ using Ids = std::span<const std::string>;
 std::vector<Ids> in_parts(Ids ids) {
   std::vector<Ids> parts;
   for (; !ids.empty(); ids = ids.subspan(parts.back().size()))
-    parts.push_back(ids.first(std::min(objects_at_once, ids.size())));
+    parts.push_back(ids.first(std::min(kObjectsAtOnce, ids.size())));
   return parts;
 }
 
@@ -76,7 +76,7 @@ class Docker {
   }
 
   /// Returns the lines that `docker HOW… ID…` prints.
-  std::vector<std::string> list(const std::vector<std::string>& how, Ids ids = {}, double limit = later_answer) const {
+  std::vector<std::string> list(const std::vector<std::string>& how, Ids ids = {}, double limit = kLaterAnswer) const {
     const Outcome outcome = run_program(command(how, ids, limit));
     const bool some_ended = outcome.err.find("no such service") != std::string::npos;
     if (!outcome.ok() && !some_ended) refuse(how, outcome, limit);
@@ -93,10 +93,10 @@ class Docker {
     std::ranges::sort(ids);
     ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
     std::vector<Command> commands;
-    for (const Ids some : in_parts(ids)) commands.push_back(command(how, some, later_answer));
-    for (Outcome& outcome : run_all(commands, calls_at_once)) {
+    for (const Ids some : in_parts(ids)) commands.push_back(command(how, some, kLaterAnswer));
+    for (Outcome& outcome : run_all(commands, kCallsAtOnce)) {
       const bool some_ended = outcome.out.starts_with('[') && !outcome.timed_out;
-      if (!outcome.ok() && !some_ended) refuse(how, outcome, later_answer);
+      if (!outcome.ok() && !some_ended) refuse(how, outcome, kLaterAnswer);
       answers.push_back(std::move(outcome.out));
     }
   }
@@ -115,7 +115,7 @@ class Docker {
     if (outcome.timed_out)
       throw Error(3, fmt::format("{}: no answer within {} seconds; check that the engine of this context is reachable",
                                  call, limit));
-    for (const Refusal& refusal : refusals)
+    for (const Refusal& refusal : kRefusals)
       if (outcome.err.find(refusal.said) != std::string::npos)
         throw Error(3, fmt::format("{}: {}", call, refusal.meaning));
     throw Error(3, fmt::format("{}: {}", call, planner::text::visible_text(last_line(outcome.err))));
@@ -129,7 +129,7 @@ class Docker {
 planner::live::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
   const Docker docker(context);
   std::vector<std::string> answers;
-  const std::vector<std::string> nodes = docker.list({"node", "ls", "-q"}, {}, first_answer);
+  const std::vector<std::string> nodes = docker.list({"node", "ls", "-q"}, {}, kFirstAnswer);
   for (std::string& cluster :
        docker.list({"info", "--format", R"({{json .Swarm.Cluster}}{{println}}{"SystemTime":{{json .SystemTime}}})"}))
     answers.push_back(std::move(cluster));

@@ -17,7 +17,7 @@ int command(const DriftArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   const planner::pipeline::DriftAnswer answer =
       planner::pipeline::find_drift({spec, text}, {swarm.name, swarm.text}, arguments.format, input_files(read, {}),
-                                    streams.columns_out.value_or(planner::text::page_width));
+                                    streams.columns_out.value_or(planner::text::kPageWidth));
   read[spec] = text;
   read[swarm.name] = swarm.text;
   if (!answer.findings.empty()) return report_invalid(answer.findings, read, streams);

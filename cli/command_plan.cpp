@@ -77,7 +77,7 @@ int command(const PlanArguments& arguments, Streams& streams) {
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
   inputs.spec_from_plan = spec_folder_from(arguments.directory, arguments.spec);
   const planner::pipeline::Planned planned =
-      planner::pipeline::plan(text, file, inputs, streams.columns_out.value_or(planner::text::page_width));
+      planner::pipeline::plan(text, file, inputs, streams.columns_out.value_or(planner::text::kPageWidth));
   read[file] = text;
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
   if (!planned.refusal.empty()) {

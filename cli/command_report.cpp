@@ -14,7 +14,7 @@ int command(const ReportArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   const planner::pipeline::Printed printed = planner::pipeline::print(
       text, file, "report-" + arguments.format, input_files(read, {}, arguments.places, bounds_of(arguments.root)),
-      arguments.within, streams.columns_out.value_or(planner::text::page_width));
+      arguments.within, streams.columns_out.value_or(planner::text::kPageWidth));
   if (!printed.valid) return report_invalid(printed.findings, {{file, text}}, streams);
   if (arguments.format == "text")
     print(streams, printed.content, Look::report);

@@ -50,7 +50,7 @@ bool runs_programs(const Arguments& arguments) {
 int dispatch(const Parsed& parsed, Streams& streams) {
   if (parsed.colour != Colour::automatic) streams.colour_out = streams.colour_err = parsed.colour == Colour::always;
   if (!parsed.arguments) {
-    print(streams, wrapped_help(parsed.out, streams.columns_out.value_or(planner::text::page_width)), Look::headings);
+    print(streams, wrapped_help(parsed.out, streams.columns_out.value_or(planner::text::kPageWidth)), Look::headings);
     tell(streams, parsed.err);
     return parsed.exit_code;
   }

@@ -5,7 +5,7 @@
 #include <ostream>
 #include <utility>
 
-namespace cli {
+namespace cli::inline console {
 namespace {
 
 constexpr std::string_view kPlain = "\x1b[0m", kBold = "\x1b[1m", kDim = "\x1b[2m", kRed = "\x1b[1;31m",
@@ -152,4 +152,4 @@ void tell(Streams& streams, const Message& message) {
     streams.err << message.text();
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -6,7 +6,7 @@
 #include "cli/console/message.hpp"
 #include "cli/console/streams.hpp"
 
-namespace cli {
+namespace cli::inline console {
 
 enum class Look {
   report,  // of report, plan, simulate, rehearse
@@ -33,4 +33,4 @@ void tell(Streams& streams, fmt::format_string<Visible<Parts>...> words, const P
   tell(streams, Message(words, parts...));
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -6,7 +6,7 @@
 
 #include "planner/text/path.hpp"
 
-namespace cli {
+namespace cli::inline console {
 namespace {
 
 std::string link_to(std::string_view address, std::string_view text) {
@@ -47,4 +47,4 @@ std::string with_links(std::string_view findings) {
   return text += findings;
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

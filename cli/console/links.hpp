@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-namespace cli {
+namespace cli::inline console {
 
 /// Whether the terminal that set these environment variables knows links. FORCE_HYPERLINK=1 or 0 decides for all
 /// others.
@@ -13,4 +13,4 @@ bool knows_links(const std::function<const char*(const char* name)>& variable);
 /// Findings in colour, with each FILE:LINE:COLUMN a link to its file, and each address of "see:" a link.
 std::string with_links(std::string_view findings);
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-namespace cli {
+namespace cli::inline console {
 
 std::string visible_lines(Lines lines) {
   std::string result;
@@ -15,4 +15,4 @@ std::string visible_lines(Lines lines) {
   return result;
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

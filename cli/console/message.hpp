@@ -10,7 +10,7 @@
 
 #include "planner/text/visible_text.hpp"
 
-namespace cli {
+namespace cli::inline console {
 
 class Message;
 
@@ -58,4 +58,4 @@ class Message {
   std::string text_;
 };
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -6,7 +6,7 @@
 #include <system_error>
 #include <utility>
 
-namespace cli {
+namespace cli::inline console {
 
 Patience::Patience(Streams& streams, std::string what, std::chrono::milliseconds interval)
     : streams_(streams), what_(std::move(what)), interval_(interval) {
@@ -38,4 +38,4 @@ void Patience::wait() {
   if (said) streams_.err << "\r\x1b[K" << std::flush;
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -8,7 +8,7 @@
 
 #include "cli/console/streams.hpp"
 
-namespace cli {
+namespace cli::inline console {
 
 /// While it exists: after each `interval` writes "judging 1200 files: 3 s" over the last line of standard error, and
 /// removes it at the end. Silent where that is no terminal. Nothing else may write there meanwhile.
@@ -31,4 +31,4 @@ class Patience {
   std::thread thread_;  // last: it uses the others
 };
 
-}  // namespace cli
+}  // namespace cli::inline console

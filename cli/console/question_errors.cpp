@@ -2,7 +2,7 @@
 
 #include "cli/console/colours.hpp"
 
-namespace cli {
+namespace cli::inline console {
 namespace {
 
 std::string words_of(const planner::model::QuestionError& error) {
@@ -39,4 +39,4 @@ int report_wrong_question(std::span<const planner::model::QuestionError> errors,
   return 2;
 }
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -6,7 +6,7 @@
 #include "cli/console/streams.hpp"
 #include "planner/model/question.hpp"
 
-namespace cli {
+namespace cli::inline console {
 
 /// "--fail"
 std::string option_of(planner::model::Asking part);
@@ -14,4 +14,4 @@ std::string option_of(planner::model::Asking part);
 /// Reports each error on the error stream; returns exit code 2.
 int report_wrong_question(std::span<const planner::model::QuestionError> errors, Streams& streams);
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -3,7 +3,7 @@
 #include <iosfwd>
 #include <optional>
 
-namespace cli {
+namespace cli::inline console {
 
 struct Streams {
   std::istream& in;
@@ -18,4 +18,4 @@ struct Streams {
   bool links_out = false;           // a terminal that knows links
 };
 
-}  // namespace cli
+}  // namespace cli::inline console

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <filesystem>
 
-namespace cli {
+namespace cli::inline process {
 
 std::string find_program(const std::string& path, const std::string& name) {
   for (std::size_t start = 0; start <= path.size();) {
@@ -19,4 +19,4 @@ std::string find_program(const std::string& path, const std::string& name) {
   return "";
 }
 
-}  // namespace cli
+}  // namespace cli::inline process

@@ -16,7 +16,7 @@
 
 #include "cli/console/error.hpp"
 
-namespace cli {
+namespace cli::inline process {
 namespace {
 
 struct Running {
@@ -172,4 +172,4 @@ void pause_for(double seconds) {
   nanosleep(&time, nullptr);
 }
 
-}  // namespace cli
+}  // namespace cli::inline process

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace cli {
+namespace cli::inline process {
 
 struct Command {
   std::vector<std::string> argv;         // argv[0] is a path
@@ -50,4 +50,4 @@ bool wait_until(double limit, Condition holds) {
   return true;
 }
 
-}  // namespace cli
+}  // namespace cli::inline process

@@ -16,7 +16,7 @@
 #include "cli/rehearse/scripts.hpp"
 #include "cli/rehearse/timed_changes.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 std::string version_of(const RehearsalContext& context, const char* side) {
@@ -89,4 +89,4 @@ void direct(const planner::drills::RehearsalPlan& plan, const Programs& programs
   while (keep) pause();
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

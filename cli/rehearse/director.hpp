@@ -4,7 +4,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Reports its progress through `messages`. With `keep`, leaves the Swarm running and waits for the end of the sandbox.
 void direct(const planner::drills::RehearsalPlan& plan, const Programs& programs, const std::string& group, bool keep,
@@ -13,4 +13,4 @@ void direct(const planner::drills::RehearsalPlan& plan, const Programs& programs
 /// Boots the engines on machines that have their cables, makes them a Swarm by bootstrap.sh, and imports the images.
 void start_swarm(RehearsalContext& context);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -5,7 +5,7 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/network.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 Passage usual_passage(const planner::drills::RehearsalPlan& plan, std::size_t from, std::size_t to) {
   const double ms = plan.distances ? plan.distances->ms[from][to] : 0;
@@ -28,4 +28,4 @@ PacketSwitch join_zones(const Programs& programs, const planner::drills::Rehears
   return between;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

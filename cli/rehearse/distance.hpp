@@ -4,7 +4,7 @@
 #include "cli/rehearse/programs.hpp"
 #include "planner/drills/rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Joins the bridges of the zones, until the sandbox ends. Throws Error.
 PacketSwitch join_zones(const Programs& programs, const planner::drills::RehearsalPlan& plan);
@@ -12,4 +12,4 @@ PacketSwitch join_zones(const Programs& programs, const planner::drills::Rehears
 /// What happens to frames between two zones outside of drills.
 Passage usual_passage(const planner::drills::RehearsalPlan& plan, std::size_t from, std::size_t to);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

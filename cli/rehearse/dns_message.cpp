@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr std::string_view question_head("\x12\x34\0\0\0\1\0\0\0\0\0\0", 12);  // a number, no flags, one question
 constexpr std::string_view type_a("\0\1\0\1", 4);                              // and class IN
-constexpr std::size_t pointer_mark = 0xC0;                                     // to the rest of a name
+constexpr std::size_t kPointerMark = 0xC0;                                     // to the rest of a name
 
 std::size_t number_at(std::string_view text, std::size_t at, std::size_t size) {
   std::size_t value = 0;
@@ -22,7 +22,7 @@ std::size_t number_at(std::string_view text, std::size_t at, std::size_t size) {
 std::size_t behind_name(std::string_view text, std::size_t at) {
   while (at < text.size()) {
     const std::size_t length = number_at(text, at, 1);
-    if (length >= pointer_mark) return at + 2;
+    if (length >= kPointerMark) return at + 2;
     at += 1 + length;
     if (length == 0) break;
   }
@@ -56,4 +56,4 @@ std::vector<std::string> dns_addresses(std::string_view answer, std::size_t ques
   return addresses;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -4,7 +4,7 @@
 #include <array>
 #include <sstream>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 Command docker(const Programs& programs, const Engine& engine, const std::vector<std::string>& arguments, double limit,
                const std::string& input) {
@@ -55,4 +55,4 @@ std::string words_of(const Outcome& outcome) {
   return last;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -7,7 +7,7 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/engine.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 Command docker(const Programs& programs, const Engine& engine, const std::vector<std::string>& arguments,
                double limit = 10, const std::string& input = "");
@@ -35,4 +35,4 @@ bool in_quorum(const NodeLine& node);
 /// The last line of a command's error output, without the client's prefix.
 std::string words_of(const Outcome& outcome);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

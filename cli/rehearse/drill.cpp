@@ -16,7 +16,7 @@
 #include "cli/rehearse/unlocking.hpp"
 #include "planner/drills/drill_verdict.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 using planner::drills::Drill;
@@ -308,4 +308,4 @@ DrillSeen run_drill(RehearsalContext& context, int number) {
   return watched.seen;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

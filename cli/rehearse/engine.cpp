@@ -22,7 +22,7 @@
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/sandbox.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -188,4 +188,4 @@ std::string log_end(const Engine& engine) {
   return end;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -8,7 +8,7 @@
 #include "cli/rehearse/programs.hpp"
 #include "planner/drills/rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 constexpr const char* kHome = "/run/rehearsal";  // what a rehearsal writes; /run is mounted anew for it
 
@@ -50,4 +50,4 @@ std::string log_end(const Engine& engine);
 /// Called with HOST COMMAND ARGUMENT…: runs the command on that machine, in place of ssh.
 std::string on_program();
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

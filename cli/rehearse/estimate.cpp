@@ -11,7 +11,7 @@
 
 #include "cli/console/question_errors.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr std::int64_t kMiB = std::int64_t{1} << 20;
@@ -93,4 +93,4 @@ std::string too_large(std::size_t engines, std::int64_t available,
                      option_of(planner::model::Asking::scale));
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

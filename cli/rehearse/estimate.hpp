@@ -6,7 +6,7 @@
 
 #include "planner/pipeline/rehearse.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Bytes that a Swarm of this many engines needs. Measured; see docs/rehearsal.md.
 std::int64_t memory_needed(std::size_t engines);
@@ -21,4 +21,4 @@ planner::pipeline::RehearsalMachine this_machine();
 std::string too_large(std::size_t engines, std::int64_t available,
                       std::span<const planner::drills::SmallerLayout> smaller);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -11,7 +11,7 @@
 #include "planner/docker/release.hpp"
 #include "planner/text/ascii.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -185,4 +185,4 @@ void furnish_follower() {
   write_program(programs / "systemctl", kSystemctl);
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

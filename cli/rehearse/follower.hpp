@@ -8,7 +8,7 @@
 #include "cli/rehearse/rehearsal_context.hpp"
 #include "planner/drills/runbook.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Follower {
   RehearsalContext& context;
@@ -25,4 +25,4 @@ struct Follower {
 /// Writes the programs that the commands of the runbook need: `ssh`, `sudo` and `systemctl` for the machines here.
 void furnish_follower();
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -18,7 +18,7 @@
 #include "cli/console/error.hpp"
 #include "cli/process/process.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -180,4 +180,4 @@ void release(Claim& claim) noexcept {
 
 Claim::~Claim() { release(*this); }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

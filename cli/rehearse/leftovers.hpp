@@ -4,7 +4,7 @@
 // and the next one cleans up after it.
 #include <string>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Claim {
   std::string id;  // "swarmplan-4711", also the name of its control groups
@@ -26,4 +26,4 @@ void raise_arp_limits(const Claim& claim, std::size_t engines);
 /// Cleans up after a rehearsal whose processes have exited. Safe to call twice.
 void release(Claim& claim) noexcept;
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -12,7 +12,7 @@
 #include "cli/rehearse/distance.hpp"
 #include "cli/rehearse/timed_changes.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr double kPoorFor = 60;  // seconds: an election, and the time that a new leader gives the nodes
@@ -86,4 +86,4 @@ void watch_poor_link(RehearsalContext& context, const planner::drills::PoorLink&
     if (down.contains(engine.name)) seen.called_down.push_back(engine.number);
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

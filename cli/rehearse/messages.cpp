@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 using Json = nlohmann::json;
@@ -185,4 +185,4 @@ std::optional<Doing> hear(const std::string& line, planner::drills::RehearsalSee
   return std::nullopt;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -7,7 +7,7 @@
 #include "planner/drills/network_rehearsal.hpp"
 #include "planner/drills/rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Writes messages, inside the sandbox.
 struct Speaker {
@@ -39,4 +39,4 @@ struct Doing {
 std::optional<Doing> hear(const std::string& line, planner::drills::RehearsalSeen& seen);
 std::optional<Doing> hear(const std::string& line, planner::drills::NetworkSeen& seen);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -10,7 +10,7 @@
 #include "cli/console/error.hpp"
 #include "cli/process/process.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr const char* kBatch = "/run/rehearsal/ip";
@@ -82,4 +82,4 @@ void heal(const Programs& programs, const planner::drills::RehearsedEngines& eng
   rules(programs, engines, drill, "del");
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

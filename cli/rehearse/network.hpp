@@ -8,7 +8,7 @@
 #include "cli/rehearse/programs.hpp"
 #include "planner/drills/network_rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// What a cable needs of a machine: its address and its zone.
 struct CableEnd {
@@ -35,4 +35,4 @@ void heal(const Programs& programs, const planner::drills::RehearsedEngines& eng
 /// The name of a machine's network namespace, for `ip netns`.
 std::string network_of(planner::drills::MachineIndex machine);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -19,7 +19,7 @@
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/traffic.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -30,14 +30,14 @@ using planner::drills::NetworkDrillSeen;
 using planner::drills::NetworkMachine;
 using planner::drills::NetworkPlan;
 
-constexpr double served_limit_s = 180;  // until every edge must be served, at first and after each return
-constexpr double watched_s = planner::drills::noticed_by_haproxy_s + 1;  // at least, so that late changes are seen
-constexpr double settled_limit_s = planner::drills::noticed_at_latest_s + 5;
-constexpr double whole_limit_s = 600;  // until the Swarm is complete again
-constexpr double rejoin_limit_s = 90;  // until docker is restarted on nodes that have not returned
-constexpr int steady = 5;              // answers in a row
+constexpr double kServedLimitS = 180;  // until every edge must be served, at first and after each return
+constexpr double kWatchedS = planner::drills::kNoticedByHaproxyS + 1;  // at least, so that late changes are seen
+constexpr double kSettledLimitS = planner::drills::kNoticedAtLatestS + 5;
+constexpr double kWholeLimitS = 600;  // until the Swarm is complete again
+constexpr double kRejoinLimitS = 90;  // until docker is restarted on nodes that have not returned
+constexpr int kSteady = 5;            // answers in a row
 
-constexpr const char* every_address = "0.0.0.0";
+constexpr const char* kEveryAddress = "0.0.0.0";
 constexpr const char* kDnsServer = "20.255.0.53";
 
 /// Replaces ssh. Each machine has its own configuration of WireGuard, its own sockets, and its own engine.
@@ -167,7 +167,7 @@ void Stage::balance() const {
 void Stage::serve() const {
   for (const MachineIndex machine : plan.machines.indices())
     if (plan.machines[machine].answers && engine_on(machine) == nullptr)
-      start_server({network_of(machine), every_address, plan.port}, plan.machines[machine].region);
+      start_server({network_of(machine), kEveryAddress, plan.port}, plan.machines[machine].region);
 }
 
 /// A service of the Swarm answers on its load balancers, with the page of their machine.
@@ -182,7 +182,7 @@ void Stage::deploy() const {
   for (const std::string& command : {std::string("network create --driver overlay rehearsal"), service}) {
     std::istringstream words(command);
     std::string refusal;
-    if (!through_a_manager(swarm, {std::istream_iterator<std::string>(words), {}}, served_limit_s, refusal))
+    if (!through_a_manager(swarm, {std::istream_iterator<std::string>(words), {}}, kServedLimitS, refusal))
       throw Error(3, fmt::format("docker {} failed: {}", command, refusal));
   }
 }
@@ -239,17 +239,17 @@ void Stage::wait_for_swarm(Clients& clients) const {
   if (swarm.engines.empty()) return;
   const double start = now();
   for (double restarted = start; !wait_until_whole(swarm, 0);) {
-    if (now() > restarted + rejoin_limit_s) {
+    if (now() > restarted + kRejoinLimitS) {
       restart_missing();
       restarted = now();
     }
-    if (now() > start + whole_limit_s)
-      throw Error(3, fmt::format("the Swarm is not complete after {:.0f} s; it lacks {}", whole_limit_s,
+    if (now() > start + kWholeLimitS)
+      throw Error(3, fmt::format("the Swarm is not complete after {:.0f} s; it lacks {}", kWholeLimitS,
                                  fmt::join(missing_nodes(swarm), ", ")));
     clients.listen(0.5);
   }
   const double whole = now();  // a load balancer that the spec drains never gets its task
-  while (!all_serve() && now() < whole + served_limit_s) clients.listen(0.5);
+  while (!all_serve() && now() < whole + kServedLimitS) clients.listen(0.5);
 }
 
 /// By edge; nullopt: nobody listens there.
@@ -257,7 +257,7 @@ using Expected = std::vector<std::optional<std::string>>;
 
 bool all_answer(const std::vector<Hearing>& heard, const Expected& expected) {
   for (std::size_t i = 0; i < heard.size(); ++i)
-    if (expected[i] && (heard[i].name != *expected[i] || heard[i].times < steady)) return false;
+    if (expected[i] && (heard[i].name != *expected[i] || heard[i].times < kSteady)) return false;
   return true;
 }
 
@@ -281,13 +281,13 @@ NetworkDrillSeen Stage::run(const NetworkDrill& drill, Clients& clients) const {
   NetworkDrillSeen seen;
   const double lost = now();
   cut_power_of(drill.down);
-  settles(clients, drill.answers, watched_s, settled_limit_s);
+  settles(clients, drill.answers, kWatchedS, kSettledLimitS);
   for (const Hearing& hearing : clients.heard())
     seen.edges.push_back(
-        {hearing.name, hearing.times < steady ? std::nullopt : std::optional(std::max(0.0, hearing.since - lost))});
+        {hearing.name, hearing.times < kSteady ? std::nullopt : std::optional(std::max(0.0, hearing.since - lost))});
   const double back = now();
   start_again(drill.down);
-  if (settles(clients, homes_of(plan), 0, served_limit_s)) seen.recovered = now() - back;
+  if (settles(clients, homes_of(plan), 0, kServedLimitS)) seen.recovered = now() - back;
   return seen;
 }
 
@@ -323,8 +323,8 @@ void direct_network(const NetworkPlan& plan, const Programs& programs, const std
     stage.balance();
     stage.publish();
     Clients clients(stage.doors());
-    if (!settles(clients, homes_of(plan), 0, served_limit_s))
-      throw Error(3, fmt::format("some edges got no answer, or a wrong one, in {:.0f} s: {}", served_limit_s,
+    if (!settles(clients, homes_of(plan), 0, kServedLimitS))
+      throw Error(3, fmt::format("some edges got no answer, or a wrong one, in {:.0f} s: {}", kServedLimitS,
                                  unserved(plan, clients.heard())));
     speaker.served(joined, now() - formed);
     for (std::size_t i = 0; i < plan.drills.size(); ++i) {
@@ -337,4 +337,4 @@ void direct_network(const NetworkPlan& plan, const Programs& programs, const std
   }
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

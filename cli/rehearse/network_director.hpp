@@ -5,11 +5,11 @@
 #include "cli/rehearse/programs.hpp"
 #include "planner/drills/network_rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Joins the machines, starts the Swarm, load balancers and clients, and runs every drill. Reports all of it, and every
 /// error, through `messages`. `group`: control groups for the engines.
 void direct_network(const planner::drills::NetworkPlan& plan, const Programs& programs, const std::string& group,
                     int messages);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

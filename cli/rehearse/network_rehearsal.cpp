@@ -7,7 +7,7 @@
 #include "cli/rehearse/stage.hpp"
 #include "planner/pipeline/rehearse_network.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 int run_network_and_report(const planner::drills::NetworkPlan& plan, const std::string& engine,
                            const std::string& format, Streams& streams) {
@@ -27,9 +27,9 @@ int run_network_and_report(const planner::drills::NetworkPlan& plan, const std::
   if (interrupted == 0 && seen.drills.size() < plan.drills.size() && seen.trouble.empty())
     seen.trouble = "the rehearsal ended early";
   const std::string text = planner::pipeline::print_network_rehearsal(
-      plan, seen, format, streams.columns_out.value_or(planner::text::page_width));
+      plan, seen, format, streams.columns_out.value_or(planner::text::kPageWidth));
   return conclude({interrupted, seen.trouble, planner::drills::count_differing(plan, seen) == 0}, format, text,
                   streams);
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -30,7 +30,7 @@
 
 #include "cli/console/error.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// In memory that the switch shares with the rehearsal.
 struct PacketSwitch::Shared {
@@ -262,4 +262,4 @@ planner::drills::SwitchSeen PacketSwitch::figures() const {
   return seen;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

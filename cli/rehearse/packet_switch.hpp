@@ -6,7 +6,7 @@
 
 #include "planner/drills/rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// What happens to frames from one port to another.
 struct Passage {
@@ -38,4 +38,4 @@ class PacketSwitch {
   int process_ = 0;
 };
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -10,7 +10,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/docker.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr std::size_t kBlock = 512;
@@ -78,4 +78,4 @@ void import_placeholder(RehearsalContext& context) {
   }
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

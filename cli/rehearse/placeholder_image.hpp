@@ -4,7 +4,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// An archive for `docker import`: /bin/busybox, with links such as /bin/sh.
 std::string placeholder_archive(const std::string& busybox);
@@ -12,4 +12,4 @@ std::string placeholder_archive(const std::string& busybox);
 /// Imports it on every running engine, under the name of every image of the plan. Throws Error.
 void import_placeholder(RehearsalContext& context);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -9,7 +9,7 @@
 #include "cli/console/error.hpp"
 #include "cli/process/find_program.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -107,4 +107,4 @@ Programs find_programs(const std::string& engine, bool placeholder) {
   return programs;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Programs {
   std::string dockerd, docker, ip, bash, busybox;  // empty: not needed
@@ -20,4 +20,4 @@ Programs find_programs(const std::string& engine, bool placeholder);
 /// Those of a rehearsal of the network. `tunnels`: also requires WireGuard's; `dns`: gdnsd.
 Programs find_network_programs(bool tunnels, bool dns);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

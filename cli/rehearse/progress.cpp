@@ -7,7 +7,7 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr std::size_t kColumns = 79;
@@ -55,4 +55,4 @@ void Progress::end() {
   width = 0;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Progress {
   std::ostream& err;
@@ -27,4 +27,4 @@ struct Progress {
 /// "1:05"
 std::string clock_text(double seconds);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -6,7 +6,7 @@
 
 #include "cli/rehearse/docker.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 /// Seconds without a leader on all managers after which a predicted loss is confirmed: the longest election, 19 ticks
@@ -56,4 +56,4 @@ void QuorumWatch::look() {
   settled = !side.kept && now() - silent_since >= kElection;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

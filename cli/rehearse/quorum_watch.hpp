@@ -5,7 +5,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct QuorumWatch {
   RehearsalContext& context;
@@ -21,4 +21,4 @@ struct QuorumWatch {
   void look();
 };
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

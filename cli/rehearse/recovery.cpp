@@ -11,7 +11,7 @@
 #include "cli/rehearse/services.hpp"
 #include "planner/docker/membership.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 using planner::drills::EngineIndex;
@@ -198,4 +198,4 @@ void recover_for_good(RehearsalContext& context, const planner::drills::Drill& d
   if (well) seen.recovered = now() - start;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -3,10 +3,10 @@
 // cluster, and new machines replace the dead.
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Requires that the nodes which fail in `drill` are off. Fills in `seen`; on success the Swarm
 /// is complete again.
 void recover_for_good(RehearsalContext& context, const planner::drills::Drill& drill, planner::drills::DrillSeen& seen);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -8,7 +8,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/docker.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr double kBoot = 600;  // seconds until all engines must answer
@@ -117,4 +117,4 @@ bool wait_until_whole(RehearsalContext& context, double limit) {
   return wait_until(limit, [&] { return missing_nodes(context).empty(); });
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -9,7 +9,7 @@
 #include "cli/rehearse/packet_switch.hpp"
 #include "planner/drills/rehearsal.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct RehearsalContext {
   const planner::drills::RehearsalPlan& plan;
@@ -52,4 +52,4 @@ void wait_for_engines(RehearsalContext& context);
 /// Waits until every manager is present and every node is Ready. Returns false after `limit` seconds.
 bool wait_until_whole(RehearsalContext& context, double limit);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -11,7 +11,7 @@
 #include "cli/rehearse/programs.hpp"
 #include "cli/rehearse/stage.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 /// Seconds that each part took on two cores, to estimate the remaining time.
@@ -56,10 +56,10 @@ int run_and_report(const planner::pipeline::PlannedRehearsal& planned, const Reh
                    const std::string& format, Streams& streams) {
   const Rehearsed rehearsed = rehearse(planned, options, streams);
   const std::string text = planner::pipeline::print_rehearsal(planned.plan, rehearsed.seen, format,
-                                                              streams.columns_out.value_or(planner::text::page_width));
+                                                              streams.columns_out.value_or(planner::text::kPageWidth));
   return conclude({rehearsed.interrupted, rehearsed.seen.trouble,
                    planner::pipeline::wrong_predictions(planned.plan, rehearsed.seen) == 0},
                   format, text, streams);
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -5,7 +5,7 @@
 #include "cli/console/streams.hpp"
 #include "planner/pipeline/rehearse.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct RehearseOptions {
   std::string engine;     // a folder with the programs of an engine; empty: the system's
@@ -19,4 +19,4 @@ struct RehearseOptions {
 int run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
                    const std::string& format, Streams& streams);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

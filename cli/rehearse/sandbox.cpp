@@ -21,7 +21,7 @@
 
 #include "cli/console/error.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr int kFailed = 70;  // exit code of the first process if the sandbox could not be set up
@@ -125,4 +125,4 @@ void close_sandbox(Sandbox& sandbox) noexcept {
   sandbox.first = -1;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

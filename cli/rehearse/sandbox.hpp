@@ -6,7 +6,7 @@
 
 #include <functional>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Sandbox {
   pid_t first = -1;   // its first process, as seen from outside
@@ -28,4 +28,4 @@ void close_sandbox(Sandbox& sandbox) noexcept;
 /// Forks a child into new namespaces: CLONE_NEWPID and others.
 pid_t fork_into(int namespaces);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -6,7 +6,7 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 Command script(const RehearsalContext& context, const std::string& name, const std::string& text,
@@ -35,4 +35,4 @@ std::string run_labels(RehearsalContext& context) {
   return outcome.out;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -11,7 +11,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/docker.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr const char* kStackFile = "/run/rehearsal/stack.yml";
@@ -178,4 +178,4 @@ std::string remove_stack(RehearsalContext& context) {
   return gone ? "" : "networks remain after the stack was removed";
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

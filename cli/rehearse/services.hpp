@@ -6,7 +6,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Running containers on the engines that were asked.
 struct TaskCount {
@@ -36,4 +36,4 @@ std::string mend(RehearsalContext& context, const std::vector<std::string>& comm
 /// Removes the stack and waits until nothing of it is left. Returns the error; empty: none.
 std::string remove_stack(RehearsalContext& context);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

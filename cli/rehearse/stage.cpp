@@ -13,7 +13,7 @@
 #include "cli/rehearse/progress.hpp"
 #include "cli/rehearse/sandbox.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 volatile sig_atomic_t caught = 0;
@@ -97,4 +97,4 @@ int conclude(const Ending& ending, const std::string& format, const std::string&
   return ending.as_predicted ? 0 : 1;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -8,7 +8,7 @@
 #include "cli/console/streams.hpp"
 #include "cli/rehearse/messages.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Work {
   std::size_t machines = 0;
@@ -32,4 +32,4 @@ struct Ending {
 /// rehearsal failed, 128 + n interrupted by signal n.
 int conclude(const Ending& ending, const std::string& format, const std::string& result, Streams& streams);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -17,7 +17,7 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/docker.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 constexpr int kAlone = 5, kInARow = 10;  // changes for each manager
@@ -86,4 +86,4 @@ std::vector<planner::drills::ChangesSeen> time_changes(RehearsalContext& context
   return asked;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

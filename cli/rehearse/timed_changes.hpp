@@ -4,7 +4,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Milliseconds until the engine has created a config of this name, which is one change of the Swarm. Returns nullopt
 /// if it refuses, or takes more than `seconds`.
@@ -13,4 +13,4 @@ std::optional<double> time_change(const Engine& engine, const std::string& name,
 /// Asks the leader, then a manager of each other zone, for changes one after another.
 std::vector<planner::drills::ChangesSeen> time_changes(RehearsalContext& context);
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -21,12 +21,12 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/dns_message.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
-constexpr time_t patience_s = 1;  // of a client, for each step of a request
-constexpr double pause_s = 0.1;   // between two requests of one client
-constexpr int dns_port = 53;
+constexpr time_t kPatienceS = 1;  // of a client, for each step of a request
+constexpr double kPauseS = 0.1;   // between two requests of one client
+constexpr int kDnsPort = 53;
 
 /// Forks into the namespace of the door. Returns true in the child.
 bool fork_to(const Door& door) {
@@ -42,7 +42,7 @@ bool fork_to(const Door& door) {
 
 int new_socket() {
   const int socket = ::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
-  const timeval patience{patience_s, 0};
+  const timeval patience{kPatienceS, 0};
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
   ::setsockopt(socket, SOL_SOCKET, SO_SNDTIMEO, &patience, sizeof patience);  // of connect too
   return socket;
@@ -79,7 +79,7 @@ bool send_all(int socket, std::string_view text) {
   for (;;) {
     const int client = ::accept4(listener, nullptr, nullptr, SOCK_CLOEXEC);
     if (client < 0) continue;
-    const timeval patience{patience_s, 0};
+    const timeval patience{kPatienceS, 0};
     ::setsockopt(client, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
     if (::recv(client, request.data(), request.size(), 0) > 0) send_all(client, answer);  // a mere check sends nothing
     ::close(client);
@@ -89,9 +89,9 @@ bool send_all(int socket, std::string_view text) {
 /// One of the addresses that the DNS server gives for the name, in turn; empty: none in time.
 std::string resolve(const Door& door, std::size_t turn) {
   const int socket = ::socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
-  const timeval patience{patience_s, 0};
+  const timeval patience{kPatienceS, 0};
   ::setsockopt(socket, SOL_SOCKET, SO_RCVTIMEO, &patience, sizeof patience);
-  const sockaddr_in server = address_of({door.network, door.address, dns_port});
+  const sockaddr_in server = address_of({door.network, door.address, kDnsPort});
   const std::string question = dns_question(door.name);
   std::array<char, 4096> answer;
   ssize_t size = -1;
@@ -129,7 +129,7 @@ std::string ask(const Door& door) {
     const Door found = door.name.empty() ? door : Door{door.network, resolve(door, turn), door.port};
     const std::string line = fmt::format("{} {} {}\n", number, start, found.address.empty() ? "" : ask(found));
     if (write(news, line.data(), line.size()) < 0) _exit(0);
-    pause_for(pause_s);
+    pause_for(kPauseS);
   }
 }
 
@@ -176,4 +176,4 @@ void Clients::listen(double seconds) {
   }
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-namespace cli {
+namespace cli::inline rehearse {
 
 struct Door {
   std::string network;  // its namespace, for `ip netns`
@@ -43,4 +43,4 @@ class Clients {
   std::string rest_;
 };
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

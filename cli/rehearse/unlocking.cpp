@@ -5,7 +5,7 @@
 #include "cli/rehearse/docker.hpp"
 #include "cli/rehearse/follower.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 namespace {
 
 using planner::drills::EngineIndex;
@@ -66,4 +66,4 @@ bool Unlocking::restore_networks() {
   return true;
 }
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -5,7 +5,7 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli {
+namespace cli::inline rehearse {
 
 /// Asks a manager for the key, for later. Needs a leader.
 void keep_unlock_key(RehearsalContext& context);
@@ -23,4 +23,4 @@ struct Unlocking {
   bool restore_networks();
 };
 
-}  // namespace cli
+}  // namespace cli::inline rehearse

@@ -14,13 +14,13 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t losses_at_most = 20'000;  // of one goal or level
-constexpr std::int64_t questions_at_least = 20;  // losses that leave different numbers of nodes
-constexpr std::int64_t questions_at_most = 1'000;
-constexpr std::int64_t cells_of_questions = 20'000'000;  // kinds of node × services, over all questions
-constexpr int undecided_at_most = 10;                    // after these, only quick decisions are tried
-constexpr std::int64_t quick_steps = 4'000;
-constexpr std::int64_t more_nodes_at_most = 10'000;
+constexpr std::int64_t kLossesAtMost = 20'000;  // of one goal or level
+constexpr std::int64_t kQuestionsAtLeast = 20;  // losses that leave different numbers of nodes
+constexpr std::int64_t kQuestionsAtMost = 1'000;
+constexpr std::int64_t kCellsOfQuestions = 20'000'000;  // kinds of node × services, over all questions
+constexpr int kUndecidedAtMost = 10;                    // after these, only quick decisions are tried
+constexpr std::int64_t kQuickSteps = 4'000;
+constexpr std::int64_t kMoreNodesAtMost = 10'000;
 
 using Counts = std::vector<std::int64_t>;
 
@@ -42,7 +42,7 @@ struct Judge {
 
 Fit Judge::ask(const FitQuestion& question) {
   if (--questions_left < 0) return {};
-  Fit fit = judge_fit(question, undecided < undecided_at_most ? fit_steps : quick_steps);
+  Fit fit = judge_fit(question, undecided < kUndecidedAtMost ? kFitSteps : kQuickSteps);
   add_address_shortages(model, question, fit);
   if (fit.fits == Fits::unknown) ++undecided;
   fit.witness.clear();
@@ -94,7 +94,7 @@ std::optional<std::int64_t> Judge::how_many_more(Counts left, int kind) {
     return fit(left).fits == Fits::yes;
   };
   std::int64_t most = 1;
-  while (most < more_nodes_at_most && !enough(most)) most *= 2;
+  while (most < kMoreNodesAtMost && !enough(most)) most *= 2;
   if (!enough(most)) return std::nullopt;
   std::int64_t least = most / 2;  // not enough
   while (least + 1 < most) {
@@ -148,7 +148,7 @@ LevelCapacity judge_level(Judge& judge, const LossLevel& level) {
   Worst worst, crowded;
   std::int64_t losses = 0;
   each_loss(judge.topology(), judge.model, level, 1, [&](const Lost& lost, const Counts& left, std::int64_t alike) {
-    if (++losses > losses_at_most) return false;
+    if (++losses > kLossesAtMost) return false;
     const Fit& fit = judge.fit(left);
     if (fit.fits == Fits::no) result.failing += static_cast<int>(alike);
     if (fit.fits == Fits::unknown) result.unknown += static_cast<int>(alike);
@@ -158,7 +158,7 @@ LevelCapacity judge_level(Judge& judge, const LossLevel& level) {
     if (without_room > crowded.gravity) crowded = {without_room, fit, lost};
     return true;
   });
-  if (losses > losses_at_most) result.unknown = result.domains - result.failing;
+  if (losses > kLossesAtMost) result.unknown = result.domains - result.failing;
   if (worst.gravity >= 0) result.worst = judge.describe(worst.fit, worst.lost);
   if (crowded.gravity > 0) result.most_crowded = judge.describe(crowded.fit, crowded.lost);
   return result;
@@ -175,16 +175,16 @@ CapacityGoalJudged judge_goal(Judge& judge, const model::CapacityGoal& goal, con
   if (level == nullptr || (level->classes.empty() && level->idle == 0)) return result;
   Worst worst;
   std::int64_t losses = 0;
-  const bool too_many = std::min<std::int64_t>(goal.count, level->domains()) > losses_at_most;
+  const bool too_many = std::min<std::int64_t>(goal.count, level->domains()) > kLossesAtMost;
   const auto look = [&](const Lost& lost, const Counts& left, std::int64_t) {
-    if (++losses > losses_at_most) return false;
+    if (++losses > kLossesAtMost) return false;
     const Fit& fit = judge.fit(left);
     if (gravity(fit) > worst.gravity) worst = {gravity(fit), fit, lost};
     return true;
   };
   if (!too_many) each_loss_of_goal(judge.topology(), judge.model, *level, goal.count, look);
   result.met = worst.gravity <= 0;
-  result.proved = !result.met || (worst.gravity < 0 && losses <= losses_at_most && !too_many);
+  result.proved = !result.met || (worst.gravity < 0 && losses <= kLossesAtMost && !too_many);
   if (worst.gravity >= 0) result.worst = judge.describe(worst.fit, worst.lost);
   return result;
 }
@@ -265,7 +265,7 @@ LossDomain all_lost(const model::Topology& topology, const IndexedVector<model::
 
 std::int64_t questions_for(const CapacityModel& model) {
   const auto cells = static_cast<std::int64_t>(model.question.nodes.size() * model.question.tasks.size());
-  return std::clamp(cells_of_questions / std::max<std::int64_t>(cells, 1), questions_at_least, questions_at_most);
+  return std::clamp(kCellsOfQuestions / std::max<std::int64_t>(cells, 1), kQuestionsAtLeast, kQuestionsAtMost);
 }
 
 }  // namespace

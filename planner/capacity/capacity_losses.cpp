@@ -16,7 +16,7 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::size_t nodes_kept = 100;
+constexpr std::size_t kNodesKept = 100;
 
 using Taken = std::vector<std::pair<int, std::int64_t>>;
 
@@ -55,14 +55,14 @@ Taken LevelMaker::taken_by(const LossDomain& domain) const {
 void LevelMaker::add(LossLevel& level, std::map<Taken, std::size_t>& known, LossDomain domain) const {
   Taken taken = taken_by(domain);
   if (taken.empty()) {
-    if (++level.idle <= static_cast<std::int64_t>(nodes_kept)) level.idle_first.push_back(std::move(domain));
+    if (++level.idle <= static_cast<std::int64_t>(kNodesKept)) level.idle_first.push_back(std::move(domain));
     return;
   }
   const auto [found, fresh] = known.emplace(taken, level.classes.size());
   if (fresh) level.classes.push_back({0, {}, std::move(taken)});
   LossClass& same = level.classes[found->second];
   ++same.size;
-  if (level.level != model::name_of(model::Level::node) || same.domains.size() < nodes_kept)
+  if (level.level != model::name_of(model::Level::node) || same.domains.size() < kNodesKept)
     same.domains.push_back(std::move(domain));
 }
 
@@ -90,7 +90,7 @@ LossLevel LevelMaker::of_nodes() const {
     const model::Pool& pool = topology.pools[run.pool];
     for (int i = 0; i < run.count; ++i) {
       const auto found = known.find(Taken{{run.kind, 1}});
-      if (found != known.end() && level.classes[found->second].domains.size() >= nodes_kept) {
+      if (found != known.end() && level.classes[found->second].domains.size() >= kNodesKept) {
         level.classes[found->second].size += run.count - i;
         break;
       }

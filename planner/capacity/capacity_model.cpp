@@ -15,12 +15,12 @@ namespace planner::capacity {
 namespace {
 
 /// Pools (or hosts, if constraints name them) times different lists of constraints.
-constexpr std::size_t looks_at_most = 5'000'000;
-constexpr std::size_t kinds_at_most = 5'000;
-constexpr double nano = 1e9;
+constexpr std::size_t kLooksAtMost = 5'000'000;
+constexpr std::size_t kKindsAtMost = 5'000;
+constexpr double kNano = 1e9;
 
 std::int64_t nano_cpus(double cpus) {
-  return cpus >= 9e9 ? unbounded - 1 : static_cast<std::int64_t>(std::llround(cpus * nano));
+  return cpus >= 9e9 ? kUnbounded - 1 : static_cast<std::int64_t>(std::llround(cpus * kNano));
 }
 
 /// The different lists of constraints. Services with equal constraints may use the same nodes.
@@ -108,8 +108,8 @@ void ModelMaker::name_resources() {
 /// A generic resource that a pool does not state is absent. CPUs and memory that it does not state are unknown.
 Amounts ModelMaker::sizes_of(const model::Pool& pool) const {
   Amounts has(model.resources.size(), 0);
-  has[0] = pool.cpus ? nano_cpus(*pool.cpus) : unbounded;
-  has[1] = pool.memory ? *pool.memory : unbounded;
+  has[0] = pool.cpus ? nano_cpus(*pool.cpus) : kUnbounded;
+  has[1] = pool.memory ? *pool.memory : kUnbounded;
   for (std::size_t i = 2; i < has.size(); ++i)
     for (const auto& [kind, amount] : pool.generic)
       if (kind == model.resources[i]) has[i] = amount;
@@ -120,7 +120,7 @@ void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int coun
   if (std::ranges::find(may, true) == may.end()) return;
   Amounts has = sizes_of(topology.pools[pool]);
   for (std::size_t resource = 0; resource < has.size(); ++resource)
-    for (std::size_t task = 0; task < may.size() && has[resource] == unbounded; ++task)
+    for (std::size_t task = 0; task < may.size() && has[resource] == kUnbounded; ++task)
       if (may[task] && model.question.tasks[task].needs[resource] > 0) unsized[resource] = true;
   const auto [found, fresh] = kinds.emplace(std::pair(has, may), static_cast<int>(model.question.nodes.size()));
   if (fresh) model.question.nodes.push_back({0, std::move(has), std::move(may)});
@@ -131,7 +131,7 @@ void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int coun
 bool ModelMaker::add_nodes() {
   const Lists lists = constraint_lists(model);
   const std::size_t rows = lists.hosts ? topology.nodes.size() : topology.pools.size();
-  if (rows * lists.lists.size() > looks_at_most) return false;
+  if (rows * lists.lists.size() > kLooksAtMost) return false;
   const std::vector<std::string> levels = layout::level_labels(topology);
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[index];
@@ -190,7 +190,7 @@ std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const
     if (!service.service.placeholder && !service.service.job) maker.add_service(service);
   if (maker.model.services.empty()) return std::nullopt;
   maker.name_resources();
-  if (!maker.add_nodes() || maker.model.question.nodes.size() > kinds_at_most) return std::nullopt;
+  if (!maker.add_nodes() || maker.model.question.nodes.size() > kKindsAtMost) return std::nullopt;
   for (std::size_t task = 0; task < maker.model.services.size(); ++task) {
     const auto usable = [&](const NodeKind& kind) { return kind.count > 0 && kind.may[task]; };
     const auto may_come = [&](const NodeKind& kind) { return kind.may[task]; };

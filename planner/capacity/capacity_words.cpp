@@ -73,7 +73,7 @@ std::string resource_amount(std::string_view resource, std::int64_t amount) {
 std::string addresses_words(std::string_view network, std::int64_t held, const AddressCount& wanted) {
   const std::string name = network == "ingress" ? "the ingress network, which carries published ports,"
                                                 : fmt::format("networks.{}", network);
-  if (held == no_subnet) return fmt::format("{} has no addresses: the address pool has no subnet left for it", name);
+  if (held == kNoSubnet) return fmt::format("{} has no addresses: the address pool has no subnet left for it", name);
   std::vector<std::string> parts{fmt::format("{} for tasks", wanted.tasks)};
   if (wanted.virtual_ips > 0) parts.push_back(fmt::format("{} for virtual IPs of services", wanted.virtual_ips));
   parts.push_back(fmt::format("{} for nodes", wanted.nodes));
@@ -83,7 +83,7 @@ std::string addresses_words(std::string_view network, std::int64_t held, const A
 
 std::string addresses_cure(std::int64_t held, const AddressCount& wanted) {
   const int prefix = docker::prefix_for(wanted.sum());
-  if (held == no_subnet)
+  if (held == kNoSubnet)
     return fmt::format(
         "before the Swarm is made, give it a larger address_pool under [network] of the spec, or cut the pool into "
         "smaller subnets: a mask of up to {} is enough for this network",

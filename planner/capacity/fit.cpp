@@ -31,9 +31,9 @@ namespace planner::capacity {
 namespace {
 
 /// Kinds of node times kinds of task.
-constexpr std::size_t cells_at_most = 1'000'000;
+constexpr std::size_t kCellsAtMost = 1'000'000;
 /// A step of the search costs more than a step of the heuristic.
-constexpr std::int64_t search_steps = 30'000;
+constexpr std::int64_t kSearchSteps = 30'000;
 
 bool is_well_formed(const FitQuestion& question) {
   const std::size_t resources = question.nodes.empty() ? 0 : question.nodes.front().has.size();
@@ -59,7 +59,7 @@ std::vector<Shortage> shortages_without_global(FitQuestion question) {
 
 Fit judge_fit(const FitQuestion& question, std::int64_t steps) {
   assert(is_well_formed(question));
-  if (question.nodes.size() * question.tasks.size() > cells_at_most) return {};
+  if (question.nodes.size() * question.tasks.size() > kCellsAtMost) return {};
   std::vector<Shortage> shortages;
   const Rest rest = place_global(question, shortages);
   if (!shortages.empty()) {
@@ -70,7 +70,7 @@ Fit judge_fit(const FitQuestion& question, std::int64_t steps) {
   if (!witness.empty() || rest.tasks.empty()) return {Fits::yes, {}, std::move(witness)};
   shortages = find_shortages(rest);
   if (!shortages.empty()) return proved(std::move(shortages));
-  steps = std::min(steps, search_steps);
+  steps = std::min(steps, kSearchSteps);
   Searched searched = search_packings(rest, steps);
   if (!searched.witness.empty()) return {Fits::yes, {}, std::move(searched.witness)};
   if (!searched.complete) return {};

@@ -10,7 +10,7 @@
 namespace planner::capacity {
 
 /// The amount of a resource whose size is not stated.
-constexpr std::int64_t unbounded = std::numeric_limits<std::int64_t>::max();
+constexpr std::int64_t kUnbounded = std::numeric_limits<std::int64_t>::max();
 
 /// Amounts by resource: 10^-9 CPUs, bytes, or pieces of a generic resource.
 using Amounts = std::vector<std::int64_t>;
@@ -69,9 +69,9 @@ struct Fit {
 };
 
 /// One step checks one group of equal nodes.
-constexpr std::int64_t fit_steps = 400'000;
+constexpr std::int64_t kFitSteps = 400'000;
 
 /// `yes` and `no` are proved; `unknown` means that the steps ran out.
-Fit judge_fit(const FitQuestion& question, std::int64_t steps = fit_steps);
+Fit judge_fit(const FitQuestion& question, std::int64_t steps = kFitSteps);
 
 }  // namespace planner::capacity

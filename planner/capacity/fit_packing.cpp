@@ -63,7 +63,7 @@ double Packer::left_over(const TaskKind& task, const Group& group, std::int64_t 
   const Amounts& has = rest.question->nodes[at(group.packed.kind)].has;
   double most = 0;
   for (std::size_t i = 0; i < has.size(); ++i) {
-    if (has[i] == unbounded || has[i] == 0) continue;
+    if (has[i] == kUnbounded || has[i] == 0) continue;
     const std::int64_t left = group.room.free[i] - task.needs[i] * room;
     most = std::max(most, static_cast<double>(left) / static_cast<double>(has[i]));
   }

@@ -33,7 +33,7 @@ void check_alone(const FitQuestion& question, int task, std::vector<Shortage>& s
   if (shortage.held < shortage.wanted) shortages.push_back(std::move(shortage));
 }
 
-constexpr std::size_t shortages_at_most = 16;  // for combinations of global services
+constexpr std::size_t kShortagesAtMost = 16;  // for combinations of global services
 
 /// Merges the same shortage on several kinds of node.
 void add(std::vector<Shortage>& shortages, Shortage more) {
@@ -44,7 +44,7 @@ void add(std::vector<Shortage>& shortages, Shortage more) {
     for (std::size_t node = 0; node < same.held_by.size(); ++node) same.held_by[node] += more.held_by[node];
     return;
   }
-  if (shortages.size() < shortages_at_most) shortages.push_back(std::move(more));
+  if (shortages.size() < kShortagesAtMost) shortages.push_back(std::move(more));
 }
 
 /// Reports a resource or port of which the global services on one kind of node need more than it has.
@@ -86,12 +86,12 @@ void check_together(const FitQuestion& question, int node, const std::vector<int
 
 std::int64_t saturated_product(std::int64_t a, std::int64_t b) {
   std::int64_t result = 0;
-  return __builtin_mul_overflow(a, b, &result) ? unbounded : result;
+  return __builtin_mul_overflow(a, b, &result) ? kUnbounded : result;
 }
 
 std::int64_t saturated_sum(std::int64_t a, std::int64_t b) {
   std::int64_t result = 0;
-  return __builtin_add_overflow(a, b, &result) ? unbounded : result;
+  return __builtin_add_overflow(a, b, &result) ? kUnbounded : result;
 }
 
 std::int64_t room_for(const TaskKind& task, const NodeRoom& node) {
@@ -99,14 +99,14 @@ std::int64_t room_for(const TaskKind& task, const NodeRoom& node) {
   if (task.most_per_node) room = std::min(room, *task.most_per_node);
   if (!task.ports.empty()) room = std::min<std::int64_t>(room, share_a_port(task.ports, node.ports) ? 0 : 1);
   for (std::size_t i = 0; i < task.needs.size(); ++i)
-    if (task.needs[i] > 0 && node.free[i] != unbounded) room = std::min(room, node.free[i] / task.needs[i]);
+    if (task.needs[i] > 0 && node.free[i] != kUnbounded) room = std::min(room, node.free[i] / task.needs[i]);
   return room;
 }
 
 void take(NodeRoom& node, const TaskKind& task, std::int64_t tasks) {
   if (tasks == 0) return;
   for (std::size_t i = 0; i < task.needs.size(); ++i)
-    if (node.free[i] != unbounded) node.free[i] -= task.needs[i] * tasks;
+    if (node.free[i] != kUnbounded) node.free[i] -= task.needs[i] * tasks;
   if (task.ports.empty()) return;
   node.ports.insert(node.ports.end(), task.ports.begin(), task.ports.end());
   std::ranges::sort(node.ports);

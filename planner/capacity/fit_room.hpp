@@ -7,13 +7,13 @@
 
 namespace planner::capacity {
 
-/// Returns the product, but at most `unbounded`.
+/// Returns the product, but at most `kUnbounded`.
 std::int64_t saturated_product(std::int64_t a, std::int64_t b);
 std::int64_t saturated_sum(std::int64_t a, std::int64_t b);
 
 /// The free resources of one node.
 struct NodeRoom {
-  Amounts free;            // `unbounded` never decreases
+  Amounts free;            // `kUnbounded` never decreases
   std::vector<int> ports;  // taken; sorted
 };
 

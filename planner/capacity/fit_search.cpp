@@ -16,7 +16,7 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t tasks_at_most = 200;
+constexpr std::int64_t kTasksAtMost = 200;
 
 /// A kind of node and the tasks on each such node, by entry of Rest::tasks.
 using Held = std::pair<std::size_t, std::vector<int>>;
@@ -89,7 +89,7 @@ std::vector<std::size_t> task_order(const Rest& rest) {
 Searched search_packings(const Rest& rest, std::int64_t& steps) {
   std::int64_t tasks = 0;
   for (const int task : rest.tasks) tasks = saturated_sum(tasks, rest.question->tasks[at(task)].count);
-  if (tasks > tasks_at_most) return {};
+  if (tasks > kTasksAtMost) return {};
   Search search{rest, steps};
   search.order = task_order(rest);
   Groups groups;

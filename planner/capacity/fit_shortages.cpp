@@ -15,7 +15,7 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t flow_at_most = std::int64_t{1} << 60;
+constexpr std::int64_t kFlowAtMost = std::int64_t{1} << 60;
 
 std::optional<Shortage> alone(const Rest& rest, std::size_t entry) {
   const TaskKind& task = rest.question->tasks[at(rest.tasks[entry])];
@@ -55,7 +55,7 @@ std::optional<DemandNetwork> network_of(const Rest& rest, const Demand& demand) 
     result.wanted = saturated_sum(result.wanted, wanted);
     result.network.edges.push_back({result.source, static_cast<int>(i), wanted});
   }
-  if (result.wanted > flow_at_most) return std::nullopt;
+  if (result.wanted > kFlowAtMost) return std::nullopt;
   for (std::size_t i = 0; i < demand.entries.size(); ++i)
     for (int node = 0; node < nodes; ++node) {
       const std::int64_t tasks =
@@ -96,10 +96,10 @@ std::optional<Shortage> together(const Rest& rest, Demand demand) {
   for (std::int64_t& each : demand.each) each /= unit;
   for (std::size_t node = 0; node < rest.nodes.size(); ++node) {
     const std::int64_t one = demand.has[node];
-    demand.has[node] = one == unbounded ? one : saturated_product(one / unit, rest.question->nodes[node].count);
+    demand.has[node] = one == kUnbounded ? one : saturated_product(one / unit, rest.question->nodes[node].count);
   }
   const std::optional<DemandNetwork> made = network_of(rest, demand);
-  if (!made || made->wanted > flow_at_most / unit) return std::nullopt;
+  if (!made || made->wanted > kFlowAtMost / unit) return std::nullopt;
   const graph::MaxFlow flow = graph::max_flow(made->network, made->source, made->sink);
   if (flow.value == made->wanted) return std::nullopt;
   return read_cut(rest, demand, *made, flow.source_side, unit);

@@ -22,7 +22,7 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t unlimited = std::numeric_limits<std::int64_t>::max();
+constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
 
 const yaml::YamlValue* definition_of(const stackfile::Stack& stack, std::string_view name) {
   const auto found = std::ranges::find(stack.definitions.networks, name, &yaml::YamlField::key);
@@ -47,7 +47,7 @@ std::optional<std::int64_t> own_addresses(const yaml::YamlValue* definition) {
   if (config == nullptr) return sum;
   for (const yaml::YamlValue& item : config->value.items) {
     const std::string subnet = text_at(&item, "subnet");
-    if (docker::holds_variable(subnet)) return unlimited;
+    if (docker::holds_variable(subnet)) return kUnlimited;
     const std::optional<docker::Cidr> cidr = docker::parse_cidr(subnet);
     if (cidr) sum = sum.value_or(0) + docker::endpoint_addresses(cidr->prefix);
   }
@@ -64,7 +64,7 @@ bool is_overlay(std::string_view name, const yaml::YamlValue* definition) {
 
 /// How many subnets the pools hold; one is the ingress network's.
 std::int64_t subnets_in(const model::Network& network, int mask) {
-  if (network.address_pools.empty()) return unlimited;
+  if (network.address_pools.empty()) return kUnlimited;
   std::int64_t sum = 0;
   for (const std::string& pool : network.address_pools)
     if (const std::optional<docker::Cidr> cidr = docker::parse_cidr(pool); cidr && cidr->prefix <= mask)
@@ -84,7 +84,7 @@ bool has_virtual_ip(const stackfile::StackService& each) {
 }
 
 std::vector<OverlayNetwork> overlay_networks(const stackfile::Stack& stack, const model::Network& network) {
-  const int mask = network.mask.value_or(docker::default_network_mask);
+  const int mask = network.mask.value_or(docker::kDefaultNetworkMask);
   const std::int64_t by_itself = docker::endpoint_addresses(mask);
   std::map<std::string, std::vector<const stackfile::StackService*>> users;
   OverlayNetwork ingress{.name = "ingress", .addresses = by_itself};
@@ -104,8 +104,8 @@ std::vector<OverlayNetwork> overlay_networks(const stackfile::Stack& stack, cons
     if (own)
       each.addresses = *own;
     else if (!each.external && subnets-- <= 0)
-      each.addresses = no_subnet;
-    if (each.addresses != unlimited) networks.push_back(std::move(each));
+      each.addresses = kNoSubnet;
+    if (each.addresses != kUnlimited) networks.push_back(std::move(each));
   }
   if (!ingress.services.empty()) networks.push_back(std::move(ingress));
   return networks;

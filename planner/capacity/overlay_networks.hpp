@@ -10,12 +10,12 @@
 namespace planner::capacity {
 
 /// Instead of a number of addresses: the address pool has none left for this network.
-constexpr std::int64_t no_subnet = -1;
+constexpr std::int64_t kNoSubnet = -1;
 
 struct OverlayNetwork {
   std::string name;            // its key in the stack; "ingress": the one of published ports
   bool external = false;       // made outside the stack: taken for as large as Swarm makes it by itself
-  std::int64_t addresses = 0;  // for tasks, services and nodes; or no_subnet
+  std::int64_t addresses = 0;  // for tasks, services and nodes; or kNoSubnet
   std::vector<const stackfile::StackService*> services = {};  // of the stack, that are on it
 };
 

@@ -8,8 +8,8 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t steps_of_one = 20'000;
-constexpr int stopped_losses_at_most = 2'000;
+constexpr std::int64_t kStepsOfOne = 20'000;
+constexpr int kStoppedLossesAtMost = 2'000;
 
 }  // namespace
 
@@ -19,7 +19,7 @@ RoomLeft::RoomLeft(const model::Topology& topology, const CapacityModel& model)
 bool RoomLeft::fits(const std::vector<std::int64_t>& left) {
   const auto found = known_.find(left);
   if (found != known_.end()) return found->second;
-  const Fits fits = judge_fit(with_nodes(model_, left), steps_of_one).fits;
+  const Fits fits = judge_fit(with_nodes(model_, left), kStepsOfOne).fits;
   undecided_ = undecided_ || fits == Fits::unknown;
   return known_.emplace(left, fits == Fits::yes).first->second;
 }
@@ -61,7 +61,7 @@ bool RoomLeft::fits_after(const Stopped& stopped, const model::CapacityGoal& goa
   int losses = 0;
   each_loss_of_goal(topology_, rest_, *level, goal.count,
                     [&](const Lost&, const std::vector<std::int64_t>& left, std::int64_t) {
-                      const bool given_up = ++losses > stopped_losses_at_most;
+                      const bool given_up = ++losses > kStoppedLossesAtMost;
                       undecided_ = undecided_ || given_up;
                       all = !given_up && fits(left);
                       return all;

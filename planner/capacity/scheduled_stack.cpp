@@ -9,13 +9,13 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::int64_t most_tasks = 1'000'000'000;
+constexpr std::int64_t kMostTasks = 1'000'000'000;
 
-int bounded(std::int64_t count) { return static_cast<int>(std::min(count, most_tasks)); }
+int bounded(std::int64_t count) { return static_cast<int>(std::min(count, kMostTasks)); }
 
 std::vector<std::string> known_constraints(const stackfile::StackFileService& written) {
   std::vector<std::string> constraints;
-  for (const stackfile::PlacementEntry& entry : written.constraints)
+  for (const stackfile::WrittenText& entry : written.constraints)
     if (std::optional<std::string> text = docker::without_escapes(entry.text); text && docker::parse_constraint(*text))
       constraints.push_back(std::move(*text));
   return constraints;
@@ -39,7 +39,7 @@ stackfile::StackService scheduled(const stackfile::StackFileService& written, co
       service.ports.push_back({port.target, {}, port.protocol, "ingress"});
     else if (port.published != 0)
       service.ports.push_back({port.target, port.published, port.protocol, "host"});
-  for (const stackfile::PlacementEntry& network : written.networks) service.networks.push_back(network.text);
+  for (const stackfile::WrittenText& network : written.networks) service.networks.push_back(network.text);
   if (written.endpoint_mode) {
     service.rest = yaml::new_mapping({});
     yaml::set(yaml::mapping_in(service.rest, "deploy"), "endpoint_mode",

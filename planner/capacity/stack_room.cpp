@@ -12,7 +12,7 @@
 namespace planner::capacity {
 namespace {
 
-constexpr std::size_t most_compared = 200;  // services with the same name
+constexpr std::size_t kMostCompared = 200;  // services with the same name
 
 /// The Swarm's nodes by pool.
 struct Pools {
@@ -89,7 +89,7 @@ void Finder::look_at(model::PoolIndex index, docker::NodeAttributes node) {
 
 StackRoom room_of(const Pools& pools, const stackfile::StackFileService& service) {
   Finder finder{pools};
-  for (const stackfile::PlacementEntry& entry : service.constraints) {
+  for (const stackfile::WrittenText& entry : service.constraints) {
     const std::optional<std::string> text = docker::without_escapes(entry.text);
     std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
     if (!constraint) return {.known = false};
@@ -180,7 +180,7 @@ bool runs_elsewhere(const model::Topology& topology, const StackRoom& other, con
 /// Returns the service's host names and aliases, each with its network.
 std::vector<std::pair<std::string, std::string>> names_of(const stackfile::StackFileService& service) {
   std::vector<std::pair<std::string, std::string>> names = service.aliases;
-  for (const stackfile::PlacementEntry& network : service.networks) names.emplace_back(network.text, service.name);
+  for (const stackfile::WrittenText& network : service.networks) names.emplace_back(network.text, service.name);
   if (service.networks.empty()) names.emplace_back("default", service.name);
   return names;
 }
@@ -202,7 +202,7 @@ std::vector<StackRoom> rooms_of(const model::Topology& topology, const stackfile
     for (const std::size_t one : services) {
       StackRoom& room = rooms[one];
       if (room.sole.empty()) continue;
-      for (std::size_t i = 0; i < std::min(services.size(), most_compared) && !room.answered_elsewhere; ++i)
+      for (std::size_t i = 0; i < std::min(services.size(), kMostCompared) && !room.answered_elsewhere; ++i)
         if (services[i] != one)
           room.answered_elsewhere = runs_elsewhere(topology, rooms[services[i]], room, soles[one]);
     }

@@ -5,10 +5,10 @@
 namespace planner::catalogue {
 namespace {
 
-constexpr std::string_view one_region =
+constexpr std::string_view kOneRegion =
     "the document lists it; its primary lies in one region, and other regions hold copies to read";
 
-constexpr DatabaseEngine engines[] = {
+constexpr DatabaseEngine kEngines[] = {
     {.name = "mariadb",
      .product = "MariaDB",
      .adapter = "mariadb",
@@ -22,7 +22,7 @@ constexpr DatabaseEngine engines[] = {
      .adapter = "mysql",
      .port = 3306,
      .since = "1.9.0",
-     .note = one_region},
+     .note = kOneRegion},
     {.name = "postgresql",
      .product = "PostgreSQL",
      .adapter = "postgresql",
@@ -42,29 +42,29 @@ constexpr DatabaseEngine engines[] = {
      .adapter = "postgresql",
      .port = 5432,
      .since = "1.9.0",
-     .note = one_region},
+     .note = kOneRegion},
     {.name = "mongodb", .product = "MongoDB", .adapter = "mongodb", .port = 27017, .image = "mongo", .since = "1.9.0"},
 };
 
-constexpr std::string_view engine_names[] = {"mariadb",     "mysql", "planetscale", "postgresql",
+constexpr std::string_view kEngineNames[] = {"mariadb",     "mysql", "planetscale", "postgresql",
                                              "cockroachdb", "neon",  "mongodb"};
 
 }  // namespace
 
-std::span<const std::string_view> database_engine_names() { return engine_names; }
+std::span<const std::string_view> database_engine_names() { return kEngineNames; }
 
-std::span<const DatabaseEngine> database_engines() { return engines; }
+std::span<const DatabaseEngine> database_engines() { return kEngines; }
 
 const DatabaseEngine* find_database_engine(std::string_view name) {
-  const auto found = std::ranges::find(engines, name, &DatabaseEngine::name);
-  return found == std::end(engines) ? nullptr : found;
+  const auto found = std::ranges::find(kEngines, name, &DatabaseEngine::name);
+  return found == std::end(kEngines) ? nullptr : found;
 }
 
 const DatabaseEngine* find_database_image(std::string_view name) {
-  const auto found = std::ranges::find_if(engines, [&](const DatabaseEngine& engine) {
+  const auto found = std::ranges::find_if(kEngines, [&](const DatabaseEngine& engine) {
     return !engine.image.empty() && (engine.image == name || engine.name == name);
   });
-  return found == std::end(engines) ? nullptr : found;
+  return found == std::end(kEngines) ? nullptr : found;
 }
 
 }  // namespace planner::catalogue

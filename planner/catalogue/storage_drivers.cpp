@@ -5,7 +5,7 @@
 namespace planner::catalogue {
 namespace {
 
-constexpr StorageDriver drivers[] = {
+constexpr StorageDriver kDrivers[] = {
     {.name = "s3", .company = "Amazon S3", .device = "s3", .variables = "S3", .default_region = "us-east-1"},
     {.name = "spaces",
      .company = "DigitalOcean Spaces",
@@ -51,20 +51,20 @@ constexpr StorageDriver drivers[] = {
     {.name = "local", .company = "a node's own disk", .local = true, .device = "local"},
 };
 
-constexpr std::string_view driver_names[] = {"s3",     "spaces", "dospaces",      "backblaze", "linode",
+constexpr std::string_view kDriverNames[] = {"s3",     "spaces", "dospaces",      "backblaze", "linode",
                                              "wasabi", "r2",     "s3-compatible", "local"};
 
 }  // namespace
 
-std::span<const std::string_view> storage_driver_names() { return driver_names; }
+std::span<const std::string_view> storage_driver_names() { return kDriverNames; }
 
-std::span<const StorageDriver> storage_drivers() { return drivers; }
+std::span<const StorageDriver> storage_drivers() { return kDrivers; }
 
 const StorageDriver* find_storage_driver(std::string_view name) {
-  const auto by_name = std::ranges::find(drivers, name, &StorageDriver::name);
-  if (by_name != std::end(drivers)) return by_name;
-  const auto by_device = std::ranges::find(drivers, name, &StorageDriver::device);
-  return by_device != std::end(drivers) ? by_device : nullptr;
+  const auto by_name = std::ranges::find(kDrivers, name, &StorageDriver::name);
+  if (by_name != std::end(kDrivers)) return by_name;
+  const auto by_device = std::ranges::find(kDrivers, name, &StorageDriver::device);
+  return by_device != std::end(kDrivers) ? by_device : nullptr;
 }
 
 }  // namespace planner::catalogue

@@ -131,7 +131,7 @@ void explore(const SplitModel& model, TreeState& state, Exploration& exploration
 
 double lower_threshold(double threshold, double share) {
   if (threshold < 1e-300) return 0;
-  return threshold * std::clamp(0.5 * negligible_share / share, 1e-3, 0.1);
+  return threshold * std::clamp(0.5 * kNegligibleShare / share, 1e-3, 0.1);
 }
 
 }  // namespace planner::chance

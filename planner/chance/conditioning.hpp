@@ -11,7 +11,7 @@
 namespace planner::chance {
 
 /// The largest omitted share of a result. A double has four more digits.
-constexpr double negligible_share = 1e-12;
+constexpr double kNegligibleShare = 1e-12;
 
 /// A model split into the tree of nested sets and the crossing sets.
 struct SplitModel {

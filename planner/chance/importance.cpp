@@ -84,7 +84,7 @@ double importance_of_domain(const FailureTree& tree, const TreeState& state, con
   return sum;
 }
 
-bool is_negligible(const Answer& answer) { return answer.bound <= negligible_share * answer.sum; }
+bool is_negligible(const Answer& answer) { return answer.bound <= kNegligibleShare * answer.sum; }
 
 // Returns the largest omitted share of an answer.
 double worst_share(const Round& round) {
@@ -151,7 +151,7 @@ Round judge_nested(std::span<const FallibleSet> sets, const std::vector<bool>& w
     add_up(model, sets, threshold, left, next);
     const double share = worst_share(next);
     if (round.of_manager.empty() || share < worst_share(round)) round = std::move(next);
-    if (share <= negligible_share || threshold <= 0 || left < 0) return round;
+    if (share <= kNegligibleShare || threshold <= 0 || left < 0) return round;
     threshold = lower_threshold(threshold, share);
   }
 }

@@ -9,7 +9,7 @@
 namespace planner::chance {
 
 /// About a second at worst.
-constexpr std::int64_t importance_steps = 2'000'000'000;
+constexpr std::int64_t kImportanceSteps = 2'000'000'000;
 
 /// P(quorum lost | it is down) − P(quorum lost | it does not fail). The exact value lies between birnbaum and birnbaum
 /// + error_bound, except for rounding (relative error about 1e-14).
@@ -27,6 +27,6 @@ struct Importances {
 
 /// `sets` are further sets of managers (sorted) that are not domains of the model and never fail by themselves.
 Importances birnbaum_importance(const LossModel& model, std::span<const std::vector<int>> sets = {},
-                                std::int64_t steps = importance_steps);
+                                std::int64_t steps = kImportanceSteps);
 
 }  // namespace planner::chance

@@ -41,7 +41,7 @@ LossProbability add_up(const SplitModel& model, TreeState& state, Effort& round)
   };
   explore(model, state, exploration);
   round.steps = exploration.steps;
-  loss.complete = loss.error_bound <= negligible_share * loss.probability;
+  loss.complete = loss.error_bound <= kNegligibleShare * loss.probability;
   return loss;
 }
 

@@ -7,7 +7,7 @@
 namespace planner::chance {
 
 /// One step is one multiplication. This limit takes about half a second.
-constexpr std::int64_t probability_steps = 1'000'000'000;
+constexpr std::int64_t kProbabilitySteps = 1'000'000'000;
 
 /// The exact value lies between probability and probability + error_bound, except for rounding (relative error about
 /// 1e-14).
@@ -18,9 +18,9 @@ struct LossProbability {
 };
 
 /// Exact for nested domains. For crossing ones see `complete`. Returns 0 below 1e-300.
-LossProbability loss_probability(const LossModel& model, std::int64_t steps = probability_steps);
+LossProbability loss_probability(const LossModel& model, std::int64_t steps = kProbabilitySteps);
 
 /// The same if managers failed independently of each other, each as often as it now does for any reason.
-LossProbability loss_if_independent(const LossModel& model, std::int64_t steps = probability_steps);
+LossProbability loss_if_independent(const LossModel& model, std::int64_t steps = kProbabilitySteps);
 
 }  // namespace planner::chance

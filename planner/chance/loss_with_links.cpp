@@ -244,8 +244,8 @@ void decide_crossing(Descent& descent, std::size_t decided, int lost, double mas
 LossWithLinks loss_with_links(const LossModel& model, const links::Routing& routing, std::int64_t steps) {
   const auto fallible =
       std::ranges::count_if(routing.links, [](const links::RoutingLink& link) { return link.p > 0 && link.p < 1; });
-  if (fallible > most_fallible_links)
-    return {{}, 0, std::to_string(fallible) + " fallible links, more than " + std::to_string(most_fallible_links)};
+  if (fallible > kMostFallibleLinks)
+    return {{}, 0, std::to_string(fallible) + " fallible links, more than " + std::to_string(kMostFallibleLinks)};
   const LossWithLinks too_many{{}, 0, "too many states of domains, places and links"};
   const LinkedModel linked = link_model(model, routing);
   if (linked.tree.cost + 64 * static_cast<std::int64_t>(linked.tree.numbers) > steps) return too_many;
@@ -254,7 +254,7 @@ LossWithLinks loss_with_links(const LossModel& model, const links::Routing& rout
     Descent descent{linked, start_state(linked.tree, elements), threshold, steps};
     descent.down = {std::vector<bool>(at(routing.sites), false), std::vector<bool>(routing.site_of_part.size(), false)};
     decide_crossing(descent, 0, 0, 1);
-    if (descent.left_out <= negligible_share * descent.sum) return {descent.sum, descent.left_out, {}};
+    if (descent.left_out <= kNegligibleShare * descent.sum) return {descent.sum, descent.left_out, {}};
     steps = descent.steps;
     if (steps < 0) return too_many;
     threshold = lower_threshold(threshold, descent.sum > 0 ? descent.left_out / descent.sum : 1);

@@ -9,10 +9,10 @@
 
 namespace planner::chance {
 
-constexpr int most_fallible_links = 20;
+constexpr int kMostFallibleLinks = 20;
 
 /// One step is one multiplication, or the same time in majority_sides. This limit takes about half a second.
-constexpr std::int64_t links_steps = 500'000'000;
+constexpr std::int64_t kLinksSteps = 500'000'000;
 
 /// The exact value lies between probability and probability + error_bound, except for rounding (relative error about
 /// 1e-14).
@@ -25,6 +25,6 @@ struct LossWithLinks {
 /// Returns the probability that no connected side has a majority of managers that are up. A part and its managers are
 /// down if a domain that contains it is; a site is down if all its parts are. `model.fatal` must be managers − majority
 /// + 1.
-LossWithLinks loss_with_links(const LossModel& model, const links::Routing& routing, std::int64_t steps = links_steps);
+LossWithLinks loss_with_links(const LossModel& model, const links::Routing& routing, std::int64_t steps = kLinksSteps);
 
 }  // namespace planner::chance

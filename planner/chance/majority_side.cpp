@@ -25,7 +25,7 @@
 namespace planner::chance {
 namespace {
 
-constexpr int forgotten = -1;
+constexpr int kForgotten = -1;
 
 using Labels = std::vector<int>;  // by site: the lowest site of its side, or forgotten
 using Partitions = std::map<Labels, double>;
@@ -72,7 +72,7 @@ struct Forgetting {
 std::vector<int> weigh(const Labels& labels, const std::vector<int>& managers) {
   std::vector<int> weight(labels.size(), 0);
   for (std::size_t site = 0; site < labels.size(); ++site)
-    if (labels[site] != forgotten) weight[at(labels[site])] += managers[site];
+    if (labels[site] != kForgotten) weight[at(labels[site])] += managers[site];
   return weight;
 }
 
@@ -82,9 +82,9 @@ void forget(Labels& labels, std::size_t next, const Forgetting& forgetting) {
   const std::vector<int> weight = weigh(labels, forgetting.managers);
   std::vector<bool> touched(labels.size(), false);
   for (std::size_t site = 0; site < labels.size(); ++site)
-    if (labels[site] != forgotten && forgetting.last_at[site] > next) touched[at(labels[site])] = true;
+    if (labels[site] != kForgotten && forgetting.last_at[site] > next) touched[at(labels[site])] = true;
   for (int& label : labels)
-    if (label != forgotten && !touched[at(label)] && weight[at(label)] < forgetting.majority) label = forgotten;
+    if (label != kForgotten && !touched[at(label)] && weight[at(label)] < forgetting.majority) label = kForgotten;
 }
 
 Partitions after_link(const Partitions& before, const UsableLink& link, std::size_t next, const Forgetting& forgetting,
@@ -129,7 +129,7 @@ MajoritySides majority_sides(const links::Routing& routing, const PlacesDown& do
   const std::vector<UsableLink> links = usable_links(routing, down);
   const Forgetting forgetting = what_to_forget(routing, links, majority);
   Labels apart(at(routing.sites));
-  for (int site = 0; site < routing.sites; ++site) apart[at(site)] = down.sites[at(site)] ? forgotten : site;
+  for (int site = 0; site < routing.sites; ++site) apart[at(site)] = down.sites[at(site)] ? kForgotten : site;
   forget(apart, 0, forgetting);
   Partitions partitions{{std::move(apart), 1}};
   for (std::size_t link = 0; link < links.size(); ++link)

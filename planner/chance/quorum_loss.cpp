@@ -17,9 +17,9 @@
 namespace planner::chance {
 namespace {
 
-constexpr std::size_t weights_at_most = 100;
-constexpr std::size_t givers_at_most = 16;
-constexpr std::size_t many_managers = 200;
+constexpr std::size_t kWeightsAtMost = 100;
+constexpr std::size_t kGiversAtMost = 16;
+constexpr std::size_t kManyManagers = 200;
 
 struct Modelled {
   LossModel model;
@@ -68,7 +68,7 @@ std::vector<Weight> weigh(const model::Cluster& cluster, const Modelled& modelle
   std::ranges::sort(weights, [](const Weight& a, const Weight& b) {
     return a.birnbaum != b.birnbaum ? a.birnbaum > b.birnbaum : a.id < b.id;
   });
-  if (weights.size() > weights_at_most) weights.resize(weights_at_most);
+  if (weights.size() > kWeightsAtMost) weights.resize(kWeightsAtMost);
   return weights;
 }
 
@@ -91,7 +91,7 @@ std::vector<int> givers_of(const links::SiteMap& map) {
   std::vector<std::pair<int, int>> ranked;
   for (const auto& [part, zone] : zones) ranked.emplace_back(-zone.first, zone.second);
   std::ranges::sort(ranked);
-  const std::size_t worth_trying = map.routing.part_of_manager.size() > many_managers ? 1 : givers_at_most;
+  const std::size_t worth_trying = map.routing.part_of_manager.size() > kManyManagers ? 1 : kGiversAtMost;
   if (ranked.size() > worth_trying) ranked.resize(worth_trying);
   std::vector<int> givers;
   for (const auto& [rank, manager] : ranked) givers.push_back(manager);

@@ -30,8 +30,8 @@ namespace {
 
 using Managers = std::uint32_t;  // a set: a bit for each
 
-constexpr std::size_t managers_at_most = 23;
-constexpr std::size_t few_crossing = 12;  // sets that conditioning decides in milliseconds
+constexpr std::size_t kManagersAtMost = 23;
+constexpr std::size_t kFewCrossing = 12;  // sets that conditioning decides in milliseconds
 
 Managers set_of(std::span<const int> managers) {
   Managers set = 0;
@@ -122,7 +122,7 @@ std::map<Managers, double> decisive_shares(const StateTable& table, int fatal, s
 }  // namespace
 
 std::optional<StateTable> tabulate_crossing(const LossModel& model) {
-  if (model.manager_p.size() > managers_at_most || model.domains.size() <= few_crossing) return std::nullopt;
+  if (model.manager_p.size() > kManagersAtMost || model.domains.size() <= kFewCrossing) return std::nullopt;
   const bool certain = std::ranges::any_of(model.manager_p, [](double p) { return p >= 1; }) ||
                        std::ranges::any_of(model.domains, [](const FallibleDomain& domain) { return domain.p >= 1; });
   if (certain) return std::nullopt;
@@ -131,7 +131,7 @@ std::optional<StateTable> tabulate_crossing(const LossModel& model) {
     if (!domain.managers.empty()) add_set(distinct, domain.managers, domain.p);
   const std::vector<bool> wanted(distinct.sets.size(), true);
   const NestedSplit split = split_nested(distinct.sets, static_cast<int>(model.manager_p.size()), wanted);
-  if (split.crossing.size() <= few_crossing) return std::nullopt;
+  if (split.crossing.size() <= kFewCrossing) return std::nullopt;
   return tabulate(model);
 }
 
@@ -153,7 +153,7 @@ double loss_in(const StateTable& table, int fatal) { return loss_in(table, fatal
 
 double loss_in(const StateTable& table, int fatal, int moved, double new_p) {
   const Managers counted = ~(moved < 0 ? Managers{0} : Managers{1} << moved);
-  std::array<double, managers_at_most + 1> by_size{};
+  std::array<double, kManagersAtMost + 1> by_size{};
   const std::uint8_t* const size = table.size.data();
   double* const sums = by_size.data();
   for (std::size_t state = 0; const double p : table.p) sums[size[state++ & counted]] += p;

@@ -9,13 +9,13 @@
 namespace planner::compose {
 namespace {
 
-constexpr std::size_t most_told = 10'000;  // a file of a megabyte can hold no end of them
+constexpr std::size_t kMostTold = 10'000;  // a file of a megabyte can hold no end of them
 
 }  // namespace
 
 void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path,
                         std::string explanation) {
-  if (changes.size() < most_told)
+  if (changes.size() < kMostTold)
     changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation)});
 }
 
@@ -30,7 +30,7 @@ void Conversion::use_default(yaml::YamlValue& value, const std::string& path) {
 }
 
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
-  if (errors.size() < most_told)
+  if (errors.size() < kMostTold)
     errors.push_back({.rule = "invalid-compose",
                       .message = fmt::format("{}: {}", path, message),
                       .file = file_of(at.where),

@@ -14,7 +14,7 @@
 namespace planner::compose {
 namespace {
 
-constexpr std::int64_t most_ports = 20'000;  // in all files together
+constexpr std::int64_t kMostPorts = 20'000;  // in all files together
 
 /// Reads one port or a range. Returns nullopt if it is malformed.
 std::optional<docker::ShortPort> short_port(const std::string& text) {
@@ -28,10 +28,10 @@ std::optional<docker::ShortPort> short_port(const std::string& text) {
 bool too_many(Conversion& conversion, const yaml::YamlValue& at, const std::string& path, int count) {
   const std::int64_t before = conversion.ports;
   conversion.ports += count;
-  if (before <= most_ports && conversion.ports > most_ports)
-    conversion.error(at, path, fmt::format("more than {} ports in all", most_ports),
+  if (before <= kMostPorts && conversion.ports > kMostPorts)
+    conversion.error(at, path, fmt::format("more than {} ports in all", kMostPorts),
                      "publish fewer ports: each becomes a separate entry in the stack");
-  return conversion.ports > most_ports;
+  return conversion.ports > kMostPorts;
 }
 
 yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::YamlValue& at) {

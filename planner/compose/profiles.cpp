@@ -8,7 +8,7 @@
 namespace planner::compose {
 namespace {
 
-constexpr std::string_view profiles_variable = "COMPOSE_PROFILES";
+constexpr std::string_view kProfilesVariable = "COMPOSE_PROFILES";
 
 std::vector<std::string> names_in(std::string_view text) {
   std::vector<std::string> names = docker::split_options(text);
@@ -23,13 +23,13 @@ std::vector<std::string> names_in(std::string_view text) {
 
 Profiles find_profiles(const Conversion& conversion) {
   if (const auto& given = conversion.inputs.variables)
-    if (const auto found = given->find(profiles_variable); found != given->end())
+    if (const auto found = given->find(kProfilesVariable); found != given->end())
       return {.names = names_in(found->second), .given = true};
   Profiles profiles{.file = conversion.dot_env()};
   const model::FileReading reading = conversion.read(profiles.file);
   if (!reading.text) return profiles;
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
-    if (line.name == profiles_variable && line.value) profiles.names = names_in(*line.value);
+    if (line.name == kProfilesVariable && line.value) profiles.names = names_in(*line.value);
   return profiles;
 }
 

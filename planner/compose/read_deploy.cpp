@@ -15,7 +15,7 @@
 namespace planner::compose {
 namespace {
 
-constexpr std::string_view label_prefix = "node.labels.";
+constexpr std::string_view kLabelPrefix = "node.labels.";
 
 std::string take_text(yaml::YamlValue& map, std::string_view key) {
   const std::optional<yaml::YamlValue> value = yaml::take(map, key);
@@ -106,8 +106,8 @@ void read_placement(Conversion& conversion, yaml::YamlValue& placement, model::S
     for (const yaml::YamlValue& item : preferences->items) {
       const yaml::YamlField* spread = item.find("spread");
       const std::string text = spread == nullptr ? std::string() : spread->value.text;
-      if (text.starts_with(label_prefix) && text.size() > label_prefix.size())
-        service.spread.push_back(text.substr(label_prefix.size()));
+      if (text.starts_with(kLabelPrefix) && text.size() > kLabelPrefix.size())
+        service.spread.push_back(text.substr(kLabelPrefix.size()));
       else
         conversion.left_out(item, path + ".preferences",
                             fmt::format("{}: only node.labels.NAME is supported", text.empty() ? "no spread" : text));

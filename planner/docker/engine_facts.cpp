@@ -6,7 +6,7 @@
 namespace planner::docker {
 namespace {
 
-Releases stated(std::string_view version) { return parse_releases(version).value_or(unstated); }
+Releases stated(std::string_view version) { return parse_releases(version).value_or(kUnstated); }
 
 const model::EngineGroup* find_worst(const EngineFact& fact, std::span<const model::EngineGroup> engines,
                                      bool managers_only) {
@@ -57,13 +57,13 @@ std::string over_since(const EngineFact& fact) {
 }
 
 bool is_over(const EngineFact& fact) {
-  return std::ranges::all_of(fact.in, [](const Releases& range) { return range.until <= newest_read; });
+  return std::ranges::all_of(fact.in, [](const Releases& range) { return range.until <= kNewestRead; });
 }
 
 std::optional<Release> mended_in(const EngineFact& fact, std::string_view version) {
   const Releases meant = stated(version);
   for (const Releases& range : fact.in)
-    if (!is_empty(range) && range.from <= meant.from && meant.from < range.until && range.until <= newest_read)
+    if (!is_empty(range) && range.from <= meant.from && meant.from < range.until && range.until <= kNewestRead)
       return range.until;
   return std::nullopt;
 }

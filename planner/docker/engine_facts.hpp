@@ -24,9 +24,9 @@ struct EngineFact {
 
 /// The releases that an engine may have of which the spec says nothing: those that Docker and the current releases of
 /// Debian and Ubuntu install.
-inline constexpr Releases unstated{{26, 1, 0}, after_all};
+inline constexpr Releases kUnstated{{26, 1, 0}, kAfterAll};
 
-inline constexpr EngineFact engine_fact_rows[] = {
+inline constexpr EngineFact kEngineFactRows[] = {
     // The scheduler and the managers.
     {"nested-spread-hangs",
      {{{{}, {25, 0, 12}}, {{26, 0, 0}, {28, 3, 0}}}},
@@ -60,7 +60,7 @@ inline constexpr EngineFact engine_fact_rows[] = {
 
     // Networks.
     {"names-lost-after-cut",
-     {{{{29, 0, 0}, after_newest}}},
+     {{{{29, 0, 0}, kAfterNewest}}},
      "after a node was out of reach for some 10 s, other nodes may no longer find the names of services that run there",
      "docker service update --force for each service whose name is not found",
      "https://github.com/moby/moby/issues/53141",
@@ -118,7 +118,7 @@ inline constexpr EngineFact engine_fact_rows[] = {
      "",
      "https://github.com/moby/moby/security/advisories/GHSA-vwm3-crmr-xfxw"},
     {"encryption-needs-input-rule",
-     {{{{25, 0, 0}, after_all}}},
+     {{{{25, 0, 0}, kAfterAll}}},
      "the engine no longer opens the host's firewall for encrypted overlay networks",
      "let IP protocol 50 and the data path port in, from the other nodes",
      "https://github.com/moby/moby/pull/45280"},
@@ -134,7 +134,7 @@ inline constexpr EngineFact engine_fact_rows[] = {
      "restart docker there",
      "https://github.com/moby/moby/pull/50443"},
     {"subnet-with-host-bits-refused",
-     {{{{25, 0, 0}, after_all}}},
+     {{{{25, 0, 0}, kAfterAll}}},
      "the engine refuses to make a network whose subnet is an address in it, such as 10.200.0.5/24",
      "write 10.200.0.0/24",
      "https://github.com/moby/moby/commit/4f47013feb",
@@ -146,7 +146,7 @@ inline constexpr EngineFact engine_fact_rows[] = {
      "https://github.com/moby/moby/pull/52236",
      "20.10.24, 26.1.5 and 28.5.2 with two replicas"},
     {"nftables-without-swarm",
-     {{{{29, 0, 0}, after_all}}},
+     {{{{29, 0, 0}, kAfterAll}}},
      "an engine with `firewall-backend: nftables` cannot be in a Swarm",
      "leave the option out",
      "https://github.com/moby/moby/pull/50467"},
@@ -164,14 +164,14 @@ inline constexpr EngineFact engine_fact_rows[] = {
      "DOCKER_MIN_API_VERSION=1.24 in the environment of dockerd",
      "https://docs.docker.com/engine/release-notes/29/#breaking-changes"},
     {"api-from-1.40",
-     {{{{29, 3, 0}, after_all}}},
+     {{{{29, 3, 0}, kAfterAll}}},
      "the engine refuses clients that speak an API before 1.40",
      "DOCKER_MIN_API_VERSION=1.24 in the environment of dockerd",
      "https://github.com/moby/moby/pull/52067"},
 
     // Containers.
     {"few-open-files",
-     {{{{29, 0, 0}, after_all}}},
+     {{{{29, 0, 0}, kAfterAll}}},
      "a container may open 1024 files unless its service says more; before, it was 1048576",
      "`ulimits: {nofile: 65536}`",
      "https://github.com/moby/moby/issues/51485"},
@@ -223,7 +223,7 @@ inline constexpr EngineFact engine_fact_rows[] = {
 
 /// The row of that name. As a constant expression, so that a name that no row has does not compile.
 consteval const EngineFact& engine_fact(std::string_view name) {
-  for (const EngineFact& fact : engine_fact_rows)
+  for (const EngineFact& fact : kEngineFactRows)
     if (fact.name == name) return fact;
   throw "no such fact";
 }

@@ -14,11 +14,11 @@ namespace planner::docker {
 namespace {
 
 constexpr std::size_t kLongestRawLine = 65'536;  // Go's scanner refuses lines of this length
-constexpr std::string_view blanks = " \t\r\v\f";
-constexpr std::string_view spaces = " \t\r\v\f\n";
+constexpr std::string_view kBlanks = " \t\r\v\f";
+constexpr std::string_view kSpaces = " \t\r\v\f\n";
 
 std::string_view trimmed_right(std::string_view text) {
-  const std::size_t end = text.find_last_not_of(spaces);
+  const std::size_t end = text.find_last_not_of(kSpaces);
   return text.substr(0, end == std::string_view::npos ? 0 : end + 1);
 }
 
@@ -111,7 +111,7 @@ class EnvReader {
 };
 
 EnvFile EnvReader::read() {
-  for (skip(spaces); !ended(); skip(spaces)) {
+  for (skip(kSpaces); !ended(); skip(kSpaces)) {
     if (text_[at_] == '#')
       at_ += rest_of_line().size();
     else if (!statement())
@@ -125,10 +125,10 @@ bool EnvReader::statement() {
   constexpr std::string_view prefix = "export";
   std::string_view rest = rest_of_line();
   const bool exports =
-      rest.starts_with(prefix) && blanks.find((std::string(rest.substr(prefix.size())) + "=")[0]) != std::string::npos;
+      rest.starts_with(prefix) && kBlanks.find((std::string(rest.substr(prefix.size())) + "=")[0]) != std::string::npos;
   if (exports) {
     at_ += prefix.size();
-    skip(blanks);
+    skip(kBlanks);
     rest = rest_of_line();
   }
   const std::size_t end = std::min(rest.find_first_of("=:"), rest.size());
@@ -140,7 +140,7 @@ bool EnvReader::statement() {
   if (end == rest.size()) return keep(std::move(line));
   line.reads_otherwise = exports || rest[end] == ':' || end != line.name.size();
   ++at_;
-  skip(blanks);
+  skip(kBlanks);
   const char quote = ended() ? '\0' : text_[at_];
   if (quote == '"' || quote == '\'') return quoted_value(std::move(line), quote);
   return bare_value(std::move(line), rest.substr(end + 1));
@@ -170,7 +170,7 @@ bool EnvReader::quoted_value(EnvLine line, char quote) {
   }
   if (ended()) return trouble(first, fmt::format("starts a text with {} that is never closed", quote));
   ++at_;
-  skip(blanks);
+  skip(kBlanks);
   if (!ended() && text_[at_] != '\n' && text_[at_] != '#') return trouble(line_, "has text after the closing quote");
   line.value = quote == '"' ? as_template(unescaped(value)) : escape_dollars(value);
   line.reads_otherwise = true;
@@ -197,7 +197,7 @@ EnvFile read_raw_env_file(std::string_view text) {
       file.trouble = EnvTrouble{number, "has bytes that are not UTF-8"};
     if (file.trouble) return file;
     if (line.ends_with('\r')) line.remove_suffix(1);
-    line.remove_prefix(std::min(line.find_first_not_of(blanks), line.size()));
+    line.remove_prefix(std::min(line.find_first_not_of(kBlanks), line.size()));
     if (line.empty() || line[0] == '#') continue;
     const std::size_t equals = std::min(line.find('='), line.size());
     EnvLine entry;

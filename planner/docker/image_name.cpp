@@ -95,7 +95,7 @@ bool is_mirror(std::string_view project) {
 }
 
 /// Makers whose names on Docker Hub differ from those on other registries.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 2> makers{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 2> kMakers{
     {{"traefik/traefik", "library/traefik"}, {"crazy-max/swarm-cronjob", "crazymax/swarm-cronjob"}}};
 
 /// The text before the first slash is a registry if it cannot be part of a path.
@@ -140,7 +140,7 @@ std::string hub_path(const ImageName& name) {
   const std::string_view owned = before == std::string_view::npos ? path : path.substr(before + 1);
   const std::string_view owner = owned.substr(0, owned.find('/'));
   if (name.registry != "docker.io" && is_mirror(owner)) return fmt::format("library/{}", path.substr(last + 1));
-  for (const auto& [elsewhere, on_hub] : makers)
+  for (const auto& [elsewhere, on_hub] : kMakers)
     if (owned == elsewhere) return std::string(on_hub);
   return std::string(owned);
 }

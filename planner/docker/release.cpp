@@ -39,11 +39,11 @@ std::string write_releases(std::span<const Releases> ranges) {
   for (const Releases& range : ranges) {
     if (is_empty(range)) continue;
     if (!text.empty()) text += ", ";
-    if (range.from == Release{} && range.until == after_all)
+    if (range.from == Release{} && range.until == kAfterAll)
       text += "all";
     else if (range.from == Release{})
       text += fmt::format("before {}", write_release(range.until));
-    else if (range.until > newest_read)
+    else if (range.until > kNewestRead)
       text += fmt::format("since {}", write_release(range.from));
     else
       text += fmt::format("{} until {}", write_release(range.from), write_release(range.until));

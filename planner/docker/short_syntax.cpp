@@ -14,12 +14,12 @@
 namespace planner::docker {
 namespace {
 
-constexpr int most_port = 65535;
+constexpr int kMostPort = 65535;
 
 std::optional<int> port_number(std::string_view text) {
   int port = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), port);
-  if (error != std::errc() || end != text.data() + text.size() || port < 0 || port > most_port) return std::nullopt;
+  if (error != std::errc() || end != text.data() + text.size() || port < 0 || port > kMostPort) return std::nullopt;
   return port;
 }
 

@@ -10,7 +10,7 @@
 namespace planner::docker {
 namespace {
 
-constexpr std::array<std::string_view, 32> template_words{
+constexpr std::array<std::string_view, 32> kTemplateWords{
     "and", "block", "break", "call",   "continue", "define", "else",  "end",  "eq",       "false", "ge",
     "gt",  "html",  "if",    "index",  "join",     "js",     "le",    "len",  "lt",       "ne",    "nil",
     "not", "or",    "print", "printf", "println",  "range",  "slice", "true", "urlquery", "with"};
@@ -70,7 +70,7 @@ bool is_valid(std::string_view text, bool rebound) {
     } else if (c == '$' || text::is_digit(c)) {
       action.take(in_path);
     } else if (in_word(c)) {
-      if (std::ranges::find(template_words, action.take(in_word)) == template_words.end()) return false;
+      if (std::ranges::find(kTemplateWords, action.take(in_word)) == kTemplateWords.end()) return false;
     } else {
       ++action.at;
     }

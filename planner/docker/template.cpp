@@ -10,7 +10,7 @@
 namespace planner::docker {
 namespace {
 
-constexpr int deepest = 20;
+constexpr int kDeepest = 20;
 
 struct TemplateReader {
   std::string_view text;
@@ -83,7 +83,7 @@ std::optional<TemplatePart> TemplateReader::variable(int depth) {
 
 /// Reads up to the end, or up to the closing brace.
 std::optional<Template> TemplateReader::parts(int depth) {
-  too_deep = depth > deepest;
+  too_deep = depth > kDeepest;
   if (too_deep) return std::nullopt;
   Template result;
   std::string literal;

@@ -61,7 +61,7 @@ std::string other_place(const KeyPlace& place, std::string_view key) {
   return {};
 }
 
-constexpr std::string_view question = "did you mean ";
+constexpr std::string_view kQuestion = "did you mean ";
 
 std::string near_name(std::string_view pattern, std::string_view key) {
   const std::string prefix = pattern.empty() ? "" : std::string(pattern) + ".";
@@ -73,7 +73,7 @@ std::string near_name(std::string_view pattern, std::string_view key) {
       if (name.find_first_of(".*[") == std::string_view::npos) names.push_back(name);
     }
   const std::string_view near = text::nearest(key, names);
-  return near.empty() ? std::string() : fmt::format("{}{}?", question, near);
+  return near.empty() ? std::string() : fmt::format("{}{}?", kQuestion, near);
 }
 
 }  // namespace
@@ -85,8 +85,8 @@ std::string cure_of_unknown_key(const KeyPlace& place, std::string_view key, con
 }
 
 std::string_view name_meant(std::string_view cure) {
-  if (!cure.starts_with(question) || !cure.ends_with('?')) return {};
-  cure.remove_prefix(question.size());
+  if (!cure.starts_with(kQuestion) || !cure.ends_with('?')) return {};
+  cure.remove_prefix(kQuestion.size());
   cure.remove_suffix(1);
   return cure;
 }

@@ -101,7 +101,7 @@ bool size(const yaml::YamlValue& value) { return docker_size(value.text).has_val
 
 bool enough_memory(const yaml::YamlValue& value) {
   const std::optional<std::int64_t> amount = docker_size(value.text);
-  return !amount || *amount == 0 || *amount >= least_memory;  // malformed sizes have a separate message
+  return !amount || *amount == 0 || *amount >= kLeastMemory;  // malformed sizes have a separate message
 }
 
 /// 0, or at least 0.001: see validateResources.
@@ -121,48 +121,48 @@ bool task_template(const yaml::YamlValue& value) {
   return value.text.find("{{") == std::string::npos || is_task_template(with_variables_as(value.text, "x"));
 }
 
-constexpr std::string_view a_template =
+constexpr std::string_view kATemplate =
     "a text whose templates name .Service.ID, .Service.Name, index .Service.Labels \"KEY\", .Node.ID, .Node.Hostname, "
     ".Node.Platform, .Task.ID, .Task.Name or .Task.Slot";
-constexpr std::string_view a_duration = "a duration such as 1m30s: numbers, each with its unit";
-constexpr std::string_view from_zero = "0 or more";
-constexpr std::string_view no_less = "0s or more";
-constexpr std::string_view from_1ms = "0 or 1ms and more";
-constexpr std::string_view quotes_close = "a text whose quotes all close";
-constexpr std::string_view a_size = "a size such as 512M";
-constexpr std::string_view memory_words = "0, or 4M and more";
-constexpr std::string_view processor_words = "a number such as 0.5, 0 or from 0.001";
+constexpr std::string_view kADuration = "a duration such as 1m30s: numbers, each with its unit";
+constexpr std::string_view kZeroOrMore = "0 or more";
+constexpr std::string_view kNoLess = "0s or more";
+constexpr std::string_view kFrom1ms = "0 or 1ms and more";
+constexpr std::string_view kQuotesClose = "a text whose quotes all close";
+constexpr std::string_view kASize = "a size such as 512M";
+constexpr std::string_view kMemoryWords = "0, or 4M and more";
+constexpr std::string_view kProcessorWords = "a number such as 0.5, 0 or from 0.001";
 
-constexpr FormCheck kCheckTime[] = {{duration, a_duration, Refuser::client},
-                                    {check_interval, from_1ms, Refuser::engine}};
-constexpr FormCheck kDuration[] = {{duration, a_duration, Refuser::client}};
-constexpr FormCheck kDurationFromZero[] = {{duration, a_duration, Refuser::client},
-                                           {forward, no_less, Refuser::engine}};
+constexpr FormCheck kCheckTime[] = {{duration, kADuration, Refuser::client},
+                                    {check_interval, kFrom1ms, Refuser::engine}};
+constexpr FormCheck kDuration[] = {{duration, kADuration, Refuser::client}};
+constexpr FormCheck kDurationFromZero[] = {{duration, kADuration, Refuser::client},
+                                           {forward, kNoLess, Refuser::engine}};
 constexpr FormCheck kEndpointMode[] = {{endpoint_mode, "vip or dnsrr", Refuser::engine}};
 constexpr FormCheck kFailureAction[] = {{update_failure, "one of pause, continue, rollback", Refuser::engine}};
-constexpr FormCheck kFromZero[] = {{not_negative, from_zero, Refuser::client}};
+constexpr FormCheck kFromZero[] = {{not_negative, kZeroOrMore, Refuser::client}};
 constexpr FormCheck kImage[] = {
     {image, "the name of an image such as registry.example/shop/api:1.4, its path in lower case", Refuser::engine}};
-constexpr FormCheck kMemory[] = {{size, a_size, Refuser::client}, {enough_memory, memory_words, Refuser::engine}};
+constexpr FormCheck kMemory[] = {{size, kASize, Refuser::client}, {enough_memory, kMemoryWords, Refuser::engine}};
 constexpr FormCheck kMountType[] = {{mount_type, "one of volume, bind, tmpfs, npipe, cluster", Refuser::engine}};
 constexpr FormCheck kOrder[] = {{order, "start-first or stop-first", Refuser::client}};
 constexpr FormCheck kPorts[] = {
     {port, "ports such as 8080:80 or 8080:80/udp, from 0 to 65535, an IPv6 address before them in brackets",
      Refuser::client}};
-constexpr FormCheck kProcessors[] = {{processors, processor_words, Refuser::engine}};
+constexpr FormCheck kProcessors[] = {{processors, kProcessorWords, Refuser::engine}};
 constexpr FormCheck kPropagation[] = {
     {propagation, "one of private, rprivate, shared, rshared, slave, rslave", Refuser::engine}};
 constexpr FormCheck kRatio[] = {{ratio, "from 0 to 1", Refuser::engine}};
-constexpr FormCheck kReplicas[] = {{not_negative, from_zero, Refuser::client},
+constexpr FormCheck kReplicas[] = {{not_negative, kZeroOrMore, Refuser::client},
                                    {of_63_bits, "at most 9223372036854775807", Refuser::engine}};
 constexpr FormCheck kRestart[] = {
     {restart, "one of no, always, unless-stopped, on-failure, on-failure:N", Refuser::engine}};
 constexpr FormCheck kRestartCondition[] = {{restart_condition, "one of none, on-failure, any", Refuser::engine}};
 constexpr FormCheck kServiceMode[] = {{mode, "one of replicated, global, replicated-job, global-job", Refuser::engine}};
-constexpr FormCheck kTaskTemplate[] = {{task_template, a_template, Refuser::engine}};
+constexpr FormCheck kTaskTemplate[] = {{task_template, kATemplate, Refuser::engine}};
 constexpr FormCheck kVolume[] = {{volume, "SOURCE:TARGET or TARGET, none of them empty", Refuser::client},
-                                 {task_template, a_template, Refuser::engine}};
-constexpr FormCheck kWords[] = {{words, quotes_close, Refuser::client}};
+                                 {task_template, kATemplate, Refuser::engine}};
+constexpr FormCheck kWords[] = {{words, kQuotesClose, Refuser::client}};
 
 }  // namespace
 

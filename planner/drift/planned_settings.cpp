@@ -18,7 +18,7 @@
 namespace planner::drift {
 namespace {
 
-constexpr int usual_mode = 0444;
+constexpr int kUsualMode = 0444;
 
 /// Of the keys of a mount besides its type, source, target and read_only.
 std::optional<std::vector<std::pair<std::string, std::string>>> mount_options(const yaml::YamlValue& rest) {
@@ -198,7 +198,7 @@ Part<std::vector<live::DumpedGrant>> SettingsReader::grants(const std::vector<mo
     const std::optional<std::string> name = source ? name_of(definitions, *source, false) : std::nullopt;
     if (name && target)
       part.value.push_back({*name, *target, grant.uid.empty() ? "0" : grant.uid, grant.gid.empty() ? "0" : grant.gid,
-                            grant.mode.value_or(usual_mode)});
+                            grant.mode.value_or(kUsualMode)});
     else
       part.stated = Stated::some;
   }

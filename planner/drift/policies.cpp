@@ -11,11 +11,11 @@
 namespace planner::drift {
 namespace {
 
-constexpr UsualPart update_parts[] = {{"parallelism", "1"},        {"delay", "0s"},
+constexpr UsualPart kUpdateParts[] = {{"parallelism", "1"},        {"delay", "0s"},
                                       {"failure-action", "pause"}, {"monitor", "5s"},
                                       {"max-failure-ratio", "0"},  {"order", "stop-first"}};
-constexpr UsualPart restart_parts[] = {{"condition", "any"}, {"delay", "5s"}, {"max-attempts", "0"}, {"window", "0s"}};
-constexpr UsualPart check_parts[] = {{"interval", "0s"}, {"timeout", "0s"}, {"start-period", "0s"}, {"retries", "0"}};
+constexpr UsualPart kRestartParts[] = {{"condition", "any"}, {"delay", "5s"}, {"max-attempts", "0"}, {"window", "0s"}};
+constexpr UsualPart kCheckParts[] = {{"interval", "0s"}, {"timeout", "0s"}, {"start-period", "0s"}, {"retries", "0"}};
 
 void put(PolicyParts& parts, const char* name, const std::string& value) {
   if (!value.empty()) parts.emplace(name, value);
@@ -28,7 +28,7 @@ void put(PolicyParts& parts, const char* name, const std::optional<Number>& valu
 
 }  // namespace
 
-const std::span<const UsualPart> usual_update = update_parts, usual_restart = restart_parts, usual_check = check_parts;
+const std::span<const UsualPart> usual_update = kUpdateParts, usual_restart = kRestartParts, usual_check = kCheckParts;
 
 PolicyParts parts_of(const model::UpdatePolicy& policy) {
   PolicyParts parts;

@@ -10,13 +10,13 @@
 namespace planner::drills {
 namespace {
 
-constexpr std::size_t engines_named = 6;
+constexpr std::size_t kEnginesNamed = 6;
 
 std::string names_of(const RehearsalPlan& plan, const std::vector<EngineIndex>& engines) {
   std::string text;
-  for (std::size_t i = 0; i < engines.size() && i < engines_named; ++i)
+  for (std::size_t i = 0; i < engines.size() && i < kEnginesNamed; ++i)
     text += (i == 0 ? "" : ", ") + plan.engines[engines[i]].name;
-  if (engines.size() > engines_named) text += fmt::format(" and {} more", engines.size() - engines_named);
+  if (engines.size() > kEnginesNamed) text += fmt::format(" and {} more", engines.size() - kEnginesNamed);
   return text;
 }
 

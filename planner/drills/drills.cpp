@@ -14,7 +14,7 @@
 namespace planner::drills {
 namespace {
 
-constexpr std::size_t named_in_title = 3;
+constexpr std::size_t kNamedInTitle = 3;
 
 struct Step {
   DrillKind kind;
@@ -36,9 +36,9 @@ const std::vector<std::string>& names_of(DrillKind kind, const failure::FailureQ
 std::string title_of(DrillKind kind, const std::vector<std::string>& names_asked) {
   const std::vector<std::string> shown(
       names_asked.begin(),
-      names_asked.begin() + static_cast<std::ptrdiff_t>(std::min(names_asked.size(), named_in_title)));
+      names_asked.begin() + static_cast<std::ptrdiff_t>(std::min(names_asked.size(), kNamedInTitle)));
   std::string names = fmt::format("{}", fmt::join(shown, " + "));
-  if (names_asked.size() > named_in_title) names += fmt::format(" + {} more", names_asked.size() - named_in_title);
+  if (names_asked.size() > kNamedInTitle) names += fmt::format(" + {} more", names_asked.size() - kNamedInTitle);
   const char* singular[] = {"fails", "stops", "cut apart", "drained", "cut one way", "takes", "loses", "flaps every"};
   const char* plural[] = {"fail", "stop", "cut apart", "drained", "cut one way", "take", "lose", "flap every"};
   const auto which = static_cast<std::size_t>(kind);

@@ -13,7 +13,7 @@
 namespace planner::drills {
 namespace {
 
-constexpr int first_public = 250 * 250;  // of made-up addresses: 198.19.0.1
+constexpr int kFirstPublic = 250 * 250;  // of made-up addresses: 198.19.0.1
 
 IndexedVector<model::NodeIndex, bool> carries_requests(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
@@ -128,14 +128,14 @@ model::Cluster network_layout(const model::Cluster& cluster) {
   int number = 0;
   for (model::Node& node : topology.nodes) {
     node.address = made_up_address(number);
-    if (!any_public || !node.public_address.empty()) node.public_address = made_up_address(first_public + number);
+    if (!any_public || !node.public_address.empty()) node.public_address = made_up_address(kFirstPublic + number);
     if (!tunnels) node.public_address.clear();
     ++number;
   }
   for (model::Place& place : topology.places) {
     if (place.endpoint.empty()) continue;
     const bool of_region = place.level != model::Level::group;  // else nobody knows which region answers
-    place.endpoint = of_region ? made_up_address(first_public + number++) : "";
+    place.endpoint = of_region ? made_up_address(kFirstPublic + number++) : "";
   }
   return layout;
 }
@@ -148,7 +148,7 @@ void add_machines(const model::Cluster& layout, NetworkPlan& plan) {
     const model::Role role = model::role_of(topology, i);
     const model::Place& region =
         topology.places[*model::ancestor(topology, model::place_of(topology, i), model::Level::region)];
-    const std::string cable = layout.network.wireguard_port ? made_up_address(first_public + i.value()) : node.address;
+    const std::string cable = layout.network.wireguard_port ? made_up_address(kFirstPublic + i.value()) : node.address;
     const bool balances = role == model::Role::loadbalancer && (region.edge || decentralized);
     const bool answers = role == (decentralized ? model::Role::service : model::Role::loadbalancer) && !region.edge;
     if (region.edge && balances && std::ranges::find(plan.edges, region.id, &RehearsedEdge::id) == plan.edges.end())

@@ -11,9 +11,9 @@ namespace planner::drills {
 
 /// HAProxy sends no more requests to a machine without power after this many seconds: two checks, 2 s apart, of 2 s
 /// each.
-constexpr double noticed_by_haproxy_s = 7;
+constexpr double kNoticedByHaproxyS = 7;
 /// What a busy machine may need for that.
-constexpr double noticed_at_latest_s = 30;
+constexpr double kNoticedAtLatestS = 30;
 
 using MachineIndex = Index<struct NetworkMachine>;
 

@@ -19,11 +19,11 @@ std::vector<std::string> differences(const NetworkPlan& plan, const NetworkDrill
     if (edge.answers != *drill.answers[i])
       lines.push_back(fmt::format("{} answered the clients of {}; predicted: {}", nobody_if_empty(edge.answers),
                                   plan.edges[i].id, nobody_if_empty(*drill.answers[i])));
-    else if (!edge.after || *edge.after > noticed_at_latest_s)
+    else if (!edge.after || *edge.after > kNoticedAtLatestS)
       lines.push_back(fmt::format("{} answered the clients of {} only {}; predicted: after {:.0f} s",
                                   nobody_if_empty(edge.answers), plan.edges[i].id,
                                   edge.after ? fmt::format("after {:.0f} s", *edge.after) : "now and then",
-                                  noticed_by_haproxy_s));
+                                  kNoticedByHaproxyS));
   }
   return lines;
 }

@@ -10,7 +10,7 @@
 namespace planner::edges {
 
 /// One step is one search for a way.
-constexpr std::int64_t edge_goal_steps = 100'000;
+constexpr std::int64_t kEdgeGoalSteps = 100'000;
 
 /// The answer to one of Goals::edges.
 struct EdgeGoalJudged {
@@ -34,7 +34,7 @@ struct EdgeRttJudged {
 };
 
 std::vector<EdgeGoalJudged> judge_edge_goals(const model::Cluster& cluster, const Network& network,
-                                             std::int64_t steps = edge_goal_steps);
+                                             std::int64_t steps = kEdgeGoalSteps);
 
 /// nullopt: the spec has no such goal.
 std::optional<EdgeRttJudged> judge_edge_rtt(const model::Cluster& cluster, const Network& network);

@@ -8,7 +8,7 @@
 namespace planner::edges {
 
 /// One step follows one link.
-constexpr std::int64_t separate_ways_steps = 20'000;
+constexpr std::int64_t kSeparateWaysSteps = 20'000;
 
 struct SeparateWays {
   int count = 0;
@@ -21,7 +21,7 @@ class WayCounter {
   /// Keeps references.
   WayCounter(const Network& network, const model::Topology& topology);
 
-  SeparateWays count(const Edge& edge, std::int64_t steps = separate_ways_steps);
+  SeparateWays count(const Edge& edge, std::int64_t steps = kSeparateWaysSteps);
 
  private:
   struct Search;

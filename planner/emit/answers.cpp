@@ -43,7 +43,7 @@ std::vector<std::string> also_nearest(const model::Topology& topology, const Ans
 /// " With bunny after 70 s.": the providers that take longer than the check of the spec.
 std::string slower_providers(const model::Cluster& cluster) {
   std::vector<std::string> slower;
-  for (const std::string_view provider : geodns::known_providers)
+  for (const std::string_view provider : geodns::kKnownProviders)
     if (const double seconds = layout::failover_time(*cluster.dns, provider);
         names_provider(cluster, provider) && seconds > cluster.dns->failover_s)
       slower.push_back(fmt::format("{} after {:g} s", provider, seconds));
@@ -112,7 +112,7 @@ Terminal answers_text(const model::Cluster& cluster, const AnswersTo& asked) {
     notes += fmt::format(" Left out, because the spec has no location for them: {}.",
                          text::folded(ids_of(topology, asked.entrances.without_location), kMostRows));
   out += "\n";
-  for (const std::string& line : text::wrap(notes, text::page_width)) out += line + "\n";
+  for (const std::string& line : text::wrap(notes, text::kPageWidth)) out += line + "\n";
   return terminal_lines(out);
 }
 
@@ -131,7 +131,7 @@ JsonText answers_json(const model::Cluster& cluster, const AnswersTo& asked) {
                {"failover_s", cluster.dns->failover_s},
                {"answers", std::move(answers)},
                {"also_nearest", also_nearest(topology, asked)}};
-  for (const std::string_view provider : geodns::known_providers)
+  for (const std::string_view provider : geodns::kKnownProviders)
     if (names_provider(cluster, provider))
       json["failover_s_by_provider"][std::string(provider)] = layout::failover_time(*cluster.dns, provider);
   json["sure"] = geodns::is_sure(asked.order);

@@ -72,8 +72,8 @@ std::vector<std::string> init_options(const model::Cluster& cluster) {
 std::string described(const model::Network& network) {
   std::string text = "[";
   for (const std::string& pool : network.address_pools) text += (text.size() > 1 ? " " : "") + pool;
-  return text + "] /" + std::to_string(network.mask.value_or(docker::default_network_mask)) + " " +
-         std::to_string(network.data_path_port.value_or(docker::default_data_path_port));
+  return text + "] /" + std::to_string(network.mask.value_or(docker::kDefaultNetworkMask)) + " " +
+         std::to_string(network.data_path_port.value_or(docker::kDefaultDataPathPort));
 }
 
 void append_plan(Shell& script, const model::Cluster& cluster) {
@@ -87,7 +87,7 @@ void append_plan(Shell& script, const model::Cluster& cluster) {
   script += Shell("init_options=({})\n", Shell::join(init_options(cluster), " "));
   script += "network=" + Shell::of(described(cluster.network)) + "\n";
   const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
-  script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::default_mtu ? Shell("{}", *mtu) : "");
+  script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::kDefaultMtu ? Shell("{}", *mtu) : "");
 }
 
 /// The operator's machine is outside of the tunnels, in which the nodes' addresses are.

@@ -14,7 +14,7 @@ namespace {
 
 // Http asks port 80 of each address every 30 s and takes it as offline after an answer 5xx or none in 10 s; nothing of
 // that can be changed. https://support.bunny.net/hc/en-us/articles/7247529148946-Understanding-Bunny-DNS-Monitoring
-constexpr int monitored_port = 80;
+constexpr int kMonitoredPort = 80;
 
 }  // namespace
 
@@ -26,7 +26,7 @@ std::string missing_bunny_json(const model::Cluster& cluster) {
 JsonText emit_bunny_json(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<RegionAddresses> regions = region_addresses(cluster.topology, report.facts.dns->entrances);
-  const bool http = checked_port(cluster) == monitored_port;
+  const bool http = checked_port(cluster) == kMonitoredPort;
   const geodns::Entrances& entrances = report.facts.dns->entrances;
   Json records = Json::array();
   for (const geodns::ServedName& served : geodns::served_names(cluster, report.facts.endpoints))

@@ -12,8 +12,8 @@
 namespace planner::emit {
 namespace {
 
-constexpr int places_at_most = 80;          // boxes that fit on one page
-constexpr std::size_t lines_at_most = 400;  // Mermaid refuses more than 500 edges
+constexpr int kPlacesAtMost = 80;          // boxes that fit on one page
+constexpr std::size_t kLinesAtMost = 400;  // Mermaid refuses more than 500 edges
 
 struct Drawing {
   const diagram::Diagram& diagram;
@@ -46,7 +46,7 @@ void draw_roles(Drawing& drawing, model::PlaceIndex index, int depth) {
 
 void draw_place(Drawing& drawing, model::PlaceIndex index, int depth) {
   const model::Place& place = place_at(drawing, index);
-  if (++drawing.drawn > places_at_most) return;
+  if (++drawing.drawn > kPlacesAtMost) return;
   drawing.shown[index] = true;
   const bool has_children = std::any_of(place.children.begin(), place.children.end(), [&](model::PlaceIndex child) {
     return place_at(drawing, child).level <= drawing.deepest;
@@ -73,7 +73,7 @@ void draw_homes(Drawing& drawing) {
     if (places[i].level != model::Level::region || !drawing.shown[i]) continue;
     for (std::size_t rank = 0; rank < places[i].home.size(); ++rank) {
       const std::string words = home_words(drawing.diagram, i, rank);
-      if (words.empty() || !drawing.shown[places[i].home[rank]] || ++lines > lines_at_most) continue;
+      if (words.empty() || !drawing.shown[places[i].home[rank]] || ++lines > kLinesAtMost) continue;
       drawing.text += Mermaid("  p{} -. {} .-> p{}\n", i.value(), mermaid_label(words), places[i].home[rank].value());
     }
   }
@@ -82,14 +82,14 @@ void draw_homes(Drawing& drawing) {
 void draw_declared(Drawing& drawing) {
   int drawn = 0;
   for (const diagram::Declared& declared : drawing.diagram.declared)
-    if (++drawn <= places_at_most)
+    if (++drawn <= kPlacesAtMost)
       drawing.text += Mermaid(
           "  d{}[/{}/]\n", declared.domain.value(),
           mermaid_label(title_words(drawing.diagram, declared), text::join(counts_words(declared.shown), ", ")));
-  if (drawn > places_at_most)
+  if (drawn > kPlacesAtMost)
     drawing.text +=
         Mermaid("  moredomains[{}]\n",
-                mermaid_label(fmt::format("and {} declared domains more, not drawn", drawn - places_at_most)));
+                mermaid_label(fmt::format("and {} declared domains more, not drawn", drawn - kPlacesAtMost)));
 }
 
 /// Users and GeoDNS before the outermost places, the shared database and storage behind them.
@@ -125,14 +125,14 @@ void draw_surroundings(Drawing& drawing) {
 
 Mermaid draw_mermaid(const diagram::Diagram& diagram) {
   const model::Topology& topology = diagram.cluster.topology;
-  Drawing drawing{diagram, diagram::readable_depth(topology, places_at_most), 0,
+  Drawing drawing{diagram, diagram::readable_depth(topology, kPlacesAtMost), 0,
                   IndexedVector<model::PlaceIndex, bool>(topology.places.size()), "flowchart TB\n"};
   for (const model::PlaceIndex place : topology.places.indices())
     if (!topology.places[place].parent) draw_place(drawing, place, 0);
   if (topology.places.empty()) drawing.text += "  none[" + mermaid_label("no place") + "]\n";
-  if (drawing.drawn > places_at_most)
-    drawing.text += Mermaid(
-        "  more[{}]\n", mermaid_label(fmt::format("and {} places more, not drawn", drawing.drawn - places_at_most)));
+  if (drawing.drawn > kPlacesAtMost)
+    drawing.text += Mermaid("  more[{}]\n",
+                            mermaid_label(fmt::format("and {} places more, not drawn", drawing.drawn - kPlacesAtMost)));
   draw_homes(drawing);
   draw_declared(drawing);
   draw_surroundings(drawing);

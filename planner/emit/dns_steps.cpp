@@ -19,7 +19,7 @@ namespace planner::emit {
 namespace {
 
 /// A network in France, of the universities there: the first clients of the check.
-constexpr std::string_view sample_network = "193.51.0.0/24", sample_country = "FR";
+constexpr std::string_view kSampleNetwork = "193.51.0.0/24", sample_country = "FR";
 
 /// The files for servers of your own that this plan has: "`gdnsd.conf` with `gdnsd.zone`, or `powerdns.zone`".
 Markdown server_files(const model::Cluster& cluster) {
@@ -86,7 +86,7 @@ std::vector<MissingFile> missing_files(const model::Cluster& cluster) {
 
 /// Names in [dns].providers for which `plan` writes nothing.
 Markdown unknown_providers(const model::Dns& dns) {
-  const auto& known = geodns::known_providers;
+  const auto& known = geodns::kKnownProviders;
   Markdown text;
   for (const std::string& provider : dns.providers)
     if (std::ranges::none_of(known, [&](std::string_view name) { return text::same_word(name, provider); }))
@@ -110,7 +110,7 @@ Markdown first_check(const model::Cluster& cluster, const geodns::DnsZone* zone)
         std::ranges::find(zone->countries, sample_country, &std::pair<std::string_view, std::size_t>::first);
     const std::vector<std::size_t>& order = zone->orders[country->second];
     const geodns::NameServer& server = zone->servers.front();
-    commands += Shell("dig +short +subnet={} @{} {}    # as a client in France: {}\n", sample_network,
+    commands += Shell("dig +short +subnet={} @{} {}    # as a client in France: {}\n", kSampleNetwork,
                       Shell::of(server.address.empty() ? server.name : server.address), host,
                       shell_comment(order.empty() ? "no answer" : zone->regions[order.front()].id));
   }

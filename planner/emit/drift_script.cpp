@@ -8,7 +8,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr char mend_head[] = R"sh(#
+constexpr char kMendHead[] = R"sh(#
 # Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
 # `--help` explains more. Printed by swarmplan drift; print it again when the Swarm has changed.
 #
@@ -140,7 +140,7 @@ if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
 fi
 )sh";
 
-constexpr char mend_main[] = R"sh(
+constexpr char kMendMain[] = R"sh(
 main() {
   local argument
   dry_run=''
@@ -205,7 +205,7 @@ Shell mend_plan(const drift::Drift& drift) {
 Shell emit_drift_script(const drift::Drift& drift, const Compared& compared) {
   return Shell("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
                shell_comment(compared.cluster), drift.differences.size()) +
-         mend_head + mend_plan(drift) + mend_main;
+         kMendHead + mend_plan(drift) + kMendMain;
 }
 
 }  // namespace planner::emit

@@ -12,7 +12,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t shown_at_most = 12;  // of those that commands mend, and of those by hand
+constexpr std::size_t kShownAtMost = 12;  // of those that commands mend, and of those by hand
 
 /// "w3: label zone is a, planned b"
 std::string difference_words(const drift::Difference& difference) {
@@ -39,14 +39,14 @@ report::Section difference_list(std::string title, const drift::Drift& drift, bo
   report::Section section{std::move(title), {}};
   std::size_t count = 0;
   for (const drift::Difference& difference : drift.differences) {
-    if ((difference.mend.act == drift::Mend::Act::by_hand) != by_hand || ++count > shown_at_most) continue;
+    if ((difference.mend.act == drift::Mend::Act::by_hand) != by_hand || ++count > kShownAtMost) continue;
     const std::string marker = by_hand ? "-" : fmt::format("{}.", count);
     section.blocks.emplace_back(report::Paragraph{
         difference_words(difference) + (by_hand ? "; " + difference.mend.words + "." : ""), "", marker, 0});
     if (!by_hand) section.blocks.emplace_back(report::Command{mend_text(difference), 0});
   }
-  if (count > shown_at_most)
-    section.blocks.emplace_back(report::plain(fmt::format("and {} more: --format json", count - shown_at_most)));
+  if (count > kShownAtMost)
+    section.blocks.emplace_back(report::plain(fmt::format("and {} more: --format json", count - kShownAtMost)));
   return section;
 }
 

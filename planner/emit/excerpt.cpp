@@ -9,9 +9,9 @@
 namespace planner::emit {
 namespace {
 
-constexpr int tab = 8;
-constexpr std::string_view cut = "...";
-constexpr std::size_t most_of_line = 4096;  // read on either side of the caret; the rest could not be shown
+constexpr int kTab = 8;
+constexpr std::string_view kCut = "...";
+constexpr std::size_t kMostOfLine = 4096;  // read on either side of the caret; the rest could not be shown
 
 struct Cell {
   std::string text;
@@ -26,7 +26,7 @@ std::vector<Cell> lay_out(std::string_view line) {
   for (std::size_t at = 0; at < line.size();) {
     text::VisibleCharacter character = text::visible_character(line, at);
     if (line[at] == '\t') {
-      character.columns = tab - column % tab;
+      character.columns = kTab - column % kTab;
       character.text.assign(static_cast<std::size_t>(character.columns), ' ');
     }
     cells.push_back({std::move(character.text), column, character.columns, at});
@@ -50,11 +50,11 @@ struct Window {
 
 /// Returns the cells in the window. The width counts the visible columns from the caret on.
 Excerpt show(const std::vector<Cell>& cells, const Window& window) {
-  const int dots = static_cast<int>(cut.size());
+  const int dots = static_cast<int>(kCut.size());
   Excerpt excerpt;
   int shown = 0;
   if (window.left > 0 || window.front_missing) {
-    excerpt.line = cut;
+    excerpt.line = kCut;
     shown = dots;
   }
   for (const Cell& cell : cells) {
@@ -62,7 +62,7 @@ Excerpt show(const std::vector<Cell>& cells, const Window& window) {
     const int rest = cells.back().column - cell.column;
     if (shown + cell.columns > window.columns - dots && rest > window.columns - shown) {
       excerpt.width = shown - excerpt.caret;
-      excerpt.line += cut;
+      excerpt.line += kCut;
       return excerpt;
     }
     if (cell.at == window.caret) excerpt.caret = shown;
@@ -81,15 +81,15 @@ Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int co
   const std::size_t start = text::offset_of(index, where.line, 1);
   std::size_t from = text::offset_of(index, where.line, where.column) - start;
   std::size_t to = text::offset_of(index, where.line, where.column + std::max(where.length, 1)) - start;
-  std::size_t skipped = from > most_of_line ? from - most_of_line : 0;
+  std::size_t skipped = from > kMostOfLine ? from - kMostOfLine : 0;
   while (skipped > 0 && (static_cast<unsigned char>(line[skipped]) & 0xC0U) == 0x80U) --skipped;
-  line = line.substr(skipped, from - skipped + most_of_line);
+  line = line.substr(skipped, from - skipped + kMostOfLine);
   from -= skipped;
   to = std::clamp(to, skipped, skipped + line.size()) - skipped;
 
   const std::vector<Cell> cells = lay_out(line);
   const int caret = column_of(cells, from);
-  const int dots = static_cast<int>(cut.size());
+  const int dots = static_cast<int>(kCut.size());
   // The window moves to show the underlined text, up to a quarter of the width.
   const int wanted = caret + std::clamp(column_of(cells, to) - caret, 1, columns / 4);
   const bool from_start = skipped == 0 && (cells.back().column <= columns || wanted <= columns - dots);

@@ -126,7 +126,7 @@ bool knows_tunnel_ends(const model::Topology& topology) {
 
 std::vector<Flow> flows_of(const model::Cluster& cluster, const stackfile::Stack& stack) {
   const model::Network& network = cluster.network;
-  const int data_path = network.data_path_port.value_or(docker::default_data_path_port);
+  const int data_path = network.data_path_port.value_or(docker::kDefaultDataPathPort);
   std::vector<Flow> flows{
       {network.ssh_from.empty() ? Origin::anyone : Origin::operators, kAllRoles, "tcp", {22}, "ssh", ""},
       {Origin::swarm, {Role::manager}, "tcp", {2377}, "joins, orders to nodes, and the Raft log", kSwarmPorts},

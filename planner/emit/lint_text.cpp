@@ -16,12 +16,12 @@
 namespace planner::emit {
 namespace {
 
-constexpr int page_columns = 118;
-constexpr std::size_t most_of_text = 2000;  // of a name or a sentence: a hostile file may have endless words
-constexpr std::size_t most_of_a_rule = 50;  // findings shown per rule
-constexpr std::size_t most_excerpts = 100;
+constexpr int kPageColumns = 118;
+constexpr std::size_t kMostOfText = 2000;  // of a name or a sentence: a hostile file may have endless words
+constexpr std::size_t kMostOfARule = 50;   // findings shown per rule
+constexpr std::size_t kMostExcerpts = 100;
 
-constexpr char bold[] = "\x1b[1m";
+constexpr char kBoldType[] = "\x1b[1m";
 
 Terminal colour_of(text::Severity severity) {
   switch (severity) {
@@ -41,8 +41,8 @@ struct Paint {
 };
 
 std::string shown(std::string_view text) {
-  if (text.size() <= most_of_text) return text::visible_text(text);
-  std::size_t end = most_of_text;
+  if (text.size() <= kMostOfText) return text::visible_text(text);
+  std::size_t end = kMostOfText;
   while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
   return text::visible_text(text.substr(0, end)) + "...";
 }
@@ -50,7 +50,7 @@ std::string shown(std::string_view text) {
 Terminal excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
                       std::optional<int> columns) {
   const Excerpt excerpt =
-      excerpt_at(index, finding.where, columns ? std::min(page_columns, *columns - 2) : page_columns);
+      excerpt_at(index, finding.where, columns ? std::min(kPageColumns, *columns - 2) : kPageColumns);
   if (excerpt.line.empty()) return "";
   const std::string mark = "^" + std::string(static_cast<std::size_t>(excerpt.width - 1), '~');
   return Terminal("  {}\n  {:{}}{}\n", excerpt.line, "", excerpt.caret, paint(colour_of(finding.severity), mark));
@@ -68,13 +68,14 @@ Terminal finding_text(const text::Finding& finding, const text::TextIndex* index
   const std::string start = place + " " + severity;
   const std::string head =
       broken(fmt::format("{} {} [{}]", start, shown(finding.message), shown(finding.rule)), columns) + "\n";
-  Terminal text = head.starts_with(start) ? paint(bold, place) + " " + paint(colour_of(finding.severity), severity) +
-                                                terminal_lines(head.substr(start.size()))
-                                          : terminal_lines(head);
+  Terminal text = head.starts_with(start)
+                      ? paint(kBoldType, place) + " " + paint(colour_of(finding.severity), severity) +
+                            terminal_lines(head.substr(start.size()))
+                      : terminal_lines(head);
   if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
   if (finding.help.empty()) return text;
   const std::string fix = broken("fix: " + shown(finding.help), columns);
-  return text + Terminal("  {}{}\n", paint(bold, "fix:"), terminal_lines(fix.substr(4)));
+  return text + Terminal("  {}{}\n", paint(kBoldType, "fix:"), terminal_lines(fix.substr(4)));
 }
 
 /// The first source of the rule on the web; empty if it has none.
@@ -83,7 +84,7 @@ Terminal link_line(const std::string& name, const Paint& paint) {
   const std::size_t begin =
       rule == nullptr ? std::string_view::npos : rule->why.find("https://", rule->why.find("Source"));
   if (begin == std::string_view::npos) return "";
-  return Terminal("  {} {}\n", paint(bold, "see:"),
+  return Terminal("  {} {}\n", paint(kBoldType, "see:"),
                   rule->why.substr(begin, rule->why.find_first_of(" ,;\n", begin) - begin));
 }
 
@@ -125,15 +126,15 @@ Terminal emit_findings_text(std::span<const text::Finding> findings, const text:
   std::size_t printed = 0;
   Terminal text;
   for (const text::Finding& finding : findings) {
-    if (++of_rule[finding.rule] > most_of_a_rule) continue;
-    const text::TextIndex* index = printed++ < most_excerpts ? indices.of(finding.file) : nullptr;
+    if (++of_rule[finding.rule] > kMostOfARule) continue;
+    const text::TextIndex* index = printed++ < kMostExcerpts ? indices.of(finding.file) : nullptr;
     if (!text.empty()) text += "\n";
     text += finding_text(finding, index, Paint{colour}, columns);
     if (of_rule[finding.rule] == 1) text += link_line(finding.rule, Paint{colour});
   }
   for (const auto& [rule, count] : of_rule)
-    if (count > most_of_a_rule)
-      text += Terminal("\nand {} more [{}]: --format json lists them\n", count - most_of_a_rule, shown(rule));
+    if (count > kMostOfARule)
+      text += Terminal("\nand {} more [{}]: --format json lists them\n", count - kMostOfARule, shown(rule));
   return text;
 }
 

@@ -19,21 +19,21 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t names_at_most = 200;    // in a sentence, or one command each
-constexpr std::size_t removed_at_most = 100;  // in one command
+constexpr std::size_t kNamesAtMost = 200;    // in a sentence, or one command each
+constexpr std::size_t kRemovedAtMost = 100;  // in one command
 
 Shell commands_on(const std::vector<Host>& hosts, const Shell& command) {
   Shell commands;
-  for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i) commands += on(hosts[i], command);
-  if (hosts.size() > names_at_most) commands += Shell("# and {} more\n", hosts.size() - names_at_most);
+  for (std::size_t i = 0; i < hosts.size() && i < kNamesAtMost; ++i) commands += on(hosts[i], command);
+  if (hosts.size() > kNamesAtMost) commands += Shell("# and {} more\n", hosts.size() - kNamesAtMost);
   return commands;
 }
 
 /// Restarts docker, each command in a block of its own: who copies one block restarts one host.
 void add_restarts(RunbookSteps& steps, const std::vector<Host>& hosts) {
-  for (std::size_t i = 0; i < hosts.size() && i < names_at_most; ++i)
+  for (std::size_t i = 0; i < hosts.size() && i < kNamesAtMost; ++i)
     steps.add_block(on(hosts[i], "sudo systemctl restart docker"));
-  if (hosts.size() > names_at_most) steps.add_block(Shell("# and {} more\n", hosts.size() - names_at_most));
+  if (hosts.size() > kNamesAtMost) steps.add_block(Shell("# and {} more\n", hosts.size() - kNamesAtMost));
 }
 
 Host host_of(const model::Cluster& cluster, const model::Node& node) {
@@ -72,9 +72,9 @@ std::vector<std::string> lost_nodes(const model::Topology& topology, const repor
 
 Markdown named(const std::vector<std::string>& managers) {
   Markdown text;
-  for (std::size_t i = 0; i < managers.size() && i < names_at_most; ++i)
+  for (std::size_t i = 0; i < managers.size() && i < kNamesAtMost; ++i)
     text += (i == 0 ? Markdown() : ", ") + markdown_code(managers[i]);
-  if (managers.size() > names_at_most) text += Markdown(" and {} more", managers.size() - names_at_most);
+  if (managers.size() > kNamesAtMost) text += Markdown(" and {} more", managers.size() - kNamesAtMost);
   return text;
 }
 
@@ -88,7 +88,7 @@ void add_fence(RunbookSteps& steps, const std::vector<std::string>& dead) {
 
 /// On engines with this fact one that becomes a manager again asks the manager through which it joined, until docker
 /// restarts.
-constexpr const docker::EngineFact& keeps_asking = docker::engine_fact("promotion-asks-dead-manager");
+constexpr const docker::EngineFact& kKeepsAsking = docker::engine_fact("promotion-asks-dead-manager");
 
 constexpr const char* kOthers = "OTHER";  // replaced by any number of hosts
 
@@ -97,7 +97,7 @@ bool is_one(const std::vector<Host>& others) { return others.size() == 1 && othe
 void add_restart_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
   if (others.empty()) return;
   steps.add(
-      Markdown("Only on Docker before {}: restart docker on the other {}", docker::over_since(keeps_asking),
+      Markdown("Only on Docker before {}: restart docker on the other {}", docker::over_since(kKeepsAsking),
                is_one(others) ? "survivor" : "survivors"),
       Markdown("{}. Else it may ask a dead manager for ever. Containers there may stay down until one manager leads.",
                is_one(others) ? "" : ", one after another"));
@@ -120,7 +120,7 @@ void add_take_over(RunbookSteps& steps, const Host& host, const std::vector<Host
 }
 
 void add_removal(RunbookSteps& steps, const Host& host, const std::vector<std::string>& dead) {
-  const bool fits = !dead.empty() && dead.size() <= removed_at_most;
+  const bool fits = !dead.empty() && dead.size() <= kRemovedAtMost;
   Shell command = "docker node rm --force";
   for (const std::string& name : dead)
     if (fits) command += " " + Shell::of(name);
@@ -141,13 +141,13 @@ void add_check_of_others(RunbookSteps& steps, const std::vector<Host>& others) {
   steps.add(Markdown("If {} prints `{}`", one ? "it" : "one", docker::kCountedManager),
             Markdown(", as Docker {} and later do, restart docker there, and check again after a minute. If {} prints "
                      "anything else, see step 3.",
-                     docker::over_since(keeps_asking), one ? "it" : "one"));
+                     docker::over_since(kKeepsAsking), one ? "it" : "one"));
   add_restarts(steps, others);
 }
 
 Markdown steps_of(const model::Cluster& cluster, const Host& host, const std::vector<Host>& others,
                   const std::vector<std::string>& managers, const std::vector<std::string>& nodes) {
-  const bool mended = docker::holds_on_any(keeps_asking, cluster.engines) == docker::Holds::no;
+  const bool mended = docker::holds_on_any(kKeepsAsking, cluster.engines) == docker::Holds::no;
   RunbookSteps steps;
   add_fence(steps, managers);
   add_take_over(steps, host, mended ? std::vector<Host>{} : others);

@@ -50,13 +50,13 @@ Markdown address_pool_note(const model::Network& network) {
 /// Published ports have a network of their own, which every Swarm begins with.
 Markdown ingress_note(const model::Cluster& cluster) {
   const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
-  if (!mtu || *mtu >= docker::default_mtu) return "";
+  if (!mtu || *mtu >= docker::kDefaultMtu) return "";
   return Markdown(
       "   It also replaces the ingress network by one with an MTU of {}: with the usual {} large answers through "
       "published "
       "ports hang. That works until a port is published: in a Swarm that runs services already, remove those that "
       "publish ports first.\n\n",
-      *mtu, docker::default_mtu);
+      *mtu, docker::kDefaultMtu);
 }
 
 /// The nodes reach each other through the tunnels, so these come before the Swarm.

@@ -15,7 +15,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t named_at_most = 200;
+constexpr std::size_t kNamedAtMost = 200;
 
 /// By level: what may be lost, if exactly a majority is left then.
 std::vector<std::pair<std::string, std::vector<std::string>>> tight_losses(const model::Topology& topology,
@@ -56,7 +56,7 @@ Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& q
   Markdown list;
   for (const auto& [level, names] : losses) {
     levels.push_back("one " + level);
-    list += Markdown("- {}: {}\n", level, markdown_sentence(text::folded(names, named_at_most)));
+    list += Markdown("- {}: {}\n", level, markdown_sentence(text::folded(names, kNamedAtMost)));
   }
   const Host leader{"LEADER", ""};
   RunbookSteps steps;

@@ -25,7 +25,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t regions_in_chain = 3;
+constexpr std::size_t kRegionsInChain = 3;
 
 using Chain = std::vector<std::size_t>;  // positions in the list of regions
 
@@ -86,7 +86,7 @@ Chains make_chains(const model::Cluster& cluster, const geodns::DecisionTable& t
       position[i] = static_cast<std::size_t>(found - regions.begin());
   }
   const auto add = [&](Chain& chain, std::size_t entrance) {
-    if (position[entrance] && chain.size() < regions_in_chain) chain.push_back(*position[entrance]);
+    if (position[entrance] && chain.size() < kRegionsInChain) chain.push_back(*position[entrance]);
   };
   const auto chain_of = [&](const geodns::Order& order) {
     Chain chain;

@@ -17,7 +17,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t managers_at_most = 200;
+constexpr std::size_t kManagersAtMost = 200;
 
 Markdown signs(const quorum::Quorum& quorum) {
   return Markdown(
@@ -55,13 +55,13 @@ Markdown start_first(const report::Outlook& outlook) {
 Markdown manager_table(const model::Topology& topology) {
   Markdown text = "| place | manager | address |\n| --- | --- | --- |\n";
   const std::vector<model::NodeIndex> managers = model::managers_of(topology);
-  for (std::size_t i = 0; i < managers.size() && i < managers_at_most; ++i) {
+  for (std::size_t i = 0; i < managers.size() && i < kManagersAtMost; ++i) {
     const model::Node& node = topology.nodes[managers[i]];
     const model::Place& place = topology.places[model::place_of(topology, managers[i])];
     text += Markdown("| {} | {} | {} |\n", Markdown::of(place.id), Markdown::of(node.id),
                      node.address.empty() ? "not in the spec" : Markdown::of(node.address));
   }
-  if (managers.size() > managers_at_most) text += Markdown("| and {} more | | |\n", managers.size() - managers_at_most);
+  if (managers.size() > kManagersAtMost) text += Markdown("| and {} more | | |\n", managers.size() - kManagersAtMost);
   return text + "\n";
 }
 

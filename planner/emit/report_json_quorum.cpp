@@ -6,7 +6,7 @@
 namespace planner::emit {
 namespace {
 
-constexpr std::size_t named_picks = 100;
+constexpr std::size_t kNamedPicks = 100;
 
 bool beyond_doubles(const std::string& decimal) {
   const std::string limit = "9007199254740992";  // 2^53
@@ -34,7 +34,7 @@ Json json_patterns(const quorum::CutSets& cuts) {
     Json picks = Json::array();
     for (const quorum::CutPick& pick : pattern.picks) {
       picks.push_back({{"any", pick.count}, {"of", pick.of.size()}});
-      if (pick.of.size() <= named_picks) picks.back()["ids"] = pick.of;
+      if (pick.of.size() <= kNamedPicks) picks.back()["ids"] = pick.of;
     }
     json.push_back(std::move(picks));
   }

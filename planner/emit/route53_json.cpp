@@ -18,7 +18,7 @@ namespace planner::emit {
 namespace {
 
 // Records of one name and type: https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/DNSLimitations.html
-constexpr std::size_t regions_at_most = 30;
+constexpr std::size_t kRegionsAtMost = 30;
 
 /// Coordinates are texts with two decimal places at most.
 Json coordinates_of(const model::Coordinates& location) {
@@ -99,10 +99,10 @@ std::string missing_route53_json(const model::Cluster& cluster) {
   const geodns::Entrances entrances =
       geodns::find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure);
   const std::size_t regions = region_addresses(cluster.topology, entrances).size();
-  return regions <= regions_at_most
+  return regions <= kRegionsAtMost
              ? ""
              : fmt::format("Route 53 takes {} geoproximity records of one name, and this plan has {} regions",
-                           regions_at_most, regions);
+                           kRegionsAtMost, regions);
 }
 
 JsonText emit_route53_json(const report::Report& report) {

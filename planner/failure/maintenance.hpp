@@ -14,7 +14,7 @@
 namespace planner::failure {
 
 /// One step tries one set. This limit takes about half a second for ordinary layouts.
-constexpr std::int64_t maintenance_steps = 20'000;
+constexpr std::int64_t kMaintenanceSteps = 20'000;
 
 struct LargestStop {
   int largest = 0;
@@ -39,7 +39,7 @@ struct Maintenance {
 /// Applies in addition to `failure`, whose cuts are ignored. Needs at least one manager. `needs` must start from the
 /// same failure; without it only the managers are judged.
 Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
-                         std::int64_t steps = maintenance_steps, ServiceNeeds* needs = nullptr);
+                         std::int64_t steps = kMaintenanceSteps, ServiceNeeds* needs = nullptr);
 
 /// What a failure breaks that holds without it.
 struct StopJudged {

@@ -29,8 +29,8 @@ namespace {
 using placement::NodeIndex;
 using placement::ServiceIndex;
 
-constexpr std::size_t most_work = 20'000'000;  // nodes × services × runs of one trial
-constexpr std::string_view of_labels = "node.labels.";
+constexpr std::size_t kMostWork = 20'000'000;  // nodes × services × runs of one trial
+constexpr std::string_view kOfLabels = "node.labels.";
 
 class Balance {
  public:
@@ -65,8 +65,8 @@ std::vector<std::string> Balance::way_to(ServiceIndex service, NodeIndex node) c
   const docker::NodeAttributes& attributes = swarm_.layout.nodes[node].attributes;
   std::vector<std::string> way;
   for (const std::string& preference : swarm_.layout.services[service].preferences)
-    way.emplace_back(preference.starts_with(of_labels)
-                         ? docker::label_of(attributes.labels, preference.substr(of_labels.size()))
+    way.emplace_back(preference.starts_with(kOfLabels)
+                         ? docker::label_of(attributes.labels, preference.substr(kOfLabels.size()))
                          : std::string_view());
   way.push_back(attributes.host_name.value_or(std::to_string(node.value())));
   return way;
@@ -120,7 +120,7 @@ Balance::Trial Balance::update(const placement::State& before, ServiceIndex serv
   const int uneven = unevenness(before, service);
   Trial trial;
   const std::size_t work = std::max<std::size_t>(1, before.nodes.size() * before.services.size());
-  trial.runs = static_cast<int>(std::clamp<std::size_t>(most_work / work, 2, 20));
+  trial.runs = static_cast<int>(std::clamp<std::size_t>(kMostWork / work, 2, 20));
   int sum = 0, least = uneven;
   for (int run = 0; run < trial.runs; ++run) {
     placement::State state = before;

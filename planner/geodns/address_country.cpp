@@ -10,9 +10,9 @@
 namespace planner::geodns {
 namespace {
 
-constexpr std::string_view marker = "\xAB\xCD\xEFMaxMind.com";
-constexpr std::size_t separator = 16;  // zero bytes behind the tree
-constexpr int deepest = 16;            // of nested values, for a file that points in circles
+constexpr std::string_view kMarker = "\xAB\xCD\xEFMaxMind.com";
+constexpr std::size_t kSeparator = 16;  // zero bytes behind the tree
+constexpr int kDeepest = 16;            // of nested values, for a file that points in circles
 
 enum class Type { extended = 0, pointer = 1, text = 2, map = 7, array = 11, boolean = 14 };
 
@@ -70,7 +70,7 @@ std::size_t ValueSection::behind(std::size_t at, int depth) const {
   if (value.type != Type::map && value.type != Type::array) return value.next + value.size;
   at = value.next;
   const std::size_t entries = value.type == Type::map ? 2 * value.size : value.size;
-  for (std::size_t i = 0; i < entries && at < bytes.size() && depth < deepest; ++i) at = behind(at, depth + 1);
+  for (std::size_t i = 0; i < entries && at < bytes.size() && depth < kDeepest; ++i) at = behind(at, depth + 1);
   return at;
 }
 
@@ -91,9 +91,9 @@ Value ValueSection::find(const Value& in, std::string_view key) const {
 }  // namespace
 
 AddressCountry country_of_address(std::string_view database, const docker::Subnet& address) {
-  const std::size_t end = database.rfind(marker);
+  const std::size_t end = database.rfind(kMarker);
   if (end == database.npos) return {};
-  const ValueSection facts{database.substr(end + marker.size())};
+  const ValueSection facts{database.substr(end + kMarker.size())};
   const Value all = facts.read(0);
   const auto fact = [&](std::string_view key) {
     const Value value = facts.find(all, key);
@@ -101,7 +101,7 @@ AddressCountry country_of_address(std::string_view database, const docker::Subne
   };
   const std::size_t nodes = fact("node_count"), bits = fact("record_size"), version = fact("ip_version");
   const bool known_size = bits == 24 || bits == 28 || bits == 32;
-  if (!known_size || nodes == 0 || nodes > end || nodes * bits / 4 + separator > end) return {};
+  if (!known_size || nodes == 0 || nodes > end || nodes * bits / 4 + kSeparator > end) return {};
   if (version == 4 && !address.v4) return {true, ""};
   const ValueSection tree{database.substr(0, nodes * bits / 4)};
   std::size_t record = 0;
@@ -118,8 +118,8 @@ AddressCountry country_of_address(std::string_view database, const docker::Subne
     }
   }
   if (record <= nodes) return {true, ""};
-  const ValueSection values{database.substr(nodes * bits / 4 + separator, end - nodes * bits / 4 - separator)};
-  Value value = values.read(record - nodes - separator);
+  const ValueSection values{database.substr(nodes * bits / 4 + kSeparator, end - nodes * bits / 4 - kSeparator)};
+  Value value = values.read(record - nodes - kSeparator);
   if (value.type == Type::pointer) value = values.read(value.at);
   return {true, std::string(values.text_of(values.find(values.find(value, "country"), "iso_code")))};
 }

@@ -20,12 +20,12 @@
 namespace planner::geodns {
 namespace {
 
-constexpr std::string_view by_rules = "octodns";
-constexpr std::array<std::string_view, 3> dividing{by_rules, "route53", "bunny"};
+constexpr std::string_view kByRules = "octodns";
+constexpr std::array<std::string_view, 3> kDividing{kByRules, "route53", "bunny"};
 
 void add_parts(const model::Cluster& cluster, const DecisionTable& table, const Row& row, double users,
                std::vector<Clients>& clients) {
-  const auto names_rules = [](const std::string& provider) { return text::same_word(provider, by_rules); };
+  const auto names_rules = [](const std::string& provider) { return text::same_word(provider, kByRules); };
   const bool rules = std::ranges::any_of(cluster.dns->providers, names_rules);
   double people = 0;
   for (const catalogue::Province& province : catalogue::all_provinces())
@@ -42,7 +42,7 @@ void add_parts(const model::Cluster& cluster, const DecisionTable& table, const 
 
 bool divides_countries(const model::Dns& dns) {
   return !dns.providers.empty() && std::ranges::all_of(dns.providers, [](const std::string& provider) {
-    return std::ranges::any_of(dividing, [&](std::string_view each) { return text::same_word(provider, each); });
+    return std::ranges::any_of(kDividing, [&](std::string_view each) { return text::same_word(provider, each); });
   });
 }
 

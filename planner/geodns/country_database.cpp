@@ -12,10 +12,10 @@
 namespace planner::geodns {
 namespace {
 
-constexpr std::size_t behind_tree = 16;  // zero bytes between tree and values
-constexpr int bits_before_ipv4 = 96;     // an IPv4 address is ::a.b.c.d
-constexpr int bits_of_network = 16;      // 20.i.0.0/16
-constexpr std::uint32_t twenty = 20;
+constexpr std::size_t kBehindTree = 16;  // zero bytes between tree and values
+constexpr int kBitsBeforeIpv4 = 96;      // an IPv4 address is ::a.b.c.d
+constexpr int kBitsOfNetwork = 16;       // 20.i.0.0/16
+constexpr std::uint32_t kTwenty = 20;
 
 enum class ValueType { text = 2, uint16 = 5, uint32 = 6, map = 7, uint64 = 9, array = 11 };
 
@@ -61,11 +61,11 @@ std::string country_database(std::span<const std::string_view> countries) {
   std::vector<TreeNode> tree(1);
   std::vector<std::pair<std::size_t, std::size_t>> leaves;  // node and side of each country
   for (std::uint32_t i = 0; i < countries.size(); ++i) {
-    const std::uint32_t network = twenty << 8 | i;
+    const std::uint32_t network = kTwenty << 8 | i;
     std::size_t node = 0;
-    for (int bit = 0; bit < bits_before_ipv4 + bits_of_network - 1; ++bit) {
-      const int shift = bits_before_ipv4 + bits_of_network - 1 - bit;
-      const std::size_t side = shift < bits_of_network ? network >> shift & 1 : 0;
+    for (int bit = 0; bit < kBitsBeforeIpv4 + kBitsOfNetwork - 1; ++bit) {
+      const int shift = kBitsBeforeIpv4 + kBitsOfNetwork - 1 - bit;
+      const std::size_t side = shift < kBitsOfNetwork ? network >> shift & 1 : 0;
       if (tree[node][side] == 0) {
         tree[node][side] = static_cast<std::uint32_t>(tree.size());
         tree.emplace_back();
@@ -80,14 +80,14 @@ std::string country_database(std::span<const std::string_view> countries) {
       if (record == 0) record = unknown;
   std::string values;
   for (std::size_t i = 0; i < countries.size(); ++i) {
-    tree[leaves[i].first][leaves[i].second] = static_cast<std::uint32_t>(unknown + behind_tree + values.size());
+    tree[leaves[i].first][leaves[i].second] = static_cast<std::uint32_t>(unknown + kBehindTree + values.size());
     values += country_value(countries[i]);
   }
   std::string file;
   for (const TreeNode& node : tree)
     for (const std::uint32_t record : node)
       for (const int shift : {16, 8, 0}) file += static_cast<char>(record >> shift & 0xff);
-  return file + std::string(behind_tree, '\0') + values + database_facts(tree.size());
+  return file + std::string(kBehindTree, '\0') + values + database_facts(tree.size());
 }
 
 }  // namespace planner::geodns

@@ -19,7 +19,7 @@
 namespace planner::graph {
 namespace {
 
-constexpr double infinity = std::numeric_limits<double>::infinity();
+constexpr double kInfinity = std::numeric_limits<double>::infinity();
 
 struct Neighbour {
   int vertex = 0;
@@ -49,7 +49,7 @@ Neighbours neighbours_of(const Graph& graph, std::span<const double> weights) {
 
 std::vector<double> distances_from(const Neighbours& neighbours, int from, const std::vector<bool>& closed) {
   const auto is_closed = [&](int vertex) { return !closed.empty() && closed[at(vertex)]; };
-  std::vector<double> distances(neighbours.first.size() - 1, infinity);
+  std::vector<double> distances(neighbours.first.size() - 1, kInfinity);
   if (is_closed(from)) return distances;
   using Open = std::pair<double, int>;
   std::priority_queue<Open, std::vector<Open>, std::greater<>> open;

@@ -151,7 +151,7 @@ struct EdgeAsHome {
   text::SourceRange where;
 };
 
-constexpr std::size_t most_circles_searched = 200;  // edges; more of them are each reported by themselves
+constexpr std::size_t kMostCirclesSearched = 200;  // edges; more of them are each reported by themselves
 
 /// Adds the edges from `from` to `to`, both included, if homes lead there.
 bool find_circle(const std::vector<EdgeAsHome>& wrong, model::PlaceIndex from, model::PlaceIndex to,
@@ -177,7 +177,7 @@ void report_edges_as_homes(Resolver& resolver, const std::vector<EdgeAsHome>& wr
     std::string what = fmt::format("{} is an edge", home);
     if (each.edge == each.home) {
       what = fmt::format("{} is its own home", edge);
-    } else if (wrong.size() <= most_circles_searched && find_circle(wrong, each.home, each.edge, tried, circle)) {
+    } else if (wrong.size() <= kMostCirclesSearched && find_circle(wrong, each.home, each.edge, tried, circle)) {
       std::vector<std::string> ids{edge};
       for (const model::PlaceIndex place : circle)
         if (place != each.edge) ids.push_back(topology.places[place].id);

@@ -50,7 +50,7 @@ model::HealthCheck resolve_check(const CheckSpec& spec) {
   return check;
 }
 
-constexpr std::string_view nearest = "nearest";  // in place of a region
+constexpr std::string_view kNearest = "nearest";  // in place of a region
 
 /// `records`: the full names of [dns].records, which lead to the nearest.
 std::vector<model::OwnDomain> own_domains(Resolver& resolver, const TextMap& domains,
@@ -66,7 +66,7 @@ std::vector<model::OwnDomain> own_domains(Resolver& resolver, const TextMap& dom
       continue;
     }
     model::OwnDomain domain{name, std::nullopt};
-    if (entry.value.value != nearest) {
+    if (entry.value.value != kNearest) {
       domain.region = find_place(resolver, entry.value, what);
       if (!domain.region) continue;
       const model::Place& place = resolver.cluster.topology.places[*domain.region];

@@ -30,8 +30,8 @@
 namespace planner::links {
 namespace {
 
-constexpr int no_cut = 0;
-constexpr int always_cut = 1;
+constexpr int kNoCut = 0;
+constexpr int kAlwaysCut = 1;
 
 struct State {
   std::vector<int> sides;     // by place on the frontier; −1: the site is down
@@ -99,14 +99,14 @@ int Growth::node_after(std::size_t move, bool lost, State state) {
     make(state, moves[move], lost, moves[move].site >= 0 ? model.managers[at(moves[move].site)] : 0);
     int reach = ahead[move];
     for (const int managers : state.managers) {
-      if (managers >= model.majority) return no_cut;
+      if (managers >= model.majority) return kNoCut;
       reach += managers;
     }
-    if (reach < model.majority) return always_cut;
+    if (reach < model.majority) return kAlwaysCut;
     settle(state, moves[move]);
     if (move + 1 < moves.size() && moves[move + 1].element >= 0) break;
   }
-  if (move >= moves.size()) return always_cut;
+  if (move >= moves.size()) return kAlwaysCut;
   const auto [known_at, is_new] = known.emplace(key_of(state), static_cast<int>(states.size()) + 2);
   if (is_new) states.push_back(std::move(state));
   return known_at->second;
@@ -140,7 +140,7 @@ std::optional<CutDiagram> cut_diagram(const CutModel& model, std::int64_t& steps
     if (grow.moves[move].element < 0) continue;
     const std::vector<State> states = std::exchange(grow.states, {});
     grow.known.clear();
-    CutDiagram::Level level{grow.moves[move].element, {{no_cut, no_cut}, {always_cut, always_cut}}};
+    CutDiagram::Level level{grow.moves[move].element, {{kNoCut, kNoCut}, {kAlwaysCut, kAlwaysCut}}};
     for (const State& state : states) {
       steps -= 24 + static_cast<std::int64_t>(state.sides.size() + grow.moves[move].joins.size()) * 8;
       if (steps < 0) return std::nullopt;

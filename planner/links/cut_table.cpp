@@ -31,7 +31,7 @@ using Word = std::uint64_t;
 using Table = std::vector<Word>;
 
 // The bits of a word whose position has bit i clear.
-constexpr std::array<Word, 6> without_bit = {0x5555555555555555, 0x3333333333333333, 0x0f0f0f0f0f0f0f0f,
+constexpr std::array<Word, 6> kWithoutBit = {0x5555555555555555, 0x3333333333333333, 0x0f0f0f0f0f0f0f0f,
                                              0x00ff00ff00ff00ff, 0x0000ffff0000ffff, 0x00000000ffffffff};
 
 Table all_subsets(const CutDiagram& diagram) {
@@ -56,7 +56,7 @@ Table all_subsets(const CutDiagram& diagram) {
 Table minimal_only(const Table& cuts, std::size_t elements) {
   Table minimal = cuts;
   for (std::size_t i = 0; i < std::min<std::size_t>(elements, 6); ++i)
-    for (std::size_t w = 0; w < cuts.size(); ++w) minimal[w] &= ~((cuts[w] & without_bit[i]) << (1U << i));
+    for (std::size_t w = 0; w < cuts.size(); ++w) minimal[w] &= ~((cuts[w] & kWithoutBit[i]) << (1U << i));
   for (std::size_t i = 6; i < elements; ++i) {
     const std::size_t stride = std::size_t{1} << (i - 6);
     for (std::size_t block = stride; block < cuts.size(); block += 2 * stride)
@@ -123,7 +123,7 @@ void list_size(const Table& minimal, std::size_t size, const Renumbering& renumb
     for (Word rest = minimal[w] & by_size[size - outside]; rest != 0; rest &= rest - 1)
       sets.push_back(renumbered(w * 64 + at(std::countr_zero(rest))));
   }
-  const std::size_t wanted = std::min(sets.size(), quorum::listed_sets - found.listed.size());
+  const std::size_t wanted = std::min(sets.size(), quorum::kListedSets - found.listed.size());
   const auto end = sets.begin() + static_cast<std::ptrdiff_t>(wanted);
   std::ranges::partial_sort(sets, end, std::greater<>());
   for (auto set = sets.begin(); set != end; ++set) found.listed.push_back(renumbered.elements_of(*set));
@@ -133,7 +133,7 @@ void list_size(const Table& minimal, std::size_t size, const Renumbering& renumb
 
 std::optional<FoundCuts> cuts_by_table(const CutModel& model, int within, std::int64_t& steps) {
   const std::size_t elements = model.elements.size();
-  assert(elements <= all_sizes_elements);
+  assert(elements <= kAllSizesElements);
   steps -= static_cast<std::int64_t>((std::size_t{1} << elements) / 64 * elements);
   const std::optional<CutDiagram> diagram = cut_diagram(model, steps);
   if (!diagram) return std::nullopt;
@@ -144,7 +144,7 @@ std::optional<FoundCuts> cuts_by_table(const CutModel& model, int within, std::i
   found.of_size.resize(most + 1);
   found.sizes_done = static_cast<int>(most);
   const Renumbering renumbered(*diagram);
-  for (std::size_t size = 0; size <= most && found.listed.size() < quorum::listed_sets; ++size)
+  for (std::size_t size = 0; size <= most && found.listed.size() < quorum::kListedSets; ++size)
     if (found.of_size[size] > 0) list_size(minimal, size, renumbered, found);
   return found;
 }

@@ -27,7 +27,7 @@
 namespace planner::links {
 namespace {
 
-constexpr double never = std::numeric_limits<double>::infinity();
+constexpr double kNever = std::numeric_limits<double>::infinity();
 
 std::vector<int> parts_with_managers(const SiteMap& map) {
   std::vector<int> parts = map.routing.part_of_manager;
@@ -64,7 +64,7 @@ double commit_ms(const Neighbours& neighbours, std::size_t from, const std::vect
     reached += count[at(other)];
     if (reached >= majority) return neighbours.ms(from, other);
   }
-  return never;
+  return kNever;
 }
 
 std::vector<int> count_up(const SiteMap& map, const Neighbours& neighbours, const std::vector<bool>& up) {
@@ -83,7 +83,7 @@ std::optional<SlowLeader> slowest(const SiteMap& map, const Neighbours& neighbou
   for (std::size_t i = 0; i < count.size(); ++i) {
     if (count[i] == 0) continue;
     const double ms = commit_ms(neighbours, i, count, majority);
-    if (ms < never && (!worst || ms > worst->commit_ms))
+    if (ms < kNever && (!worst || ms > worst->commit_ms))
       worst = SlowLeader{"", map.part_places[at(neighbours.parts[i])], ms};
   }
   return worst;
@@ -186,7 +186,7 @@ void find_longest(const model::Cluster& cluster, const SiteMap& map, const Neigh
   for (const int part : neighbours.parts)
     for (std::size_t other = 0; other < inhabited.size(); ++other) {
       const double ms = neighbours.trips.ms[at(part)][other];
-      if (!inhabited[other] || ms == never || ms <= latency.longest_rtt_ms) continue;
+      if (!inhabited[other] || ms == kNever || ms <= latency.longest_rtt_ms) continue;
       latency.longest_rtt_ms = ms;
       latency.longest_from = map.part_places[at(part)];
       latency.longest_to = map.part_places[other];
@@ -200,7 +200,7 @@ bool judge_leaders(const SiteMap& map, const Neighbours& neighbours, const std::
   int managers = 0;
   for (std::size_t i = 0; i < count.size(); ++i) {
     const double ms = commit_ms(neighbours, i, count, majority);
-    if (ms == never) return false;
+    if (ms == kNever) return false;
     latency.leaders.push_back({map.part_places[at(neighbours.parts[i])], count[i], ms});
     sum += ms * count[i];
     managers += count[i];
@@ -215,7 +215,7 @@ bool judge_leaders(const SiteMap& map, const Neighbours& neighbours, const std::
 std::vector<Operator> operators_of(const Neighbours& neighbours, const std::vector<Leader>& leaders, int managers) {
   std::vector<Operator> operators;
   for (std::size_t zone = 0; zone < leaders.size(); ++zone) {
-    Operator own{.place = leaders[zone].place, .best_ms = never, .update_best_ms = never};
+    Operator own{.place = leaders[zone].place, .best_ms = kNever, .update_best_ms = kNever};
     for (std::size_t i = 0; i < leaders.size(); ++i) {
       const ChangeTimes times = change_times(leaders[i].commit_ms, neighbours.ms(zone, static_cast<int>(i)));
       own.best_ms = std::min(own.best_ms, times.best_ms);
@@ -227,7 +227,7 @@ std::vector<Operator> operators_of(const Neighbours& neighbours, const std::vect
     }
     own.typical_ms /= managers;
     own.update_mean_ms /= managers;
-    if (own.slow_ms < never) operators.push_back(own);
+    if (own.slow_ms < kNever) operators.push_back(own);
   }
   std::ranges::stable_sort(operators, {}, &Operator::update_mean_ms);
   return operators;

@@ -11,7 +11,7 @@
 namespace planner::links {
 
 /// About a third of a second. One step compares two zones.
-constexpr std::int64_t latency_steps = 20'000'000;
+constexpr std::int64_t kLatencySteps = 20'000'000;
 
 struct Leader {
   model::PlaceIndex place{};  // a zone with managers; any of them may lead
@@ -54,7 +54,7 @@ struct LatencyJudged {
 
 /// `managers`: from model::managers_of, at least one.
 LatencyJudged judge_latency(const model::Cluster& cluster, const SiteMap& map,
-                            const std::vector<model::NodeIndex>& managers, std::int64_t steps = latency_steps);
+                            const std::vector<model::NodeIndex>& managers, std::int64_t steps = kLatencySteps);
 
 /// The slowest leader among managers that are up; nullopt if no reachable side has a majority. `up` by manager,
 /// `down_parts` by part: a site with all parts down forwards no traffic.

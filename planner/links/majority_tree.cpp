@@ -21,7 +21,7 @@
 namespace planner::links {
 namespace {
 
-constexpr std::size_t trees_tried = 8;
+constexpr std::size_t kTreesTried = 8;
 
 class Tree {
  public:
@@ -123,7 +123,7 @@ std::optional<std::vector<int>> majority_tree(const CutModel& model, const Stand
   std::optional<std::vector<int>> best;
   std::size_t grown = 0;
   for (const int start : starts) {
-    if (grown == trees_tried || steps < 0) break;
+    if (grown == kTreesTried || steps < 0) break;
     Tree tree(model, standing, steps);
     if (!tree.grow(start)) continue;
     ++grown;

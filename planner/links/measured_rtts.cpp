@@ -9,8 +9,8 @@
 namespace planner::links {
 namespace {
 
-constexpr double earth_radius_km = 6371.0;  // mean radius, IUGG
-constexpr double degree = 3.14159265358979323846 / 180;
+constexpr double kEarthRadiusKm = 6371.0;  // mean radius, IUGG
+constexpr double kDegree = 3.14159265358979323846 / 180;
 
 std::vector<model::PlaceIndex> places_around(const model::Topology& topology, model::PlaceIndex place) {
   std::vector<model::PlaceIndex> chain;
@@ -22,10 +22,10 @@ std::vector<model::PlaceIndex> places_around(const model::Topology& topology, mo
 }  // namespace
 
 double estimated_rtt_ms(const model::Coordinates& a, const model::Coordinates& b) {
-  const double lat = std::sin((b.lat - a.lat) * degree / 2);
-  const double lon = std::sin((b.lon - a.lon) * degree / 2);
-  const double half = lat * lat + std::cos(a.lat * degree) * std::cos(b.lat * degree) * lon * lon;
-  const double km = 2 * earth_radius_km * std::asin(std::sqrt(std::min(1.0, half)));
+  const double lat = std::sin((b.lat - a.lat) * kDegree / 2);
+  const double lon = std::sin((b.lon - a.lon) * kDegree / 2);
+  const double half = lat * lat + std::cos(a.lat * kDegree) * std::cos(b.lat * kDegree) * lon * lon;
+  const double km = 2 * kEarthRadiusKm * std::asin(std::sqrt(std::min(1.0, half)));
   return 2 * km * kRouteFactor / kFibreKmPerMs;
 }
 

@@ -10,7 +10,7 @@
 namespace planner::links {
 namespace {
 
-constexpr double unknown_distance = std::numeric_limits<double>::infinity();
+constexpr double kUnknownDistance = std::numeric_limits<double>::infinity();
 
 /// The zone that each site is measured from: its first.
 std::vector<int> first_parts(const Routing& routing) {
@@ -22,7 +22,7 @@ std::vector<int> first_parts(const Routing& routing) {
 
 /// The round trip to the nearest zone of each site.
 std::vector<double> distances(const Routing& routing, const std::vector<double>& ms_to_part) {
-  std::vector<double> ms(at(routing.sites), unknown_distance);
+  std::vector<double> ms(at(routing.sites), kUnknownDistance);
   for (std::size_t part = 0; part < ms_to_part.size(); ++part) {
     double& nearest = ms[at(routing.site_of_part[part])];
     nearest = std::min(nearest, ms_to_part[part]);

@@ -13,7 +13,7 @@
 namespace planner::links {
 
 /// About a sixth of a second. One step checks one link, site or manager.
-constexpr std::int64_t parting_steps = 100'000'000;
+constexpr std::int64_t kPartingSteps = 100'000'000;
 
 /// A loss named by a goal that leaves no connected side with a majority.
 struct PartingLoss {
@@ -38,6 +38,6 @@ StateBefore all_up(const SiteMap& map);
 /// `domains`: from quorum::domains_of. The goal's single nodes are lost in the worst place, on the largest side.
 PartingSearch find_parting_loss(const model::Cluster& cluster, const SiteMap& map,
                                 std::span<const quorum::Domain> domains, const model::SurvivalGoal& goal,
-                                const StateBefore& before, std::int64_t steps = parting_steps);
+                                const StateBefore& before, std::int64_t steps = kPartingSteps);
 
 }  // namespace planner::links

@@ -18,14 +18,14 @@ FoundCuts find_cuts(const CutModel& model, std::optional<int> within, std::int64
   if (model.elements.empty()) return {};
   const int elements = static_cast<int>(model.elements.size());
   const int most = std::min(within.value_or(elements), elements);
-  if (elements <= all_sizes_elements) {
+  if (elements <= kAllSizesElements) {
     // half of the steps, so that the search has as many if the table fails
     std::int64_t for_table = steps / 2;
     if (auto found = cuts_by_table(model, most, for_table)) return std::move(*found);
     steps -= steps / 2;
   }
-  FoundCuts found = cuts_by_search(model, std::min(most, cut_size), steps);
-  found.complete = found.complete && most <= cut_size;
+  FoundCuts found = cuts_by_search(model, std::min(most, kCutSize), steps);
+  found.complete = found.complete && most <= kCutSize;
   return found;
 }
 
@@ -49,7 +49,7 @@ PartitionCuts cuts_of(const Routing& routing, const RoutingNames& names, const C
   assert(names.sites.size() == at(routing.sites));
   const auto declared = routing.links.size() + (sites_fail ? at(routing.sites) : 0);
   std::optional<int> within = limits.within;
-  if (declared > all_sizes_elements) within = std::min(within.value_or(cut_size), cut_size);
+  if (declared > kAllSizesElements) within = std::min(within.value_or(kCutSize), kCutSize);
   const CutModel model = cut_model(routing, names, sites_fail);
   PartitionCuts cuts = model.held ? reported(find_cuts(model, within, limits.steps), model)
                                   : PartitionCuts{0, {"1", true}, {{}}, false, {}, 0};

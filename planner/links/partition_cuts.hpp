@@ -12,11 +12,11 @@
 
 namespace planner::links {
 
-/// Up to this many elements, finds minimal sets of every size; beyond it, only up to `cut_size`.
-constexpr int all_sizes_elements = 24;
-constexpr int cut_size = 3;
+/// Up to this many elements, finds minimal sets of every size; beyond it, only up to `kCutSize`.
+constexpr int kAllSizesElements = 24;
+constexpr int kCutSize = 3;
 /// About half a second. One step checks one join or site.
-constexpr std::int64_t partition_steps = 60'000'000;
+constexpr std::int64_t kPartitionSteps = 60'000'000;
 
 enum class ElementKind { link, site };
 
@@ -54,7 +54,7 @@ struct PartitionCuts {
 
 struct CutLimits {
   std::optional<int> within;  // a further limit on the size
-  std::int64_t steps = partition_steps;
+  std::int64_t steps = kPartitionSteps;
 };
 
 PartitionCuts link_cuts(const Routing& routing, const RoutingNames& names, const CutLimits& limits = {});

@@ -15,7 +15,7 @@ struct SinglePartings {
   bool bridges_complete = true;   // false: a limit was reached; there may be more links with several joins
 };
 
-SinglePartings single_partings(const Routing& routing, const RoutingNames& names, std::int64_t steps = partition_steps);
+SinglePartings single_partings(const Routing& routing, const RoutingNames& names, std::int64_t steps = kPartitionSteps);
 
 struct Partitions {
   SinglePartings single;

@@ -22,7 +22,7 @@
 namespace planner::links {
 namespace {
 
-constexpr double unknown = std::numeric_limits<double>::infinity();
+constexpr double kUnknown = std::numeric_limits<double>::infinity();
 
 struct WeightedLinks {
   graph::Graph graph;
@@ -46,7 +46,7 @@ WeightedLinks weigh(const model::Cluster& cluster, const SiteMap& map, const Mea
       if (!ms) ms = measured.between(from, to);
       result.graph.edges.emplace_back(join.from, join.to);
       result.weights.push_back(ms ? *ms : estimated_rtt_ms(cluster.topology, from, to));
-      result.estimated = result.estimated || (!ms && result.weights.back() < unknown);
+      result.estimated = result.estimated || (!ms && result.weights.back() < kUnknown);
     }
   }
   return result;
@@ -76,7 +76,7 @@ struct Finder {
     const auto found = inside.find(std::minmax(a, b));
     if (found != inside.end()) return found->second;
     const double guess = estimated_rtt_ms(cluster.topology, a, b);
-    if (guess == unknown || guess == 0) return 0;
+    if (guess == kUnknown || guess == 0) return 0;
     estimated = true;
     return guess;
   }
@@ -84,7 +84,7 @@ struct Finder {
     const model::PlaceIndex a = map.part_places[at(part)], b = map.part_places[at(other)];
     const int home = map.routing.site_of_part[at(part)], site = map.routing.site_of_part[at(other)];
     const bool linked = !cluster.links.empty();
-    if (linked && side[at(home)] != side[at(site)]) return unknown;
+    if (linked && side[at(home)] != side[at(site)]) return kUnknown;
     if (const std::optional<double> cell = measured.between(a, b)) return *cell;
     if (site == home) return within(a, b, estimated);
     if (linked) {
@@ -93,7 +93,7 @@ struct Finder {
       return along_links[at(site)];
     }
     const double guess = estimated_rtt_ms(cluster.topology, a, b);
-    estimated = estimated || guess < unknown;
+    estimated = estimated || guess < kUnknown;
     return guess;
   }
 };

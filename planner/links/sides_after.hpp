@@ -11,7 +11,7 @@
 namespace planner::links {
 
 /// About a third of a second. One step checks one link, site or manager.
-constexpr std::int64_t sides_after_steps = 200'000'000;
+constexpr std::int64_t kSidesAfterSteps = 200'000'000;
 
 struct SidesAfter {
   std::vector<int> largest;  // by domain: managers on the largest side after its loss
@@ -21,6 +21,6 @@ struct SidesAfter {
 /// `domains`: from quorum::domains_of. Requires that all regions reach each other while everything is up, which layout
 /// checks.
 SidesAfter largest_sides(const model::Cluster& cluster, const SiteMap& map, std::span<const quorum::Domain> domains,
-                         std::int64_t steps = sides_after_steps);
+                         std::int64_t steps = kSidesAfterSteps);
 
 }  // namespace planner::links

@@ -34,9 +34,9 @@
 namespace planner::links {
 namespace {
 
-constexpr std::int64_t steps_of_a_set = 8;
+constexpr std::int64_t kStepsOfASet = 8;
 
-using Set = std::array<int, cut_size>;  // ascending; the first `size` of them count
+using Set = std::array<int, kCutSize>;  // ascending; the first `size` of them count
 
 std::uint64_t pair_of(int a, int b) {
   return static_cast<std::uint64_t>(std::min(a, b)) << 32U | static_cast<std::uint64_t>(std::max(a, b));
@@ -59,7 +59,7 @@ void lose(SmallCutSearch& search, int element, bool lost) {
   (kind == ElementKind::link ? search.standing.link_lost : search.standing.site_lost)[at(index)] = lost ? 1 : 0;
 }
 
-std::size_t room(const SmallCutSearch& search) { return quorum::listed_sets - search.found.listed.size(); }
+std::size_t room(const SmallCutSearch& search) { return quorum::kListedSets - search.found.listed.size(); }
 
 void keep_first(SmallCutSearch& search) {
   std::ranges::sort(search.first);
@@ -67,7 +67,7 @@ void keep_first(SmallCutSearch& search) {
 }
 
 void record(SmallCutSearch& search, int last) {
-  search.steps -= steps_of_a_set;
+  search.steps -= kStepsOfASet;
   const std::vector<int>& chosen = search.chosen;
   if (chosen.size() == 2) {
     const auto is_cut = [&](int other) { return std::ranges::binary_search(search.pairs, pair_of(other, last)); };
@@ -82,7 +82,7 @@ void record(SmallCutSearch& search, int last) {
   set[chosen.size()] = last;
   std::sort(set.begin(), set.begin() + static_cast<std::ptrdiff_t>(chosen.size()) + 1);
   search.first.push_back(set);
-  if (search.first.size() >= 32 * quorum::listed_sets) keep_first(search);
+  if (search.first.size() >= 32 * quorum::kListedSets) keep_first(search);
 }
 
 // `left`: the number of further elements to lose.
@@ -117,7 +117,7 @@ void finish_size(SmallCutSearch& search, int size) {
 }  // namespace
 
 FoundCuts cuts_by_search(const CutModel& model, int within, std::int64_t steps) {
-  assert(within <= cut_size);
+  assert(within <= kCutSize);
   SmallCutSearch search{model, steps, Standing(model), SingleCuts(model)};
   search.found.of_size.assign(at(within) + 1, 0);
   for (int size = 1; size <= within; ++size) {

@@ -15,7 +15,7 @@
 namespace planner::live {
 namespace {
 
-constexpr std::string_view pem_begin = "-----BEGIN CERTIFICATE-----", pem_end = "-----END CERTIFICATE-----";
+constexpr std::string_view kPemBegin = "-----BEGIN CERTIFICATE-----", pem_end = "-----END CERTIFICATE-----";
 
 std::string from_base64(std::string_view text) {
   constexpr std::string_view digits = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
@@ -82,8 +82,8 @@ std::int64_t end_of_one(std::string_view der) {
 
 std::int64_t certificate_end(std::string_view pem) {
   std::int64_t latest = 0;
-  for (std::size_t from = pem.find(pem_begin); from != std::string_view::npos; from = pem.find(pem_begin, from)) {
-    from += pem_begin.size();
+  for (std::size_t from = pem.find(kPemBegin); from != std::string_view::npos; from = pem.find(kPemBegin, from)) {
+    from += kPemBegin.size();
     latest = std::max(latest, end_of_one(from_base64(pem.substr(from, pem.find(pem_end, from) - from))));
   }
   return latest;

@@ -20,14 +20,14 @@ namespace {
 
 using toml_text::toml_quote;
 
-constexpr std::size_t most_notes = 20;
+constexpr std::size_t kMostNotes = 20;
 
 std::string places_comment(const model::Cluster& running) {
   if (running.live->placed_by.empty())
     return "# No label says where nodes are, so all are in one zone: move them, or import again with --by.\n";
   std::vector<std::string> sources;
   for (const auto& [level, label] : running.live->placed_by)
-    sources.push_back(fmt::format("{} from {}", level, label == model::from_place_table ? "your table" : label));
+    sources.push_back(fmt::format("{} from {}", level, label == model::kFromPlaceTable ? "your table" : label));
   std::string comment = fmt::format("# Places: {}.", fmt::join(sources, ", "));
   if (running.live->placed_by.front().first != "region" && running.live->placed_by.front().first != "group")
     comment += " No label names a region: all zones are in one, main.";
@@ -54,7 +54,7 @@ std::string network_of(const Dump& dump, const model::Cluster& running) {
   for (const std::string& pool : dump.address_pools) pools += toml_quote(pool) + ", ";
   if (free && !pools.empty()) text += fmt::format("address_pool = [{}]\n", pools);
   if (running.network.mask && *running.network.mask != 24) text += fmt::format("mask = {}\n", *running.network.mask);
-  if (dump.data_path_port && *dump.data_path_port != docker::default_data_path_port)
+  if (dump.data_path_port && *dump.data_path_port != docker::kDefaultDataPathPort)
     text += fmt::format("data_path_port = {}\n", *dump.data_path_port);
   return text.empty() ? text : "\n[network]\n" + text;
 }
@@ -62,9 +62,9 @@ std::string network_of(const Dump& dump, const model::Cluster& running) {
 std::string left_out_comment(std::vector<std::string> notes) {
   if (notes.empty()) return {};
   std::string comment = "\n# Not in this spec:\n";
-  for (std::size_t i = 0; i < std::min(notes.size(), most_notes); ++i)
+  for (std::size_t i = 0; i < std::min(notes.size(), kMostNotes); ++i)
     comment += "# - " + toml_text::toml_comment(notes[i]) + "\n";
-  if (notes.size() > most_notes) comment += fmt::format("# - and {} more\n", notes.size() - most_notes);
+  if (notes.size() > kMostNotes) comment += fmt::format("# - and {} more\n", notes.size() - kMostNotes);
   return comment;
 }
 

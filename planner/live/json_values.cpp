@@ -12,7 +12,7 @@
 namespace planner::live {
 namespace {
 
-constexpr std::size_t deepest = 64;  // a dump has about 10 levels
+constexpr std::size_t kDeepest = 64;  // a dump has about 10 levels
 
 /// Counts the characters that the parser has read.
 struct CountedText {
@@ -76,8 +76,8 @@ struct Events {
     return true;
   }
   bool start(JsonValue::Kind kind) {
-    if (open.size() >= deepest) {
-      error = JsonError{offset(), fmt::format("more than {} levels deep", deepest)};
+    if (open.size() >= kDeepest) {
+      error = JsonError{offset(), fmt::format("more than {} levels deep", kDeepest)};
       return false;
     }
     open.push_back({.kind = kind, .span = {offset() - 1, 1}});

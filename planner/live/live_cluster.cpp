@@ -18,7 +18,7 @@
 namespace planner::live {
 namespace {
 
-constexpr std::string_view without_place = "unplaced";
+constexpr std::string_view kWithoutPlace = "unplaced";
 
 model::Availability availability_of(const DumpedNode& node) {
   return node.availability == "drain"   ? model::Availability::drain
@@ -109,7 +109,7 @@ void Builder::add_place(Nodes nodes, std::size_t level, std::optional<model::Pla
   model::Place place;
   place.id = unique_id(several && !around.empty() ? around + "." + shown : shown, around);
   place.name = shown;
-  place.level = place_levels[level];
+  place.level = kPlaceLevels[level];
   place.parent = parent;
   place.first_node = topology_.nodes.next();
   place.first_pool = topology_.pools.next();
@@ -124,7 +124,7 @@ void Builder::add_place(Nodes nodes, std::size_t level, std::optional<model::Pla
 /// Nodes that have no name at this level are in `parent` itself, or in a place further inside.
 void Builder::add_places(Nodes nodes, std::size_t level, std::optional<model::PlaceIndex> parent) {
   if (nodes.empty()) return;
-  if (level == place_levels.size()) return add_nodes(nodes, *parent);
+  if (level == kPlaceLevels.size()) return add_nodes(nodes, *parent);
   while (!nodes.empty()) {
     const std::string& name = location(nodes.front())[level];
     const auto end = std::ranges::find_if(nodes, [&](std::size_t node) { return location(node)[level] != name; });
@@ -158,7 +158,7 @@ void Builder::add_levels() {
     if (place.level != model::Level::node)
       topology_.domains.push_back({place.id, std::string(model::name_of(place.level)), index, {}, {}, place.where});
   }
-  for (const model::Level level : place_levels)
+  for (const model::Level level : kPlaceLevels)
     if (model::count_places(topology_, level) > 0) topology_.levels.emplace_back(model::name_of(level));
   topology_.levels.emplace_back(model::name_of(model::Level::node));
 }
@@ -176,7 +176,7 @@ model::Topology Builder::build() {
   add_places(nodes.subspan(unplaced.size()), 0, std::nullopt);
   if (!unplaced.empty()) {  // the last place, so that every other one has the index of its failure domain
     model::Place place;
-    place.id = unique_id(std::string(without_place), "");
+    place.id = unique_id(std::string(kWithoutPlace), "");
     place.name = place.id;
     place.level = model::Level::node;
     place.first_node = topology_.nodes.next();

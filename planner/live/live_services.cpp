@@ -10,8 +10,8 @@
 namespace planner::live {
 namespace {
 
-constexpr std::string_view node_labels = "node.labels.";
-constexpr std::string_view no_network = "none";  // Docker's own name for it
+constexpr std::string_view kNodeLabels = "node.labels.";
+constexpr std::string_view kNoNetwork = "none";  // Docker's own name for it
 
 /// Without networks of which the dump has no subnet: Swarm assigns addresses only in overlay networks.
 std::vector<std::string> network_names(const Dump& dump, const std::vector<std::string>& ids) {
@@ -20,7 +20,7 @@ std::vector<std::string> network_names(const Dump& dump, const std::vector<std::
     const auto found = std::ranges::find(dump.networks, id, &DumpedNetwork::id);
     if (found != dump.networks.end() && !found->subnets.empty()) names.push_back(found->name);
   }
-  if (names.empty()) names.emplace_back(no_network);
+  if (names.empty()) names.emplace_back(kNoNetwork);
   return names;
 }
 
@@ -62,7 +62,7 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
   service.job = dumped.job;
   service.count = dumped.replicas;
   for (const std::string& preference : dumped.preferences)
-    if (preference.starts_with(node_labels)) service.spread.push_back(preference.substr(node_labels.size()));
+    if (preference.starts_with(kNodeLabels)) service.spread.push_back(preference.substr(kNodeLabels.size()));
   service.spread_written = !service.spread.empty();
   if (dumped.max_per_node > 0) service.max_per_node = dumped.max_per_node;
   for (const DumpedPlatform& platform : dumped.platforms)
@@ -89,7 +89,7 @@ std::vector<model::Service> services_of(const Dump& dump, const std::vector<std:
 
 std::vector<yaml::YamlField> networks_of(const Dump& dump) {
   yaml::YamlValue networks = yaml::new_mapping();
-  yaml::add(yaml::add(networks, no_network, yaml::new_mapping()), "external", yaml::new_flag(true));
+  yaml::add(yaml::add(networks, kNoNetwork, yaml::new_mapping()), "external", yaml::new_flag(true));
   for (const DumpedNetwork& network : dump.networks) {
     if (network.subnets.empty()) continue;
     yaml::YamlValue config = yaml::new_sequence();

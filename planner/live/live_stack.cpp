@@ -19,8 +19,8 @@
 namespace planner::live {
 namespace {
 
-constexpr const char* namespace_label = "com.docker.stack.namespace";
-constexpr const char* image_label = "com.docker.stack.image";  // the image as it was written
+constexpr const char* kNamespaceLabel = "com.docker.stack.namespace";
+constexpr const char* kImageLabel = "com.docker.stack.image";  // the image as it was written
 
 class StackWriter {
  public:
@@ -29,7 +29,7 @@ class StackWriter {
   LiveStack write();
 
  private:
-  bool is_ours(const DumpJson& labels) const { return text_at(labels, {namespace_label}) == stack_; }
+  bool is_ours(const DumpJson& labels) const { return text_at(labels, {kNamespaceLabel}) == stack_; }
 
   /// "shop_data" → "data" for what the stack made.
   std::string short_name(const std::string& name) const {
@@ -329,7 +329,7 @@ yaml::YamlValue StackWriter::service(const DumpJson& service, const std::string&
   const DumpJson &spec = value_at(service, {"Spec"}), &task = value_at(spec, {"TaskTemplate"});
   const DumpJson& container = value_at(task, {"ContainerSpec"});
   yaml::YamlValue map = yaml::new_mapping();
-  const std::string written = text_at(spec, {"Labels", image_label});
+  const std::string written = text_at(spec, {"Labels", kImageLabel});
   add_text(map, "image", written.empty() ? text_at(container, {"Image"}) : written);
   add_process(map, container, name);
   yaml::add_if_any(map, "volumes", mounts(value_at(container, {"Mounts"}), name));
@@ -369,7 +369,7 @@ LiveStack StackWriter::write() {
   for (const DumpJson& object : dump_) {
     if (!value_at(object, {"Spec", "TaskTemplate"}).is_object()) continue;
     const DumpJson& labels = value_at(object, {"Spec", "Labels"});
-    if (const std::string stack = text_at(labels, {namespace_label}); !stack.empty()) stacks.insert(stack);
+    if (const std::string stack = text_at(labels, {kNamespaceLabel}); !stack.empty()) stacks.insert(stack);
     if (!is_ours(labels)) continue;
     const std::string name = short_name(text_at(object, {"Spec", "Name"}));
     services.emplace(name, service(object, name));

@@ -8,7 +8,7 @@
 namespace planner::live {
 namespace {
 
-constexpr std::int64_t day_seconds = 86400;
+constexpr std::int64_t kDaySeconds = 86400;
 
 /// Seconds of "+02:00" at the end of a moment; 0 for Z.
 std::int64_t offset_of(const std::string& text) {
@@ -25,7 +25,7 @@ std::int64_t seconds_since_1970(int year, int month, int day, int hour, int minu
   const std::chrono::year_month_day date{std::chrono::year(year), std::chrono::month(static_cast<unsigned>(month)),
                                          std::chrono::day(static_cast<unsigned>(day))};
   if (!date.ok() || year < 1970) return 0;
-  return std::int64_t{std::chrono::sys_days(date).time_since_epoch().count()} * day_seconds + hour * 3600 +
+  return std::int64_t{std::chrono::sys_days(date).time_since_epoch().count()} * kDaySeconds + hour * 3600 +
          minute * 60 + second;
 }
 
@@ -37,7 +37,7 @@ std::int64_t moment_of(const std::string& text) {
 }
 
 std::string date_of(std::int64_t seconds) {
-  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(seconds / day_seconds))};
+  const std::chrono::year_month_day date{std::chrono::sys_days(std::chrono::days(seconds / kDaySeconds))};
   return fmt::format("{:04}-{:02}-{:02}", static_cast<int>(date.year()), static_cast<unsigned>(date.month()),
                      static_cast<unsigned>(date.day()));
 }

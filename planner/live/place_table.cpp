@@ -33,20 +33,20 @@ Cells cells_of(std::string_view line) {
   return cells;
 }
 
-/// Returns the end of place_levels for other words.
+/// Returns the end of kPlaceLevels for other words.
 auto level_named(const std::string& cell) {
   const std::string name = text::lower_case(cell);
-  return std::ranges::find_if(place_levels, [&](model::Level each) { return model::name_of(each) == name; });
+  return std::ranges::find_if(kPlaceLevels, [&](model::Level each) { return model::name_of(each) == name; });
 }
 
 /// Reads "host,region,zone" into the levels of the columns after the first. Returns what is wrong.
 std::string read_header(const Cells& cells, std::vector<std::size_t>& levels, std::vector<PlaceSource>& sources) {
-  const bool has_hosts = level_named(cells.front()) == place_levels.end();
+  const bool has_hosts = level_named(cells.front()) == kPlaceLevels.end();
   for (std::size_t column = 1; column < cells.size(); ++column) {
     const auto level = level_named(cells[column]);
-    if (level == place_levels.end() || std::ranges::find(sources, *level, &PlaceSource::level) != sources.end()) break;
-    levels.push_back(static_cast<std::size_t>(level - place_levels.begin()));
-    sources.push_back({*level, std::string(model::from_place_table)});
+    if (level == kPlaceLevels.end() || std::ranges::find(sources, *level, &PlaceSource::level) != sources.end()) break;
+    levels.push_back(static_cast<std::size_t>(level - kPlaceLevels.begin()));
+    sources.push_back({*level, std::string(model::kFromPlaceTable)});
   }
   std::ranges::sort(sources, {}, &PlaceSource::level);
   if (has_hosts && !levels.empty() && levels.size() + 1 == cells.size()) return {};

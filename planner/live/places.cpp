@@ -18,38 +18,38 @@
 namespace planner::live {
 namespace {
 
-constexpr std::string_view groups[] = {"group", "continent", "geo"};
-constexpr std::string_view regions[] = {"region",
-                                        "topology.kubernetes.io/region",
-                                        "failure-domain.beta.kubernetes.io/region",
-                                        "datacenter",
-                                        "data-center",
-                                        "data_center",
-                                        "dc",
-                                        "location",
-                                        "site"};
-constexpr std::string_view zones[] = {"zone",
-                                      "az",
-                                      "availability-zone",
-                                      "availability_zone",
-                                      "availabilityzone",
-                                      "topology.kubernetes.io/zone",
-                                      "failure-domain.beta.kubernetes.io/zone",
-                                      "failure-domain",
-                                      "failure_domain",
-                                      "fault-domain",
-                                      "fault_domain",
-                                      "datacenter",
-                                      "data-center",
-                                      "data_center",
-                                      "dc",
-                                      "location",
-                                      "site"};
-constexpr std::string_view racks[] = {"rack"};
+constexpr std::string_view kGroups[] = {"group", "continent", "geo"};
+constexpr std::string_view kRegions[] = {"region",
+                                         "topology.kubernetes.io/region",
+                                         "failure-domain.beta.kubernetes.io/region",
+                                         "datacenter",
+                                         "data-center",
+                                         "data_center",
+                                         "dc",
+                                         "location",
+                                         "site"};
+constexpr std::string_view kZones[] = {"zone",
+                                       "az",
+                                       "availability-zone",
+                                       "availability_zone",
+                                       "availabilityzone",
+                                       "topology.kubernetes.io/zone",
+                                       "failure-domain.beta.kubernetes.io/zone",
+                                       "failure-domain",
+                                       "failure_domain",
+                                       "fault-domain",
+                                       "fault_domain",
+                                       "datacenter",
+                                       "data-center",
+                                       "data_center",
+                                       "dc",
+                                       "location",
+                                       "site"};
+constexpr std::string_view kRacks[] = {"rack"};
 
-constexpr std::size_t longest_host_name = 253;  // std::regex needs stack for each character
+constexpr std::size_t kLongestHostName = 253;  // std::regex needs stack for each character
 
-constexpr std::size_t group = 0, region = 1, zone = 2, rack = 3;
+constexpr std::size_t kGroup = 0, region = 1, zone = 2, rack = 3;
 
 bool is_pattern(std::string_view source) { return source.find('{') != std::string_view::npos; }
 
@@ -86,7 +86,7 @@ std::string read_request(const model::PlaceLabels& request, std::vector<PlaceSou
       return fmt::format("--by {}: there is no level {}{}; levels are group, region, zone, rack", by, name,
                          near.empty() ? "" : fmt::format(", did you mean {}?", near));
     }
-    const model::Level level = place_levels[static_cast<std::size_t>(found - std::begin(names))];
+    const model::Level level = kPlaceLevels[static_cast<std::size_t>(found - std::begin(names))];
     if (std::ranges::find(sources, level, &PlaceSource::level) != sources.end())
       return fmt::format("--by {}: {} is given twice", by, name);
     sources.push_back({level, by.substr(equals + 1)});
@@ -121,15 +121,15 @@ std::string filled_in(std::string_view pattern, const std::smatch& match) {
 /// Removes what swarmplan's own labels repeat: a node without a rack has the label rack with the id of its zone.
 void drop_repeated(Location& location) {
   if (location[rack] == location[zone]) location[rack].clear();
-  if (location[group] == location[region]) location[group].clear();
+  if (location[kGroup] == location[region]) location[kGroup].clear();
 }
 
 /// A label `group` may mean anything. It gives places if every region is in one group.
 bool groups_hold_regions(const std::vector<Location>& locations) {
   std::map<std::string_view, std::string_view> group_of;
   return std::ranges::all_of(locations, [&](const Location& location) {
-    if (location[region].empty()) return location[group].empty();
-    return group_of.emplace(location[region], location[group]).first->second == location[group];
+    if (location[region].empty()) return location[kGroup].empty();
+    return group_of.emplace(location[region], location[kGroup]).first->second == location[kGroup];
   });
 }
 
@@ -151,10 +151,10 @@ void drop_below_gaps(Places& places) {
 
 std::span<const std::string_view> common_place_labels(model::Level level) {
   switch (level) {
-    case model::Level::group: return groups;
-    case model::Level::region: return regions;
-    case model::Level::zone: return zones;
-    case model::Level::rack: return racks;
+    case model::Level::group: return kGroups;
+    case model::Level::region: return kRegions;
+    case model::Level::zone: return kZones;
+    case model::Level::rack: return kRacks;
     case model::Level::node: break;
   }
   return {};
@@ -207,7 +207,7 @@ Places find_places(const Dump& dump, const model::PlaceLabels& request) {
     Location& location = places.locations.emplace_back();
     std::smatch match;
     const bool named =
-        hosts && node.hostname.size() <= longest_host_name && std::regex_match(node.hostname, match, *hosts);
+        hosts && node.hostname.size() <= kLongestHostName && std::regex_match(node.hostname, match, *hosts);
     for (const PlaceSource& source : places.sources) {
       std::string& name = location[static_cast<std::size_t>(source.level)];
       if (!is_pattern(source.from))

@@ -12,10 +12,10 @@
 
 namespace planner::live {
 
-constexpr std::array place_levels = {model::Level::group, model::Level::region, model::Level::zone, model::Level::rack};
+constexpr std::array kPlaceLevels = {model::Level::group, model::Level::region, model::Level::zone, model::Level::rack};
 
 /// The names of the places around a node, outermost first; empty for a level that the node lacks.
-using Location = std::array<std::string, place_levels.size()>;
+using Location = std::array<std::string, kPlaceLevels.size()>;
 
 struct PlaceSource {
   model::Level level{};

@@ -137,8 +137,8 @@ DumpedService read_service(const JsonValue& value, const text::TextIndex& index)
   read_placement(task["Placement"], service);
   service.nano_cpus = reserved["NanoCPUs"].number;
   service.memory = reserved["MemoryBytes"].number;
-  if (service.nano_cpus < docker::least_nano_cpus) service.nano_cpus = 0;  // Swarm has no service with less
-  if (service.memory < docker::least_memory) service.memory = 0;
+  if (service.nano_cpus < docker::kLeastNanoCpus) service.nano_cpus = 0;  // Swarm has no service with less
+  if (service.memory < docker::kLeastMemory) service.memory = 0;
   service.generic = read_generic(reserved["GenericResources"]);
   for (const JsonValue& port : spec["EndpointSpec"]["Ports"].items)
     service.ports.push_back({count_in(port["TargetPort"]), count_in(port["PublishedPort"]), port["Protocol"].text,

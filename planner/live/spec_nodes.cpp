@@ -18,9 +18,9 @@ namespace {
 
 using toml_text::toml_quote;
 
-constexpr std::int64_t mebibyte = std::int64_t{1} << 20;
-constexpr model::Role roles[] = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
-constexpr std::size_t addresses_on_line = 6;
+constexpr std::int64_t kMebibyte = std::int64_t{1} << 20;
+constexpr model::Role kRoles[] = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
+constexpr std::size_t kAddressesOnLine = 6;
 
 std::string_view key_of(model::Role role) {
   return role == model::Role::manager ? "managers" : role == model::Role::worker ? "workers" : "loadbalancer";
@@ -69,10 +69,10 @@ std::optional<Counted> read_number(const std::string& name) {
 std::string list_of(const std::vector<std::string>& quoted) {
   std::string list = "[";
   for (std::size_t i = 0; i < quoted.size(); ++i) {
-    if (quoted.size() > addresses_on_line && i % addresses_on_line == 0) list += '\n';
+    if (quoted.size() > kAddressesOnLine && i % kAddressesOnLine == 0) list += '\n';
     list += quoted[i] + ", ";
   }
-  return list + (quoted.size() > addresses_on_line ? "\n]" : "]");
+  return list + (quoted.size() > kAddressesOnLine ? "\n]" : "]");
 }
 
 }  // namespace
@@ -121,8 +121,8 @@ NodeWriter::NodeWriter(const model::Topology& running, std::set<std::string, std
 Entries NodeWriter::facts_of(const model::Pool& pool) const {
   Entries facts;
   if (pool.cpus && *pool.cpus > 0) facts.emplace_back("cpus", fmt::format("{}", *pool.cpus));
-  if (pool.memory && *pool.memory >= mebibyte)
-    facts.emplace_back("memory", toml_quote(size_text(*pool.memory / mebibyte * mebibyte)));
+  if (pool.memory && *pool.memory >= kMebibyte)
+    facts.emplace_back("memory", toml_quote(size_text(*pool.memory / kMebibyte * kMebibyte)));
   if (layout::kArchitecture.accepts(pool.arch)) facts.emplace_back("arch", toml_quote(pool.arch));
   if (pool.os == "windows") facts.emplace_back("os", toml_quote(pool.os));
   if (!pool.generic.empty()) {
@@ -234,7 +234,7 @@ std::string NodeWriter::nodes_in(const SpecPlace& place, const model::Labels& in
   }
   std::string text;
   std::set<model::NodeIndex> in_pools;
-  for (const model::Role role : roles) {
+  for (const model::Role role : kRoles) {
     std::vector<std::string> pools;
     for (const auto& [names, nodes] : counted[role]) {
       if (nodes.size() < 2 || nodes.rbegin()->first != static_cast<int>(nodes.size())) continue;

@@ -11,7 +11,7 @@
 namespace planner::live {
 namespace {
 
-constexpr std::size_t longest_name = 32;
+constexpr std::size_t kLongestName = 32;
 
 /// One level of the way to a node.
 struct Step {
@@ -34,7 +34,7 @@ std::string fitting(std::string_view name, std::string_view around) {
     if (result.empty() && !plain) continue;
     result += plain || c == '_' || c == '-' ? c : '-';
   }
-  if (result.size() > longest_name) result.resize(longest_name);
+  if (result.size() > kLongestName) result.resize(kLongestName);
   return result.empty() ? "place" : result;
 }
 
@@ -63,7 +63,7 @@ class PlaceNames {
   std::vector<Step> way_to(model::PlaceIndex place) const {
     const bool unplaced = running_.places[place].level == model::Level::node && has_places_;
     std::vector<Step> way;
-    for (const model::Level level : place_levels) {
+    for (const model::Level level : kPlaceLevels) {
       const std::optional<model::PlaceIndex> found = model::ancestor(running_, place, level);
       if (found)
         way.push_back({level, found, running_.places[*found].name});
@@ -105,7 +105,7 @@ class PlaceNames {
          is_field(keys, name) || layout::is_role_key(name) || !taken_.insert(text::lower_case(prefix + name)).second;
          ++next) {
       const std::string end = "-" + std::to_string(next);
-      name = wanted.substr(0, longest_name - end.size()) + end;
+      name = wanted.substr(0, kLongestName - end.size()) + end;
     }
     return {name, prefix + name, step.level, step.place, {}, {}};
   }

@@ -15,6 +15,6 @@ struct PlaceLabels {
 };
 
 /// Stands for a label where places come from such a table.
-inline constexpr std::string_view from_place_table = "{table}";
+inline constexpr std::string_view kFromPlaceTable = "{table}";
 
 }  // namespace planner::model

@@ -23,6 +23,6 @@ struct DriftAnswer {
 
 /// `format`: text, json, sh. `columns`: of the text.
 DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
-                       const model::InputFiles& inputs = {}, int columns = text::page_width);
+                       const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

@@ -13,10 +13,10 @@ Explained explain_by_name(std::string_view rule, std::string_view format, std::o
   const bool markdown = format == "markdown";
   if (rule.empty()) return {true, markdown ? rules::rules_page() : rules::list_rules(columns)};
   if (rule == "engines")
-    return {true, markdown ? rules::engines_page() : rules::list_engine_facts(columns.value_or(text::page_width))};
+    return {true, markdown ? rules::engines_page() : rules::list_engine_facts(columns.value_or(text::kPageWidth))};
   if (const rules::Rule* known = rules::find_rule(rule); known != nullptr && markdown)
     return {true, rules::rule_section(*known)};
-  if (std::optional<std::string> text = rules::explain(rule, columns.value_or(text::page_width)))
+  if (std::optional<std::string> text = rules::explain(rule, columns.value_or(text::kPageWidth)))
     return {true, std::move(*text)};
   const std::string_view near = rules::nearest_rule(rule);
   return {false,

@@ -10,10 +10,10 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr std::string_view blanks = " \t\r\n";
+constexpr std::string_view kBlanks = " \t\r\n";
 
 std::string_view without_blanks_in_front(std::string_view text) {
-  return text.substr(std::min(text.find_first_not_of(blanks), text.size()));
+  return text.substr(std::min(text.find_first_not_of(kBlanks), text.size()));
 }
 
 bool is_json(std::string_view text) {
@@ -40,9 +40,9 @@ bool is_yaml(std::string_view line) {
   if (line.starts_with('%') || line.starts_with("---") || line.starts_with("? ") || line.starts_with('{')) return true;
   const std::size_t colon = line.find(':');
   const bool ends_key = colon != std::string_view::npos &&
-                        (colon + 1 == line.size() || blanks.find(line[colon + 1]) != std::string_view::npos);
+                        (colon + 1 == line.size() || kBlanks.find(line[colon + 1]) != std::string_view::npos);
   std::string_view key = line.substr(0, colon);
-  while (!key.empty() && blanks.find(key.back()) != std::string_view::npos) key.remove_suffix(1);
+  while (!key.empty() && kBlanks.find(key.back()) != std::string_view::npos) key.remove_suffix(1);
   return ends_key && key.find_first_of("=[ \t") == std::string_view::npos;
 }
 

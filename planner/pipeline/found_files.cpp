@@ -11,7 +11,7 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr std::array<std::string_view, 5> sections{"services", "networks", "volumes", "secrets", "configs"};
+constexpr std::array<std::string_view, 5> kSections{"services", "networks", "volumes", "secrets", "configs"};
 
 std::string_view base_name(std::string_view path) { return path.substr(path.rfind('/') + 1); }
 
@@ -51,7 +51,7 @@ bool may_hold_services(std::string_view text) {
   return any_line(text, [](std::string_view line) {
     const std::size_t begin = line.find_first_not_of("\xEF\xBB\xBF{\"'");
     if (begin == std::string_view::npos) return false;
-    return std::ranges::any_of(sections, [&](std::string_view key) { return line.substr(begin).starts_with(key); });
+    return std::ranges::any_of(kSections, [&](std::string_view key) { return line.substr(begin).starts_with(key); });
   });
 }
 
@@ -69,7 +69,7 @@ std::string why_other(const stackfile::StackFile& file) {
     return std::ranges::any_of(services->value.entries, is_container) ? "" : "its services are no containers";
   const auto known = [](const yaml::YamlField& entry) {
     return entry.key == "version" || entry.key == "name" || entry.key.starts_with("x-") ||
-           std::ranges::find(sections, entry.key) != sections.end();
+           std::ranges::find(kSections, entry.key) != kSections.end();
   };
   return !file.root.entries.empty() && std::ranges::all_of(file.root.entries, known) ? "" : "has no services";
 }

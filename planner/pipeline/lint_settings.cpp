@@ -15,8 +15,8 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr std::string_view everything = "all";
-constexpr std::string_view advice = "practice";
+constexpr std::string_view kEverything = "all";
+constexpr std::string_view kAdvice = "practice";
 
 std::optional<text::Severity> severity_of(std::string_view word) {
   for (const text::Severity severity : {text::Severity::error, text::Severity::warning, text::Severity::info})
@@ -57,7 +57,7 @@ struct SettingsReader {
 
 /// How narrow a name is for a rule: its own, its group, all; 0 if it is another's.
 int closeness(std::string_view name, const rules::Rule& rule) {
-  return name == rule.name ? 3 : name == rules::group_of(rule).name ? 2 : name == everything ? 1 : 0;
+  return name == rule.name ? 3 : name == rules::group_of(rule).name ? 2 : name == kEverything ? 1 : 0;
 }
 
 int closest(const std::vector<std::string>& names, const rules::Rule& rule) {
@@ -112,7 +112,7 @@ std::vector<const RuleChoice*> choices_for(std::span<const RuleChoice> choices, 
 bool is_on(const std::vector<const RuleChoice*>& choices, const rules::Rule& rule) {
   for (const RuleChoice* choice : choices)
     if (const std::optional<bool> said = is_on(*choice, rule)) return *said;
-  return rules::group_of(rule).name != advice;
+  return rules::group_of(rule).name != kAdvice;
 }
 
 std::optional<text::Severity> severity_in(const std::vector<const RuleChoice*>& choices, const rules::Rule& rule) {
@@ -149,7 +149,7 @@ bool applies(std::span<const RuleChoice> choices, std::string_view rule, std::st
 }
 
 std::string wrong_rule(std::string_view name) {
-  std::vector<std::string_view> names{everything};
+  std::vector<std::string_view> names{kEverything};
   for (const rules::RuleGroup& group : rules::rule_groups()) names.push_back(group.name);
   for (const rules::Rule* rule : rules::all_rules()) names.push_back(rule->name);
   if (std::ranges::find(names, name) != names.end()) return {};
@@ -161,7 +161,7 @@ std::string wrong_rule(std::string_view name) {
 }
 
 bool asks_for_practice(std::span<const RuleChoice> choices) {
-  const auto group = std::ranges::find(rules::rule_groups(), advice, &rules::RuleGroup::name);
+  const auto group = std::ranges::find(rules::rule_groups(), kAdvice, &rules::RuleGroup::name);
   return std::ranges::any_of(group->rules, [&](const rules::Rule* rule) {
     return std::ranges::any_of(choices, [&](const RuleChoice& choice) { return is_on(choice, *rule).value_or(false); });
   });

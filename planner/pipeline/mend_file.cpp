@@ -122,7 +122,7 @@ std::vector<Proposal> propose(const std::string& text, std::string_view file, st
 Mended mend_file(std::string_view text, std::string_view file, std::span<const text::Finding> findings,
                  const MendOptions& options) {
   Mended mended{std::string(text)};
-  const std::string_view mark = text.starts_with(text::byte_order_mark) ? text::byte_order_mark : std::string_view();
+  const std::string_view mark = text.starts_with(text::kByteOrderMark) ? text::kByteOrderMark : std::string_view();
   std::string whole(text.substr(mark.size()));
   const std::string last_break = whole.ends_with('\n') ? "" : whole.find("\r\n") != std::string::npos ? "\r\n" : "\n";
   whole += last_break;

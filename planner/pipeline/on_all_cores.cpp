@@ -10,7 +10,7 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr std::size_t least_a_thread = 8;  // for fewer parts a thread costs more than it saves
+constexpr std::size_t kLeastAThread = 8;  // for fewer parts a thread costs more than it saves
 
 }  // namespace
 
@@ -30,7 +30,7 @@ void on_all_cores(std::size_t count, const std::function<void(std::size_t number
   std::vector<std::thread> threads;
   threads.reserve(cores);
   try {
-    while (threads.size() + 1 < std::min(cores, count / least_a_thread)) threads.emplace_back(take_parts);
+    while (threads.size() + 1 < std::min(cores, count / kLeastAThread)) threads.emplace_back(take_parts);
   } catch (const std::system_error&) {  // no more threads: those that run do the work
   }
   take_parts();

@@ -56,7 +56,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   report::Report& report = *assessed.report;
   report.columns = columns;
   Planned planned{true, {}, report.findings, emit::emit_report_text(report), {}};
-  report.columns = text::page_width;
+  report.columns = text::kPageWidth;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;

@@ -22,7 +22,7 @@ struct Planned {
 
 /// `columns`: of the summary; the files have 80.
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
-             int columns = text::page_width);
+             int columns = text::kPageWidth);
 
 /// Whether plans have a file of this name.
 bool is_plan_file(std::string_view name);
@@ -42,6 +42,6 @@ struct Printed {
 /// `within`: the largest cut sets to list. `columns`: the width of a text report.
 Printed print(std::string_view text, std::string_view file, std::string_view emitter,
               const model::InputFiles& inputs = {}, std::optional<int> within = std::nullopt,
-              int columns = text::page_width);
+              int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

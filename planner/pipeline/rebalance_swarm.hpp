@@ -17,6 +17,6 @@ struct RebalanceAnswer {
 
 /// `format`: text, sh. `columns`: of the text.
 RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::string_view format,
-                          const model::InputFiles& inputs = {}, int columns = text::page_width);
+                          const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

@@ -50,6 +50,6 @@ std::size_t wrong_predictions(const drills::RehearsalPlan& plan, const drills::R
 
 /// `format`: text, json, junit.
 std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen,
-                            std::string_view format, int columns = text::page_width);
+                            std::string_view format, int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

@@ -22,6 +22,6 @@ PlannedNetworkRehearsal plan_network_rehearsal(std::string_view text, std::strin
 
 /// `format`: text, json, junit.
 std::string print_network_rehearsal(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen,
-                                    std::string_view format, int columns = text::page_width);
+                                    std::string_view format, int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

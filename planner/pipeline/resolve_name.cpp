@@ -19,7 +19,7 @@
 namespace planner::pipeline {
 namespace {
 
-constexpr std::string_view no_such_country =
+constexpr std::string_view kNoSuchCountry =
     "no such country: use the two letters of ISO 3166 (FR), degrees (48.9,2.3), or an address with --database";
 
 struct Client {
@@ -72,7 +72,7 @@ Client client_of(const model::Cluster& cluster, const AskedFrom& asked) {
     std::string_view lon = from.substr(comma + 1);
     while (lon.starts_with(' ')) lon.remove_prefix(1);
     const std::optional<double> north = number(from.substr(0, comma), 90), east = number(lon, 180);
-    if (!north || !east) return {.name = "", .error = std::string(no_such_country)};
+    if (!north || !east) return {.name = "", .error = std::string(kNoSuchCountry)};
     const model::Coordinates point{*north, *east};
     return {.name = std::string(from), .points = {point}, .country = country_near(point), .guessed = true};
   }
@@ -80,7 +80,7 @@ Client client_of(const model::Cluster& cluster, const AskedFrom& asked) {
   for (const char c : from) code += static_cast<char>(c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c);
   std::vector<model::Coordinates> points = catalogue::points_of(code);
   const bool known = !points.empty();
-  return {code, std::move(points), code, known ? "" : std::string(no_such_country)};
+  return {code, std::move(points), code, known ? "" : std::string(kNoSuchCountry)};
 }
 
 }  // namespace

@@ -90,7 +90,7 @@ void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& st
   if (model)
     needs.emplace(cluster, *model, failure::without_tasks(failure::read_failure(cluster.topology, {}).failure));
   simulated.maintenance =
-      failure::largest_stop(cluster, failure, level, failure::maintenance_steps, besides ? &*besides : nullptr);
+      failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, besides ? &*besides : nullptr);
   if (model) simulated.maintenance->risks = failure::stop_risks(stack, *model);
   const failure::FailureQuestion& asked = simulated.simulation.asked;
   if (!asked.fail.empty() || !asked.drain.empty()) {

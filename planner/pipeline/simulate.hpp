@@ -30,6 +30,6 @@ struct WhatIfAnswer {
 
 /// `format`: text, json, markdown. `columns`: of the text.
 WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf& question, std::string_view format,
-                      const model::InputFiles& inputs = {}, int columns = text::page_width);
+                      const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
 
 }  // namespace planner::pipeline

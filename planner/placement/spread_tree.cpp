@@ -22,10 +22,10 @@ namespace planner::placement {
 namespace {
 
 constexpr int kMostFailures = 5;  // within five minutes; such a node comes last
-constexpr int no_bar = std::numeric_limits<int>::max();
-constexpr int no_leaf = -1;
+constexpr int kNoBar = std::numeric_limits<int>::max();
+constexpr int kNoLeaf = -1;
 constexpr std::size_t kManyNodes = 500;  // with fewer, ending a pass early saves less than it costs
-constexpr BranchIndex root;
+constexpr BranchIndex kRoot;
 
 bool tied(const State& state, ServiceIndex service, NodeIndex a, NodeIndex b) {
   return !node_less(state, service, a, b) && !node_less(state, service, b, a);
@@ -39,24 +39,24 @@ void make_branches(const View& view, BranchIndex leaf, IndexedVector<BranchIndex
     missing.push_back(branch);
   }
   for (auto branch = missing.rbegin(); branch != missing.rend(); ++branch)
-    if (*branch != root) tree.children[view.branches[*branch].parent].push_back(*branch);
+    if (*branch != kRoot) tree.children[view.branches[*branch].parent].push_back(*branch);
 }
 
 void count_tasks(const State& state, ServiceIndex service, const View& view, IndexedVector<BranchIndex, int>& tasks) {
   state.services[service].on_node.for_each([&](NodeIndex node, int own) {
-    tasks[root] += own;
-    for (BranchIndex branch = view.leaf[node]; branch != root; branch = view.branches[branch].parent)
+    tasks[kRoot] += own;
+    for (BranchIndex branch = view.leaf[node]; branch != kRoot; branch = view.branches[branch].parent)
       tasks[branch] += own;
   });
 }
 
-/// By branch; `no_bar` for a leaf without a node that may get tasks.
+/// By branch; `kNoBar` for a leaf without a node that may get tasks.
 IndexedVector<BranchIndex, int> fewest_tasks(const State& state, const View& view) {
-  IndexedVector<BranchIndex, int> fewest(view.branches.size(), no_leaf);
+  IndexedVector<BranchIndex, int> fewest(view.branches.size(), kNoLeaf);
   for (const NodeIndex node : state.nodes.indices()) {
     const NodeState& now = state.nodes[node];
     int& least = fewest[view.leaf[node]];
-    if (least == no_leaf) least = no_bar;
+    if (least == kNoLeaf) least = kNoBar;
     if (now.total < least && now.status == Status::ready && now.availability == Availability::active &&
         view.constraint[node] && view.platform[node])
       least = now.total;
@@ -71,16 +71,16 @@ class OpenLeaves {
   OpenLeaves(const State& state, const View& view) {
     const auto known = state.fewest_tasks.find(&view);
     if (known == state.fewest_tasks.end() ||
-        std::ranges::all_of(known->second, [](int least) { return least == no_leaf || least == no_bar; }))
+        std::ranges::all_of(known->second, [](int least) { return least == kNoLeaf || least == kNoBar; }))
       return;
     fewest_ = known->second;
-    open_ = std::ranges::count_if(fewest_, [](int least) { return least != no_leaf; });
+    open_ = std::ranges::count_if(fewest_, [](int least) { return least != kNoLeaf; });
   }
 
   /// Returns true if this was the last one.
   bool close_at(BranchIndex leaf, int bar) {
     if (open_ == 0 || bar > fewest_[leaf]) return false;
-    fewest_[leaf] = no_leaf;
+    fewest_[leaf] = kNoLeaf;
     return --open_ == 0;
   }
 
@@ -156,7 +156,7 @@ bool NodeHeap::offer(State& state, ServiceIndex service, NodeIndex node, std::si
 int NodeHeap::bar(const State& state, ServiceIndex service, std::size_t most) const {
   const ServiceState& own = state.services[service];
   const bool known = state.chose && own.failed.empty() && nodes_.size() == most && own.on_node[nodes_.front()] == 0;
-  return known ? state.nodes[nodes_.front()].total : no_bar;
+  return known ? state.nodes[nodes_.front()].total : kNoBar;
 }
 
 std::vector<NodeIndex>& NodeHeap::ordered(State& state, ServiceIndex service, Filters& filters) {
@@ -186,7 +186,7 @@ SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filt
   SpreadTree tree(branches);
   count_tasks(state, service, view, tree.tasks);
   IndexedVector<BranchIndex, bool> made(branches, false);
-  std::vector<int> bars(branches, no_bar);  // by branch
+  std::vector<int> bars(branches, kNoBar);  // by branch
   OpenLeaves open(state, view);
   // Plain pointers, because most nodes cost no more than this one comparison.
   const auto look_at = [&, leaves = view.leaf.values().data(), states = state.nodes.values().data(),

@@ -28,7 +28,7 @@
 namespace planner::quorum {
 namespace {
 
-constexpr int most_recommended = 7;  // https://docs.docker.com/engine/swarm/admin_guide/
+constexpr int kMostRecommended = 7;  // https://docs.docker.com/engine/swarm/admin_guide/
 
 struct Holding {
   std::string id;
@@ -91,7 +91,7 @@ void mend_impossible(Cure& cure, std::span<const Holding> holdings, int managers
     cure.add_in_third = std::abs(count_of(holdings[0]) - count_of(holdings[1])) + 1;
     below = managers + cure.add_in_third;
   }
-  const int fewer = std::min(most_recommended, made_odd(below - 1));
+  const int fewer = std::min(kMostRecommended, made_odd(below - 1));
   if (fewer >= 3) cure.fewer = over_three(holdings, fewer);
 }
 

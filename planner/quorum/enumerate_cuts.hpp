@@ -17,7 +17,7 @@
 
 namespace planner::quorum {
 
-constexpr std::size_t most_enumerated_domains = 64;
+constexpr std::size_t kMostEnumeratedDomains = 64;
 
 /// Calls `visit(mask)` for every minimal cut set of at most `most` domains, with one bit per domain. `weights` are the
 /// managers of each domain, heaviest first, each at least 1, at most 64 domains. Returns false if it stops after

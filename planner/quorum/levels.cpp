@@ -14,7 +14,7 @@
 namespace planner::quorum {
 namespace {
 
-constexpr int most_rows = 64;
+constexpr int kMostRows = 64;
 
 CutSets cut_sets(std::optional<int> smallest, Count count, Listing listing) {
   if (listing.complete) count = {std::to_string(listing.sets.size()), true};
@@ -44,7 +44,7 @@ std::vector<int> weights_of(std::span<const Domain> domains) {
 std::vector<int> rows_up_to(int last) {
   std::vector<int> rows;
   for (int k = 1; k <= last; ++k)
-    if (last <= most_rows || k <= most_rows - 2 || k > last - 2) rows.push_back(k);
+    if (last <= kMostRows || k <= kMostRows - 2 || k > last - 2) rows.push_back(k);
   return rows;
 }
 
@@ -130,7 +130,7 @@ CutSets enumerate_within(const LevelDomains& level, Voters voters, const Limits&
 LevelQuorum judge_level(const LevelDomains& level, Voters voters, const Limits& limits, std::optional<int> within) {
   if (within) {
     LevelQuorum result = judge_level(level, voters, limits);
-    result.cut_sets = level.disjoint && level.domains.size() <= most_enumerated_domains
+    result.cut_sets = level.disjoint && level.domains.size() <= kMostEnumeratedDomains
                           ? enumerate_within(level, voters, limits, *within)
                           : search_within(level.domains, voters, Alike::counted_each, limits, *within);
     return result;

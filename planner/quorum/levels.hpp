@@ -15,14 +15,15 @@ namespace planner::quorum {
 
 /// Limits in steps. The header of each algorithm defines its step.
 struct Limits {
-  std::int64_t counting = counting_steps;
-  std::int64_t listing = listing_steps;
-  std::int64_t overlap = overlap_steps;
-  std::int64_t loss = loss_steps;
+  std::int64_t counting = kCountingSteps;
+  std::int64_t listing = kListingSteps;
+  std::int64_t overlap = kOverlapSteps;
+  std::int64_t loss = kLossSteps;
   std::int64_t enumeration = 20'000'000;  // sets; about a fifth of a second
 };
 
-/// `voters`: the domains hold those that are up; at least a majority. `within` limits the size of the cut sets. The other results do not depend on it.
+/// `voters`: the domains hold those that are up; at least a majority. `within` limits the size of the cut sets. The
+/// other results do not depend on it.
 LevelQuorum judge_level(const LevelDomains& level, Voters voters, const Limits& limits = {},
                         std::optional<int> within = std::nullopt);
 

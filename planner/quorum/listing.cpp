@@ -158,7 +158,7 @@ Branch grow(Walk& walk, const Choice& choice) {
 bool is_full(const Listing& listing) {
   std::size_t ids = 0;
   for (const auto& set : listing.sets) ids += set.size();
-  return listing.sets.size() >= listed_sets || ids >= listed_ids;
+  return listing.sets.size() >= kListedSets || ids >= kListedIds;
 }
 
 Listing list_cuts(const std::vector<NestedDomain>& domains, int fatal, std::int64_t steps, std::optional<int> within) {

@@ -8,12 +8,12 @@
 
 namespace planner::quorum {
 
-constexpr std::size_t listed_sets = 100;
+constexpr std::size_t kListedSets = 100;
 /// The list ends when its sets contain this many ids together (cuts of hundreds of nodes). The first set is always
 /// listed.
-constexpr std::size_t listed_ids = 10'000;
+constexpr std::size_t kListedIds = 10'000;
 /// One step looks at one domain.
-constexpr std::int64_t listing_steps = 8'000'000;
+constexpr std::int64_t kListingSteps = 8'000'000;
 
 /// The beginning of the full list, sorted by size and then by ids.
 struct Listing {
@@ -24,7 +24,7 @@ struct Listing {
 bool is_full(const Listing& listing);
 
 /// `domains` must be sorted by id, as returned by nest and side_by_side. `within` limits the size of the sets.
-Listing list_cuts(const std::vector<NestedDomain>& domains, int fatal, std::int64_t steps = listing_steps,
+Listing list_cuts(const std::vector<NestedDomain>& domains, int fatal, std::int64_t steps = kListingSteps,
                   std::optional<int> within = std::nullopt);
 
 }  // namespace planner::quorum

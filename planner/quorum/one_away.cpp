@@ -17,7 +17,7 @@
 namespace planner::quorum {
 namespace {
 
-constexpr std::size_t places_tried = 256;
+constexpr std::size_t kPlacesTried = 256;
 
 /// True if every level survives as many losses without this manager.
 bool spared(const model::Cluster& cluster, const Quorum& quorum, const std::vector<Domain>& domains, int manager) {
@@ -51,7 +51,7 @@ OneAway find_one_away(const model::Cluster& cluster, const Quorum& quorum) {
   if (quorum.managers % 2 != 0 || quorum.up < quorum.managers) return result;
   const std::vector<Domain> domains = domains_of(topology, managers);
   std::size_t tried = 0;
-  for (std::size_t i = 0; i < managers.size() && tried < places_tried; ++i) {
+  for (std::size_t i = 0; i < managers.size() && tried < kPlacesTried; ++i) {
     const model::PlaceIndex place = model::place_of(topology, managers[i]);
     if (i > 0 && place == model::place_of(topology, managers[i - 1])) continue;
     ++tried;

@@ -10,7 +10,7 @@
 namespace planner::quorum {
 
 /// One step looks at 64 managers of one domain. This limit takes about a third of a second and at most 50 MB.
-constexpr std::int64_t overlap_steps = 8'000'000;
+constexpr std::int64_t kOverlapSteps = 8'000'000;
 
 enum class Alike { counted_once, counted_each };  // how to count sets that fail the same managers
 
@@ -26,6 +26,6 @@ struct CutSearch {
 /// `domains` must be sorted by id. `within` limits the size of the sets. If the steps run out before the first set, a
 /// greedy search finds one that may not be the smallest.
 CutSearch search_cuts(std::span<const Domain> domains, int managers, int fatal, Alike alike,
-                      std::int64_t steps = overlap_steps, std::optional<int> within = std::nullopt);
+                      std::int64_t steps = kOverlapSteps, std::optional<int> within = std::nullopt);
 
 }  // namespace planner::quorum

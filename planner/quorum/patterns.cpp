@@ -18,8 +18,8 @@
 namespace planner::quorum {
 namespace {
 
-constexpr std::size_t kinds_at_most = 12;
-constexpr int looks_at_most = 100'000;
+constexpr std::size_t kKindsAtMost = 12;
+constexpr int kLooksAtMost = 100'000;
 
 struct Kind {
   int weight = 0;
@@ -29,7 +29,7 @@ struct Kind {
 struct PatternSearch {
   std::vector<Kind> kinds;  // the heaviest first
   int fatal;
-  int looks = looks_at_most;
+  int looks = kLooksAtMost;
   std::vector<int> chosen;
   std::vector<std::vector<int>> found = {};
 
@@ -38,7 +38,7 @@ struct PatternSearch {
 
 /// Returns false if there are too many patterns.
 bool PatternSearch::grow(std::size_t kind, int lost) {
-  if (--looks < 0 || found.size() > patterns_at_most) return false;
+  if (--looks < 0 || found.size() > kPatternsAtMost) return false;
   if (kind == kinds.size()) return true;
   const int weight = kinds[kind].weight;
   for (int count = 0; count <= static_cast<int>(kinds[kind].ids.size()); ++count) {
@@ -69,11 +69,11 @@ int size_of(const std::vector<int>& chosen) { return std::accumulate(chosen.begi
 std::vector<CutPattern> find_patterns(std::span<const Domain> domains, int fatal) {
   std::map<int, std::vector<std::string>, std::greater<>> by_weight;
   for (const Domain& domain : domains) by_weight[domain.weight()].emplace_back(domain.id);
-  if (by_weight.size() > kinds_at_most) return {};
-  PatternSearch search{{}, fatal, looks_at_most, {}};
+  if (by_weight.size() > kKindsAtMost) return {};
+  PatternSearch search{{}, fatal, kLooksAtMost, {}};
   for (auto& [weight, ids] : by_weight) search.kinds.push_back({weight, std::move(ids)});
   search.chosen.assign(search.kinds.size(), 0);
-  if (!search.grow(0, 0) || search.found.size() > patterns_at_most) return {};
+  if (!search.grow(0, 0) || search.found.size() > kPatternsAtMost) return {};
   std::ranges::stable_sort(search.found, [](const std::vector<int>& a, const std::vector<int>& b) {
     return size_of(a) != size_of(b) ? size_of(a) < size_of(b) : a > b;
   });

@@ -9,7 +9,7 @@
 
 namespace planner::quorum {
 
-constexpr std::size_t patterns_at_most = 100;
+constexpr std::size_t kPatternsAtMost = 100;
 
 /// Returns the patterns of disjoint domains; domains with equally many managers are interchangeable. Patterns with the
 /// fewest domains come first, then those with the heaviest. Empty if there are too many weights or patterns.

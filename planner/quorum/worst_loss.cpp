@@ -33,7 +33,7 @@ struct Selection {
 };
 
 // Deeper searches would not end and would overflow the stack.
-constexpr int deepest_search = 2000;
+constexpr int kDeepestSearch = 2000;
 
 using Picked = std::vector<std::pair<std::size_t, const Domain*>>;
 
@@ -147,7 +147,7 @@ std::vector<Selection> in_order_of_search(std::span<const AnyOf> choices) {
 bool too_deep(const LossSearch& search) {
   std::int64_t depth = 0;
   for (const Selection& level : search.levels) depth += level.searched ? level.count : 0;
-  return depth > deepest_search;
+  return depth > kDeepestSearch;
 }
 
 void grow_mild(LossSearch& search, const Selection& level, std::size_t from, int left) {
@@ -196,7 +196,7 @@ MildestLoss mildest_loss(const LevelDomains& level, int count, int managers, std
   for (const Domain& domain : level.domains) lightest_first.domains.push_back(&domain);
   std::ranges::stable_sort(lightest_first.domains, {}, &Domain::weight);
   const bool all = with_managers >= static_cast<int>(level.domains.size());
-  if (!all && with_managers <= deepest_search) {
+  if (!all && with_managers <= kDeepestSearch) {
     grow_mild(search, lightest_first, 0, with_managers);
     return {search.best, search.steps >= 0};
   }

@@ -10,7 +10,7 @@
 namespace planner::quorum {
 
 /// One step looks at one manager of one domain.
-constexpr std::int64_t loss_steps = 8'000'000;
+constexpr std::int64_t kLossSteps = 8'000'000;
 
 /// Any `count` domains of one level, or all if there are fewer.
 struct AnyOf {
@@ -27,7 +27,7 @@ struct WorstLoss {
 /// Returns the loss of `count` domains of each level and `nodes` further nodes that takes most managers. Overlapping
 /// managers count once, so nested domains never make a loss worse. `node_ids` are the managers' ids.
 WorstLoss worst_loss(std::span<const AnyOf> choices, int nodes, std::span<const std::string_view> node_ids,
-                     std::int64_t steps = loss_steps);
+                     std::int64_t steps = kLossSteps);
 
 struct MildestLoss {
   int lost = 0;
@@ -36,6 +36,6 @@ struct MildestLoss {
 
 /// Returns the loss of exactly `count` domains of a level that takes fewest managers. Includes domains without
 /// managers.
-MildestLoss mildest_loss(const LevelDomains& level, int count, int managers, std::int64_t steps = loss_steps);
+MildestLoss mildest_loss(const LevelDomains& level, int count, int managers, std::int64_t steps = kLossSteps);
 
 }  // namespace planner::quorum

@@ -11,8 +11,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t places_at_once = 8;
-constexpr std::size_t moves_at_once = 3;
+constexpr std::size_t kPlacesAtOnce = 8;
+constexpr std::size_t kMovesAtOnce = 3;
 
 using Spread = std::vector<std::pair<std::string, int>>;
 
@@ -27,7 +27,7 @@ std::string places(const Spread& spread, std::string_view level) {
   std::vector<std::string> parts;
   for (const auto& [id, managers] : spread)
     if (managers > 0) parts.push_back(fmt::format("{} {}", id.empty() ? fmt::format("a new {}", level) : id, managers));
-  return text::folded(parts, places_at_once);
+  return text::folded(parts, kPlacesAtOnce);
 }
 
 int heaviest(const Outlook& outlook, const std::string& level) {
@@ -74,7 +74,7 @@ std::string moves(const quorum::Cure& cure) {
     }
   }
   if (parts.empty()) return "";
-  const std::size_t more = parts.size() > moves_at_once ? parts.size() - moves_at_once : 0;
+  const std::size_t more = parts.size() > kMovesAtOnce ? parts.size() - kMovesAtOnce : 0;
   parts.resize(parts.size() - more);
   std::string text = fmt::format("{}", fmt::join(parts, "; "));
   if (more > 0) text += fmt::format("; and {} more", text::counted(static_cast<int>(more), "move"));

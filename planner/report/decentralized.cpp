@@ -12,8 +12,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t domains_named = 4;
-constexpr std::size_t zones_at_once = 6;
+constexpr std::size_t kDomainsNamed = 4;
+constexpr std::size_t kZonesAtOnce = 6;
 
 struct LevelLosses {
   std::string level;
@@ -60,7 +60,7 @@ Table loss_table(const model::Topology& topology, const std::vector<LevelLosses>
   const LevelLosses& outer = outermost(levels);
   const auto add = [&](const LevelLosses& level) {
     const bool declared = !topology.domains[level.losses.front()->domain].place;
-    if (level.losses.size() > domains_named || !(declared || &level == &outer)) {
+    if (level.losses.size() > kDomainsNamed || !(declared || &level == &outer)) {
       if (level.losses.size() > 1) table.rows.push_back(row("any 1 " + level.level, level.losses, all));
       return;
     }
@@ -90,7 +90,7 @@ Paragraph heaviest_loss(const model::Topology& topology, const std::vector<Level
   std::vector<std::string> ids;
   for (const failure::DomainLoss* loss : level.losses)
     if (alike(*loss, worst)) ids.push_back(topology.domains[loss->domain].id);
-  const std::string who = ids.size() <= domains_named
+  const std::string who = ids.size() <= kDomainsNamed
                               ? text::join(ids, " or ")
                               : fmt::format("any of {} {}", ids.size(), text::plural(level.level));
   return {fmt::format("Losing {} leaves {} of {} load balancers and {} of {} service hosts.", who,
@@ -103,7 +103,7 @@ std::string zones(const model::Topology& topology, const std::vector<failure::Zo
   if (some.size() == all && all > 1) return fmt::format("Each of the {} zones with service hosts", all);
   std::vector<std::string> ids;
   for (const failure::ZoneEntry& entry : some) ids.push_back(topology.places[entry.zone].id);
-  return text::folded(ids, zones_at_once);
+  return text::folded(ids, kZonesAtOnce);
 }
 
 /// "10 service hosts there keep"

@@ -9,7 +9,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t edges_named = 3;
+constexpr std::size_t kEdgesNamed = 3;
 
 bool is_group(const edges::EdgeLoss& loss) { return loss.level == model::name_of(model::Level::group); }
 
@@ -46,10 +46,10 @@ std::string EdgeWords::ways() const {
                        all == 1 ? id(edges.edges.front().edge) + " has" : fmt::format("All {} have", all),
                        text::number_word(fewest));
   std::string text;
-  if (!none.empty()) text = fmt::format("NO HOME SERVES {}. ", text::folded(none, edges_named));
+  if (!none.empty()) text = fmt::format("NO HOME SERVES {}. ", text::folded(none, kEdgesNamed));
   if (!one.empty())
     text += fmt::format("{} of {} {} only one way home: {}.", one.size(), all, one.size() == 1 ? "has" : "have",
-                        text::folded(one, edges_named));
+                        text::folded(one, kEdgesNamed));
   return text;
 }
 
@@ -80,7 +80,7 @@ std::string EdgeWords::darkest_loss() const {
   const auto worst = std::ranges::max_element(edges.losses, {}, rank);
   if (worst == edges.losses.end()) return "";
   if (dark(*worst).empty()) return " No single loss leaves one dark.";
-  return fmt::format(" Losing {} leaves {} dark{}.", worst->id, text::folded(dark(*worst), edges_named),
+  return fmt::format(" Losing {} leaves {} dark{}.", worst->id, text::folded(dark(*worst), kEdgesNamed),
                      is_group(*worst) ? "; no smaller loss does" : "");
 }
 

@@ -12,7 +12,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t names_shown = 6;
+constexpr std::size_t kNamesShown = 6;
 
 std::string state_words(const quorum::Quorum& now) {
   return fmt::format("{} of {} managers {} up, {} are needed.", now.up, now.managers, now.up == 1 ? "is" : "are",
@@ -68,7 +68,7 @@ Section steps_section(const Outlook& outlook, const std::vector<std::string>& do
   const quorum::Quorum& now = outlook.quorum;
   Section section{"Now", {}};
   const int need = now.majority - now.up;
-  const std::string who = text::folded(down, names_shown);
+  const std::string who = text::folded(down, kNamesShown);
   if (need > 0) {
     section.blocks.emplace_back(
         Paragraph{fmt::format("S{}, or repair the network.", rules::start_words(need, down).substr(1)), "", "1.", 0});
@@ -108,7 +108,7 @@ std::vector<Section> damaged_sections(const Report& report) {
   const rules::Facts& facts = report.facts;
   const Outlook outlook = outlook_of(facts.cluster, *facts.now), all_up = outlook_of(facts.cluster, *facts.quorum);
   const std::vector<std::string> down = hosts_of(facts.cluster.topology, model::managers_down(facts.cluster.topology));
-  std::vector<Section> sections = {state_section(outlook, text::folded(down, names_shown)),
+  std::vector<Section> sections = {state_section(outlook, text::folded(down, kNamesShown)),
                                    {"", {plain(layout_sentence(facts.cluster.topology))}}};
   if (facts.now->up >= facts.now->majority) sections.push_back(losses_section(outlook));
   sections.push_back(service_losses_section(report.services));
@@ -121,7 +121,7 @@ std::vector<Section> damaged_sections(const Report& report) {
 std::string places_words(const model::Live& live) {
   std::vector<std::string> sources;
   for (const auto& [level, label] : live.placed_by)
-    sources.push_back(label == model::from_place_table
+    sources.push_back(label == model::kFromPlaceTable
                           ? fmt::format("{} from your table", level)
                           : fmt::format("{} from the {} {}", level,
                                         label.find('{') == std::string::npos ? "node label" : "host name,", label));
@@ -143,7 +143,7 @@ Section places_section(const model::Cluster& cluster) {
                          unplaced.empty()
                              ? ""
                              : fmt::format("; {} {} none: {}", text::counted(static_cast<int>(unplaced.size()), "node"),
-                                           unplaced.size() == 1 ? "has" : "have", text::folded(unplaced, names_shown))),
+                                           unplaced.size() == 1 ? "has" : "have", text::folded(unplaced, kNamesShown))),
                      "Places:", "", 0}}};
 }
 

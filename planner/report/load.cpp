@@ -13,8 +13,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t regions_at_most = 8;
-constexpr double hardly_changed = 0.005;  // of all users
+constexpr std::size_t kRegionsAtMost = 8;
+constexpr double kHardlyChanged = 0.005;  // of all users
 
 std::string share_words(double share) {
   const double value = 100 * share;
@@ -91,7 +91,7 @@ struct LoadRow {
   std::optional<std::int64_t> requests, carried;
 
   bool too_much() const { return requests && carried && *requests > *carried; }
-  bool matters() const { return too_much() || std::abs(users - before) >= hardly_changed; }
+  bool matters() const { return too_much() || std::abs(users - before) >= kHardlyChanged; }
 };
 
 std::vector<LoadRow> load_rows(const Simulated& simulated) {
@@ -135,7 +135,7 @@ Section load_after_section(const Simulated& simulated) {
   Table table{{"region", "users", "before"}, {}, {}};
   if (judged) table.head.insert(table.head.end(), {"requests/s", "carries", ""});
   for (const LoadRow& row : rows) {
-    if (table.rows.size() == regions_at_most) break;
+    if (table.rows.size() == kRegionsAtMost) break;
     table.rows.push_back({row.region, share_words(row.users), share_words(row.before)});
     if (!judged) continue;
     const std::string carries = row.users > 0 ? or_unknown(row.carried) : "-";
@@ -149,9 +149,9 @@ Section load_after_section(const Simulated& simulated) {
     rest += fmt::format(" {} the Swarm's {} get {} requests per second and carry {}.",
                         workers->too_much() ? "TOO MUCH:" : "Together,", hosts_words(simulated.cluster),
                         workers->requests, workers->carried);
-  if (simulated.load.served < 1 - hardly_changed)
+  if (simulated.load.served < 1 - kHardlyChanged)
     rest += fmt::format(" {} get no answer.", share_words(1 - simulated.load.served));
-  if (rows.size() > regions_at_most) rest += " All: --format json.";
+  if (rows.size() > kRegionsAtMost) rest += " All: --format json.";
   if (!rest.empty()) section.blocks.emplace_back(plain(rest.substr(1)));
   return section;
 }

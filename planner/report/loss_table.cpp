@@ -12,12 +12,12 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t rows_of_a_level = 4;  // domains of a level that get a row each
-constexpr std::size_t rows_of_the_table = 13;
-constexpr std::size_t rows_a_level = 7;
-constexpr std::size_t name_at_most = 28;
-constexpr std::size_t shared_name_at_most = 24;
-constexpr std::size_t digits_at_most = 6;  // longer counts are not printed
+constexpr std::size_t kRowsOfALevel = 4;  // domains of a level that get a row each
+constexpr std::size_t kRowsOfTheTable = 13;
+constexpr std::size_t kRowsALevel = 7;
+constexpr std::size_t kNameAtMost = 28;
+constexpr std::size_t kSharedNameAtMost = 24;
+constexpr std::size_t kDigitsAtMost = 6;  // longer counts are not printed
 
 /// If there are too many rows, those with the highest rank are dropped first. Rank 0 always stays.
 struct Row {
@@ -39,7 +39,7 @@ Row domain_row(const Outlook& outlook, const quorum::DomainQuorum& entry, std::s
 
 std::string verdict_of(const quorum::LossOfSome& loss) {
   if (loss.fatal.decimal == "0") return "kept";
-  if (loss.fatal.decimal.size() > digits_at_most || loss.total.decimal.size() > digits_at_most)
+  if (loss.fatal.decimal.size() > kDigitsAtMost || loss.total.decimal.size() > kDigitsAtMost)
     return loss.fatal.exact && loss.fatal.decimal == loss.total.decimal ? "LOST in all" : "LOST in some";
   return fmt::format("LOST in {}{} of {}", loss.fatal.exact ? "" : "at least ", loss.fatal.decimal, loss.total.decimal);
 }
@@ -50,7 +50,7 @@ Row some_row(const Outlook& outlook, const quorum::LevelQuorum& of, const quorum
   if (of.parted_from && loss.lost >= *of.parted_from && known) {
     // The counts do not include losses that partition the managers, so they are a lower bound.
     const bool all = loss.fatal.exact && loss.fatal.decimal == loss.total.decimal;
-    const std::string some = loss.fatal.decimal == "0" || loss.fatal.decimal.size() > digits_at_most
+    const std::string some = loss.fatal.decimal == "0" || loss.fatal.decimal.size() > kDigitsAtMost
                                  ? std::string("LOST in some")
                                  : fmt::format("LOST in {} or more of {}", loss.fatal.decimal, loss.total.decimal);
     return {{fmt::format("any {}", text::counted(loss.lost, level)), text::range(loss.least_left, loss.most_left),
@@ -103,13 +103,13 @@ std::vector<Row> named_rows(const Outlook& outlook, const std::vector<const quor
   if (entries.size() == 2 && first.managers == entries[1]->managers) {
     const std::string both = fmt::format("{} or {} ({} each)", domain_of(outlook, first).id,
                                          domain_of(outlook, *entries[1]).id, first.managers);
-    if (both.size() <= shared_name_at_most) return {domain_row(outlook, first, both, 1)};
+    if (both.size() <= kSharedNameAtMost) return {domain_row(outlook, first, both, 1)};
   }
   std::vector<Row> rows;
   for (const quorum::DomainQuorum* entry : entries) {
     const std::string& id = domain_of(outlook, *entry).id;
     const std::string full = fmt::format("{} ({})", id, text::counted(entry->managers, "manager"));
-    rows.push_back(domain_row(outlook, *entry, full.size() <= name_at_most ? full : id, entry->kept ? 3 : 1));
+    rows.push_back(domain_row(outlook, *entry, full.size() <= kNameAtMost ? full : id, entry->kept ? 3 : 1));
   }
   return rows;
 }
@@ -117,7 +117,7 @@ std::vector<Row> named_rows(const Outlook& outlook, const std::vector<const quor
 /// Adds places whose loss partitions the managers, because traffic passes through them. They may hold no manager.
 void add_parting(const Outlook& outlook, const std::string& level, std::vector<Row>& rows) {
   for (const quorum::DomainQuorum* entry : outlook.parting)
-    if (domain_of(outlook, *entry).level == level && rows.size() < rows_a_level)
+    if (domain_of(outlook, *entry).level == level && rows.size() < kRowsALevel)
       rows.push_back(domain_row(outlook, *entry, domain_of(outlook, *entry).id, 0));
 }
 
@@ -125,10 +125,10 @@ std::vector<Row> level_rows(const Outlook& outlook, const quorum::LevelQuorum& l
   const std::vector<const quorum::DomainQuorum*> entries = with_managers(outlook, level.level);
   if (entries.empty()) return {};
   const bool named = level.level == outlook.level || is_declared(domain_of(outlook, *entries.front()));
-  if (entries.size() > rows_of_a_level || !named) {
+  if (entries.size() > kRowsOfALevel || !named) {
     std::vector<Row> rows = turning_points(outlook, level, false);
     for (const quorum::DomainQuorum* entry : fatal_at(outlook, level.level))
-      if (rows.size() < rows_a_level) rows.push_back(domain_row(outlook, *entry, domain_of(outlook, *entry).id, 1));
+      if (rows.size() < kRowsALevel) rows.push_back(domain_row(outlook, *entry, domain_of(outlook, *entry).id, 1));
     add_parting(outlook, level.level, rows);
     return rows;
   }
@@ -172,7 +172,7 @@ Row single_managers(const quorum::Quorum& quorum) {
 }
 
 void drop_least_telling(std::vector<Row>& rows) {
-  while (rows.size() > rows_of_the_table) {
+  while (rows.size() > kRowsOfTheTable) {
     const auto worst =
         std::max_element(rows.begin(), rows.end(), [](const Row& a, const Row& b) { return a.rank < b.rank; });
     if (worst->rank == 0) return;

@@ -11,8 +11,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t stop_names_at_once = 3;
-constexpr std::size_t batches_at_most = 12;
+constexpr std::size_t kStopNamesAtOnce = 3;
+constexpr std::size_t kBatchesAtMost = 12;
 
 bool has_goals(const model::Goals& goals) { return !goals.survive.empty() || !goals.capacity.empty(); }
 
@@ -39,7 +39,7 @@ std::string answer_of(const Simulated& simulated) {
   const std::string judged = most.with_services ? "" : ", counting managers only";
   const std::string_view edges = simulated.edges.empty() ? "" : "; edges not judged";
   if (simulated.stop)
-    return fmt::format("{} {} be {}{}{}", text::folded(asked_of(simulated.simulation.asked), stop_names_at_once),
+    return fmt::format("{} {} be {}{}{}", text::folded(asked_of(simulated.simulation.asked), kStopNamesAtOnce),
                        simulated.stop->allowed() ? "may" : "may not", action_of(simulated.simulation.asked),
                        asked_of(simulated.simulation.asked).size() > 1 ? " together" : "", judged);
   if (best_of(simulated).at_most == 0) return fmt::format("no {} may be stopped{}", most.level, judged);
@@ -239,14 +239,14 @@ void add_batches(const model::Topology& topology, const failure::RebootOrder& or
   std::size_t number = 1;
   for (const failure::RebootBatch& batch : order.batches) {
     if (model::role_of(topology, batch.nodes.front()) == model::Role::manager) continue;
-    if (++number > batches_at_most) continue;
+    if (++number > kBatchesAtMost) continue;
     section.blocks.emplace_back(
         Names{fmt::format("{}. {}{}", number, zone_of(topology, batch.nodes.front()), price_of(batch)),
               hosts_of(topology, batch.nodes), 0});
   }
-  if (number > batches_at_most)
+  if (number > kBatchesAtMost)
     section.blocks.emplace_back(plain(
-        fmt::format("and {}: --format json", text::counted(static_cast<int>(number - batches_at_most), "more batch"))));
+        fmt::format("and {}: --format json", text::counted(static_cast<int>(number - kBatchesAtMost), "more batch"))));
 }
 
 Section order_section(const Simulated& simulated) {
@@ -268,12 +268,12 @@ Section order_section(const Simulated& simulated) {
               "reboot. It has no vote before."));
   if (!order.spread_again.empty()) {
     section.blocks.emplace_back(plain("Swarm moves no task back by itself. After each batch also run:"));
-    for (std::size_t i = 0; i < std::min(order.spread_again.size(), stop_names_at_once); ++i)
+    for (std::size_t i = 0; i < std::min(order.spread_again.size(), kStopNamesAtOnce); ++i)
       section.blocks.emplace_back(Command{failure::command_of(order.spread_again[i]), 0});
-    if (order.spread_again.size() > stop_names_at_once)
-      section.blocks.emplace_back(plain(fmt::format(
-          "and the same for {}: --format json",
-          text::counted(static_cast<int>(order.spread_again.size() - stop_names_at_once), "more service"))));
+    if (order.spread_again.size() > kStopNamesAtOnce)
+      section.blocks.emplace_back(plain(
+          fmt::format("and the same for {}: --format json",
+                      text::counted(static_cast<int>(order.spread_again.size() - kStopNamesAtOnce), "more service"))));
     add_risks(order.spread_again, section);
   }
   return section;

@@ -11,7 +11,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t edges_in_answer = 3;
+constexpr std::size_t kEdgesInAnswer = 3;
 
 std::string in_seconds(const std::optional<double>& time) { return time ? fmt::format("{:.0f} s", *time) : "-"; }
 
@@ -53,7 +53,7 @@ Table answers_table(const drills::NetworkPlan& plan, const drills::NetworkSeen& 
       const bool never_away = group.after && *group.after == 0;
       table.rows.push_back({std::exchange(title, ""), group.predicted, group.seen,
                             never_away ? "-" : in_seconds(group.after), std::exchange(back, ""),
-                            text::folded(group.edges, edges_in_answer)});
+                            text::folded(group.edges, kEdgesInAnswer)});
     }
   }
   return table;
@@ -102,7 +102,7 @@ Story network_rehearsal_story(const drills::NetworkPlan& plan, const drills::Net
   notes.blocks.emplace_back(plain(
       fmt::format("After: time until every request got its answer from that region; predicted are {:.0f} s. Back: time "
                   "until all regions served as before, after the place returned. Not tested: distance, load{}.",
-                  drills::noticed_by_haproxy_s, plan.dns ? "" : ", DNS")));
+                  drills::kNoticedByHaproxyS, plan.dns ? "" : ", DNS")));
   Story story{plan.name,
               "rehearsed",
               plan.file,

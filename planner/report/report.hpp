@@ -13,7 +13,7 @@ struct Report {
   rules::Facts facts;
   std::vector<text::Finding> findings;
   std::vector<failure::ServiceLoss> services = {};  // the worst loss of each level; empty: not judged
-  int columns = text::page_width;                   // of the text report
+  int columns = text::kPageWidth;                   // of the text report
 };
 
 }  // namespace planner::report

@@ -13,11 +13,11 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t cases_at_most = 4;
+constexpr std::size_t kCasesAtMost = 4;
 
 std::vector<Case> shown_cases(const Outlook& outlook) {
   std::vector<Case> cases = outlook.cases;
-  if (cases.size() > cases_at_most) cases.resize(cases_at_most);
+  if (cases.size() > kCasesAtMost) cases.resize(kCasesAtMost);
   return cases;
 }
 
@@ -213,7 +213,7 @@ Section partition_section(const Outlook& outlook) {
   std::vector<std::string> ids;
   for (const quorum::DomainQuorum* entry : outlook.parting)
     if (domain_of(outlook, *entry).level == domain_of(outlook, *outlook.parting.front()).level &&
-        ids.size() < cases_at_most)
+        ids.size() < kCasesAtMost)
       ids.push_back(domain_of(outlook, *entry).id);
   Section section{"If the managers are parted", {}};
   section.blocks.emplace_back(Paragraph{

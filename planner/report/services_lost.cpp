@@ -12,8 +12,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t lost_rows_at_most = 4;
-constexpr int service_name_at_most = 18;
+constexpr std::size_t kLostRowsAtMost = 4;
+constexpr int kServiceNameAtMost = 18;
 
 /// Services with the same numbers after one loss.
 struct LostRow {
@@ -52,9 +52,9 @@ std::vector<LostRow> rows_of(const failure::Forecast& forecast) {
 std::vector<std::size_t> rows_shown(const std::vector<std::vector<LostRow>>& levels) {
   std::vector<std::size_t> shown(levels.size(), 0);
   std::size_t total = 0;
-  for (bool more = true; more && total < lost_rows_at_most;) {
+  for (bool more = true; more && total < kLostRowsAtMost;) {
     more = false;
-    for (std::size_t level = 0; level < levels.size() && total < lost_rows_at_most; ++level) {
+    for (std::size_t level = 0; level < levels.size() && total < kLostRowsAtMost; ++level) {
       if (shown[level] == levels[level].size()) continue;
       ++shown[level];
       ++total;
@@ -66,8 +66,8 @@ std::vector<std::size_t> rows_shown(const std::vector<std::vector<LostRow>>& lev
 
 /// Returns the name, or as much as fits followed by "...".
 std::string clipped(const std::string& name) {
-  if (text::width_of(name) <= service_name_at_most) return name;
-  std::size_t end = service_name_at_most - 3;
+  if (text::width_of(name) <= kServiceNameAtMost) return name;
+  std::size_t end = kServiceNameAtMost - 3;
   while (end > 0 && (static_cast<unsigned char>(name[end]) & 0xC0U) == 0x80U) --end;  // not inside a character
   return name.substr(0, end) + "...";
 }

@@ -9,8 +9,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t moves_at_most = 6;
-constexpr std::size_t countries_named = 5;
+constexpr std::size_t kMovesAtMost = 6;
+constexpr std::size_t kCountriesNamed = 5;
 
 /// Countries whose clients move from one region to the same other one.
 struct MovedRow {
@@ -66,9 +66,9 @@ Section dns_after_section(const Simulated& simulated) {
   std::size_t moved = 0;
   for (const MovedRow& row : rows) {
     moved += row.countries.size();
-    if (table.rows.size() < moves_at_most)
+    if (table.rows.size() < kMovesAtMost)
       table.rows.push_back({row.to, row.from,
-                            fmt::format("{}: {}", row.countries.size(), text::folded(row.countries, countries_named))});
+                            fmt::format("{}: {}", row.countries.size(), text::folded(row.countries, kCountriesNamed))});
   }
   const std::size_t same = simulated.dns.size() - moved;
   const bool answered =
@@ -78,7 +78,7 @@ Section dns_after_section(const Simulated& simulated) {
   if (!answered) rest = "No load balancer is left, so DNS returns the dead ones.";
   if (moved > 0 && same > 0) rest += fmt::format(" {} countries get the same answer as before.", same);
   if (answered) rest += moved_networks(simulated);
-  if (rows.size() > moves_at_most) rest += " All: --format json.";
+  if (rows.size() > kMovesAtMost) rest += " All: --format json.";
   if (!table.rows.empty()) section.blocks.emplace_back(std::move(table));
   section.blocks.emplace_back(plain(rest + quorum_hint(simulated, answered)));
   return section;

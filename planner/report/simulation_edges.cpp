@@ -10,8 +10,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t edge_rows_at_most = 10;
-constexpr std::size_t edges_in_row = 3;
+constexpr std::size_t kEdgeRowsAtMost = 10;
+constexpr std::size_t kEdgesInRow = 3;
 
 /// Edges that are served in the same way now.
 struct ServedRow {
@@ -67,8 +67,8 @@ Section edges_after_section(const Simulated& simulated) {
   std::size_t changed = 0;
   for (const ServedRow& row : rows) {
     changed += row.edges.size();
-    if (table.rows.size() < edge_rows_at_most)
-      table.rows.push_back({row.by, row.before, round_trip(row), text::folded(row.edges, edges_in_row)});
+    if (table.rows.size() < kEdgeRowsAtMost)
+      table.rows.push_back({row.by, row.before, round_trip(row), text::folded(row.edges, kEdgesInRow)});
   }
   const auto down = static_cast<std::size_t>(
       std::ranges::count_if(simulated.edges, [](const edges::EdgeAfter& edge) { return !edge.up; }));
@@ -77,7 +77,7 @@ Section edges_after_section(const Simulated& simulated) {
   if (same == simulated.edges.size()) rest = fmt::format("All {} are served as before.", same);
   if (same > 0 && rest.empty()) rest = fmt::format("{} {} served as before.", same, same == 1 ? "is" : "are");
   if (down > 0) rest += fmt::format("{}{} {} down.", rest.empty() ? "" : " ", down, down == 1 ? "is" : "are");
-  if (rows.size() > edge_rows_at_most) rest += fmt::format("{}All: --format json", rest.empty() ? "" : " ");
+  if (rows.size() > kEdgeRowsAtMost) rest += fmt::format("{}All: --format json", rest.empty() ? "" : " ");
   if (!table.rows.empty()) section.blocks.emplace_back(std::move(table));
   if (!rest.empty()) section.blocks.emplace_back(plain(rest));
   return section;

@@ -12,8 +12,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t services_shown = 16;
-constexpr std::size_t whys_at_most = 4;
+constexpr std::size_t kServicesShown = 16;
+constexpr std::size_t kWhysAtMost = 4;
 
 std::string range_text(const failure::TaskRange& tasks) { return text::range(tasks.min, tasks.max); }
 
@@ -49,7 +49,7 @@ failure::Moment either(const failure::ServiceForecast& service) {
 Table table_of(const failure::Forecast& forecast) {
   Table table{{"service", "replicas", "lost", "running after", "per zone", "after", "when back"}, {}, {}};
   for (const failure::ServiceForecast& service : forecast.services) {
-    if (table.rows.size() == services_shown) break;
+    if (table.rows.size() == kServicesShown) break;
     const failure::Moment after = either(service);
     table.rows.push_back({service.name, std::to_string(service.replicas), range_text(service.lost),
                           range_text(after.running), in_a_zone(service, service.before, {&service.before}),
@@ -73,7 +73,7 @@ void add_pending(const failure::Forecast& forecast, Section& section) {
   std::size_t affected = 0;
   for (const failure::ServiceForecast& service : forecast.services) {
     if (service.pending == 0 && service.empty.max == 0) continue;
-    if (++affected > whys_at_most) continue;
+    if (++affected > kWhysAtMost) continue;
     if (service.pending > 0)
       section.blocks.emplace_back(Paragraph{fmt::format("{}: {} of {} {} no node. The engine says: {}.", service.name,
                                                         text::range(least_pending(service), service.pending),
@@ -86,9 +86,9 @@ void add_pending(const failure::Forecast& forecast, Section& section) {
                                 range_text(service.empty), service.replicas, service.empty.max == 1 ? "is" : "are"),
                     "GONE:", "", 0});
   }
-  if (affected > whys_at_most)
-    section.blocks.emplace_back(plain(fmt::format(
-        "and {}: --format json", text::counted(static_cast<int>(affected - whys_at_most), "more service"))));
+  if (affected > kWhysAtMost)
+    section.blocks.emplace_back(plain(
+        fmt::format("and {}: --format json", text::counted(static_cast<int>(affected - kWhysAtMost), "more service"))));
 }
 
 std::vector<std::string> how_often(const failure::Forecast& forecast,
@@ -128,17 +128,17 @@ Section rebalance_section(const failure::Forecast& forecast) {
   Section section{"When it is back", {}};
   if (forecast.mend.empty()) return section;
   section.blocks.emplace_back(plain("Nothing moves back. These services are skewed; update one after another:"));
-  for (std::size_t i = 0; i < std::min(forecast.mend.size(), whys_at_most); ++i)
+  for (std::size_t i = 0; i < std::min(forecast.mend.size(), kWhysAtMost); ++i)
     section.blocks.emplace_back(Command{failure::command_of(forecast.mend[i]), 0});
   add_risks(forecast.mend, section);
   if (std::ranges::any_of(forecast.mend, &failure::ForceUpdate::changes_order))
     section.blocks.emplace_back(plain(
         "Stop-first: otherwise Swarm counts the old task when it places the new one. The next deploy restores the "
         "order."));
-  if (forecast.mend.size() > whys_at_most)
+  if (forecast.mend.size() > kWhysAtMost)
     section.blocks.emplace_back(
         plain(fmt::format("and {}, in the order of --format json",
-                          text::counted(static_cast<int>(forecast.mend.size() - whys_at_most), "more service"))));
+                          text::counted(static_cast<int>(forecast.mend.size() - kWhysAtMost), "more service"))));
   const std::vector<std::string> still =
       how_often(forecast, [](const failure::ServiceForecast& s) { return s.updated ? s.mended.uneven : 0; });
   if (!still.empty())
@@ -166,7 +166,7 @@ void add_assumed(const model::Cluster& cluster, Section& section) {
 void add_risks(const std::vector<failure::ForceUpdate>& updates, Section& section) {
   std::size_t count = 0;
   for (const failure::ForceUpdate& update : updates)
-    if (!update.risk.empty() && ++count <= whys_at_most)
+    if (!update.risk.empty() && ++count <= kWhysAtMost)
       section.blocks.emplace_back(Paragraph{fmt::format("{}: {}.", update.service, update.risk), "CAREFUL:", "", 0});
 }
 
@@ -185,10 +185,10 @@ std::vector<Section> service_sections(const Simulated& simulated) {
   const failure::Forecast& forecast = *simulated.forecast;
   Section section{"Services", {}};
   section.blocks.emplace_back(table_of(forecast));
-  if (forecast.services.size() > services_shown)
+  if (forecast.services.size() > kServicesShown)
     section.blocks.emplace_back(
         plain(fmt::format("and {}: --format json",
-                          text::counted(static_cast<int>(forecast.services.size() - services_shown), "more service"))));
+                          text::counted(static_cast<int>(forecast.services.size() - kServicesShown), "more service"))));
   if (!forecast.rescheduled) section.blocks.emplace_back(plain("Without a quorum Swarm replaces no task."));
   add_hang(forecast, section);
   for (const capacity::Bottleneck& network : simulated.short_networks)

@@ -10,17 +10,17 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t names_at_once = 6;
-constexpr std::size_t rows_at_most = 16;
+constexpr std::size_t kNamesAtOnce = 6;
+constexpr std::size_t kRowsAtMost = 16;
 
 /// "us.west fails; us:eu cut"
 std::string what_happens(const failure::FailureQuestion& asked) {
   std::vector<std::string> parts;
   if (!asked.fail.empty())
     parts.push_back(
-        fmt::format("{} {}", text::folded(asked.fail, names_at_once), asked.fail.size() == 1 ? "fails" : "fail"));
-  if (!asked.drain.empty()) parts.push_back(fmt::format("{} drained", text::folded(asked.drain, names_at_once)));
-  if (!asked.cut.empty()) parts.push_back(fmt::format("{} cut", text::folded(asked.cut, names_at_once)));
+        fmt::format("{} {}", text::folded(asked.fail, kNamesAtOnce), asked.fail.size() == 1 ? "fails" : "fail"));
+  if (!asked.drain.empty()) parts.push_back(fmt::format("{} drained", text::folded(asked.drain, kNamesAtOnce)));
+  if (!asked.cut.empty()) parts.push_back(fmt::format("{} cut", text::folded(asked.cut, kNamesAtOnce)));
   return parts.empty() ? "nothing fails" : fmt::format("{}", fmt::join(parts, "; "));
 }
 
@@ -112,7 +112,7 @@ Section places_section(const Simulated& simulated) {
           return a.place == *place.parent && a.left.total() == 0;
         });
     if (inside_dead) continue;
-    if (table.rows.size() == rows_at_most) {
+    if (table.rows.size() == kRowsAtMost) {
       ++more;
       continue;
     }
@@ -167,15 +167,15 @@ Section sides_section(const Simulated& simulated) {
   if (simulation.sides.size() < 2 || !simulation.quorum) return {};
   Table table{{"managers", "load balancers", "workers", "places"}, {}, {}};
   for (const failure::Side& side : simulation.sides) {
-    if (table.rows.size() == rows_at_most) break;
+    if (table.rows.size() == kRowsAtMost) break;
     const std::vector<std::string> ids = places_of(simulated.cluster.topology, simulation.sides, side);
     table.rows.push_back({std::to_string(side.nodes.manager), std::to_string(side.nodes.loadbalancer),
                           std::to_string(side.nodes.worker), text::folded(ids, 3)});
   }
   section.blocks.emplace_back(std::move(table));
-  if (simulation.sides.size() > rows_at_most)
+  if (simulation.sides.size() > kRowsAtMost)
     section.blocks.emplace_back(plain(
-        fmt::format("and {}", text::counted(static_cast<int>(simulation.sides.size() - rows_at_most), "more side"))));
+        fmt::format("and {}", text::counted(static_cast<int>(simulation.sides.size() - kRowsAtMost), "more side"))));
   return section;
 }
 
@@ -203,7 +203,7 @@ void add_services_gone(const Simulated& simulated, Section& section) {
         "{}, {} of {}", service->name,
         text::range(0, std::max(service->after.running.max, service->after_staggered.running.max)), service->replicas));
   if (!words.empty())
-    section.blocks.emplace_back(Paragraph{text::folded(words, names_at_once) + ".", "NO REPLICA IS LEFT:", "", 0});
+    section.blocks.emplace_back(Paragraph{text::folded(words, kNamesAtOnce) + ".", "NO REPLICA IS LEFT:", "", 0});
 }
 
 Section goals_section(const failure::Simulation& simulation, bool gone) {
@@ -216,7 +216,7 @@ Section goals_section(const failure::Simulation& simulation, bool gone) {
       section.blocks.emplace_back(Paragraph{fmt::format("{}: {}.", goal.goal, goal.why), "GOAL BROKEN:", "", 0});
   }
   if (!kept.empty() && !gone)
-    section.blocks.emplace_back(plain(fmt::format("Not broken by this: {}.", text::folded(kept, names_at_once))));
+    section.blocks.emplace_back(plain(fmt::format("Not broken by this: {}.", text::folded(kept, kNamesAtOnce))));
   return section;
 }
 

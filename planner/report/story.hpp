@@ -60,7 +60,7 @@ struct Story {
   std::string findings;  // "4 warnings, 1 hint"
   std::string file;
   std::vector<Section> sections;
-  int columns = text::page_width;
+  int columns = text::kPageWidth;
   std::string in_full = {};  // the command that prints lists in full, for a text that shortens some
 };
 

@@ -14,11 +14,11 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t lines_at_best = 40;
-constexpr std::size_t rules_at_once = 3;
-constexpr std::size_t findings_at_most = 8;
-constexpr std::size_t name_lines = 2;
-constexpr int spared_rank = 3;
+constexpr std::size_t kLinesAtBest = 40;
+constexpr std::size_t kRulesAtOnce = 3;
+constexpr std::size_t kFindingsAtMost = 8;
+constexpr std::size_t kNameLines = 2;
+constexpr int kSparedRank = 3;
 
 using Lines = std::vector<std::string>;
 
@@ -69,7 +69,7 @@ Lines print(const Names& names, int indent, int columns) {
     const std::size_t rest = names.names.size() - i - 1;
     const std::string so_far = rest == 0 ? text : fmt::format("{} and {} more", text, rest);
     const Lines lines = hanging(below ? blanks(hang) : label, hang, so_far, columns);
-    if (i > 0 && lines.size() > name_lines) break;
+    if (i > 0 && lines.size() > kNameLines) break;
     fitting = lines;
   }
   if (below) {
@@ -136,7 +136,7 @@ Lines print(const FindingList& list, std::size_t room, int columns) {
   if (shown < list.all)
     add(lines, hanging("", 0,
                        fmt::format("{}: swarmplan lint {}",
-                                   others.empty() ? "All findings" : text::folded(others, rules_at_once),
+                                   others.empty() ? "All findings" : text::folded(others, kRulesAtOnce),
                                    text::shell_word(list.file)),
                        columns));
   return lines;
@@ -176,7 +176,7 @@ std::size_t count_lines(const Story& story, std::size_t room) {
   return lines;
 }
 
-constexpr std::size_t joined_name_at_most = 28;
+constexpr std::size_t kJoinedNameAtMost = 28;
 
 /// "a (1 manager)" → "a", " (1 manager"; "a, b (1 manager each)" → "a, b", " (1 manager".
 std::pair<std::string, std::string> name_and_count(const std::string& name) {
@@ -196,7 +196,7 @@ bool join_next(Table& table, std::vector<std::vector<std::string>>::iterator row
   const auto [first, count] = name_and_count(row->front());
   const auto [second, same] = name_and_count(next->front());
   const std::string joined = first + ", " + second + (count.empty() ? "" : count + " each)");
-  if (count != same || joined.size() > joined_name_at_most) return false;
+  if (count != same || joined.size() > kJoinedNameAtMost) return false;
   next->front() = joined;
   return true;
 }
@@ -204,7 +204,7 @@ bool join_next(Table& table, std::vector<std::vector<std::string>>::iterator row
 /// Removes the least important row. Returns false if no row may be removed.
 bool drop_a_row(Story& story) {
   Table* from = nullptr;
-  int highest = spared_rank - 1;
+  int highest = kSparedRank - 1;
   for (Section& section : story.sections) {
     for (Block& block : section.blocks) {
       auto* table = std::get_if<Table>(&block);
@@ -247,9 +247,9 @@ bool leaves_out_rows(const Story& story) {
 }  // namespace
 
 std::string story_text(Story story) {
-  while (count_lines(story, 0) > lines_at_best && drop_a_row(story)) continue;
+  while (count_lines(story, 0) > kLinesAtBest && drop_a_row(story)) continue;
   std::size_t room = 0;
-  while (room < findings_at_most && count_lines(story, room + 1) <= lines_at_best) ++room;
+  while (room < kFindingsAtMost && count_lines(story, room + 1) <= kLinesAtBest) ++room;
   Lines lines = heading(story);
   for (const Section& section : story.sections) {
     lines.emplace_back();

@@ -16,8 +16,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t singles_named = 4;
-constexpr std::size_t sets_at_once = 2;
+constexpr std::size_t kSinglesNamed = 4;
+constexpr std::size_t kSetsAtOnce = 2;
 
 const std::string& id_of(const rules::Facts& facts, model::PlaceIndex place) {
   return facts.cluster.topology.places[place].id;
@@ -35,7 +35,7 @@ std::string smallest_sets(const links::NamedPartitions& partitions, const links:
   std::size_t more = 0;
   for (const std::vector<links::RoutingElement>& set : cuts.sets) {
     if (static_cast<int>(set.size()) != *cuts.smallest) continue;
-    if (sets.size() == sets_at_once) {
+    if (sets.size() == kSetsAtOnce) {
       ++more;
       continue;
     }
@@ -67,7 +67,7 @@ std::optional<Paragraph> links_paragraph(const rules::Facts& facts) {
   for (const int link : partitions.found.single.bridges)
     single.push_back(name_of(partitions, {links::ElementKind::link, link}));
   if (!single.empty())
-    parts.push_back(fmt::format("Single points of failure: {}.", text::folded(single, singles_named)));
+    parts.push_back(fmt::format("Single points of failure: {}.", text::folded(single, kSinglesNamed)));
   return Paragraph{fmt::format("{}", fmt::join(parts, " ")), "Links.", "", 0};
 }
 

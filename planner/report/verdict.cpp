@@ -12,14 +12,14 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t named_in_verdict = 6;
+constexpr std::size_t kNamedInVerdict = 6;
 
 std::vector<std::string> ids_of(const Outlook& outlook, const std::vector<const quorum::DomainQuorum*>& entries) {
   std::vector<std::string> ids;
   for (const quorum::DomainQuorum* entry : entries) ids.push_back(domain_of(outlook, *entry).id);
-  if (ids.size() <= named_in_verdict) return ids;
-  const std::size_t more = ids.size() - named_in_verdict;
-  ids.resize(named_in_verdict);
+  if (ids.size() <= kNamedInVerdict) return ids;
+  const std::size_t more = ids.size() - kNamedInVerdict;
+  ids.resize(kNamedInVerdict);
   ids.push_back(fmt::format("{} more", more));
   return ids;
 }
@@ -61,7 +61,7 @@ std::vector<Paragraph> stopped_by(const Outlook& outlook) {
       const std::string brief =
           fmt::format("{} of {} managers left, {} needed.", text::range((*least)->left, (*most)->left),
                       outlook.quorum.managers, outlook.quorum.majority);
-      lines.push_back({lead.size() + full.size() < text::page_width ? full : brief, lead, "", 0});
+      lines.push_back({lead.size() + full.size() < text::kPageWidth ? full : brief, lead, "", 0});
       continue;
     }
     for (const std::string& id : ids) others.push_back(with_level(level, id));
@@ -118,7 +118,7 @@ std::vector<Paragraph> parted_by(const Outlook& outlook) {
   if (!links.empty())
     lines.push_back({fmt::format("no side then holds the {} of {} managers that are needed.", outlook.quorum.majority,
                                  outlook.quorum.managers),
-                     fmt::format("CUTTING THE LINK {} STOPS THIS SWARM:", text::folded(links, named_in_verdict)), "",
+                     fmt::format("CUTTING THE LINK {} STOPS THIS SWARM:", text::folded(links, kNamedInVerdict)), "",
                      0});
   return lines;
 }
@@ -204,9 +204,8 @@ std::string goal_missed(const Outlook& outlook, const model::SurvivalGoal& goal,
   for (const auto& [level, count] : goal.losses) parts.push_back(fmt::format("{} {}", level, count));
   const std::string what = fmt::format("survive {}", text::join(parts, " and "));
   if (judged.witness.size() == 1 && in_first_line(outlook, judged.witness.front())) return what + ".";
-  const std::string witness = judged.witness.size() <= named_in_verdict
-                                  ? text::join(judged.witness, " and ")
-                                  : text::folded(judged.witness, named_in_verdict);
+  const std::string witness = judged.witness.size() <= kNamedInVerdict ? text::join(judged.witness, " and ")
+                                                                       : text::folded(judged.witness, kNamedInVerdict);
   return fmt::format("{}: losing {} leaves {} of {} managers{}, {} are needed.", what, witness, judged.left,
                      outlook.quorum.managers, judged.parted ? " on the largest side" : "", outlook.quorum.majority);
 }

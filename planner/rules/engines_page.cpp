@@ -8,7 +8,7 @@
 namespace planner::rules {
 namespace {
 
-constexpr std::string_view head = R"(# What depends on the release of Docker Engine
+constexpr std::string_view kHead = R"(# What depends on the release of Docker Engine
 
 A Swarm does not behave alike on every release of Docker Engine. This table has what changed between 20.10 and {} and
 matters to who runs a Swarm: what stops, hangs, is ignored or changes with an upgrade. Rules and predictions read it for
@@ -22,7 +22,7 @@ engine.
 |---|---|---|---|
 )";
 
-constexpr std::string_view clients = R"(
+constexpr std::string_view kClients = R"(
 ## Programs that newer engines refuse
 
 These images speak an old version of the engine's API. The rule
@@ -39,7 +39,7 @@ std::string list_engine_facts(int columns) {
   const auto add = [&](std::string_view text) {
     for (const std::string& line : text::wrap(text, columns - 2)) list += fmt::format("  {}\n", line);
   };
-  for (const docker::EngineFact& fact : docker::engine_fact_rows) {
+  for (const docker::EngineFact& fact : docker::kEngineFactRows) {
     list += fmt::format("{}{}:\n", list.empty() ? "" : "\n", docker::write_releases(fact.in));
     add(fact.what);
     if (!fact.cure.empty()) add(fmt::format("Cure: {}", fact.cure));
@@ -49,12 +49,12 @@ std::string list_engine_facts(int columns) {
 }
 
 std::string engines_page() {
-  std::string page = fmt::format(head, docker::write_release(docker::newest_read));
-  for (const docker::EngineFact& fact : docker::engine_fact_rows)
+  std::string page = fmt::format(kHead, docker::write_release(docker::kNewestRead));
+  for (const docker::EngineFact& fact : docker::kEngineFactRows)
     page += fmt::format("| {} | {} | {} | {}{} |\n", docker::write_releases(fact.in), fact.what,
                         fact.cure.empty() ? "an upgrade" : fact.cure, fact.source,
                         fact.seen.empty() ? "" : fmt::format("; tried: {}", fact.seen));
-  page += clients;
+  page += kClients;
   constexpr std::string_view official = "library/";  // Docker Hub's path for images without an owner
   for (const docker::ApiClient& client : docker::api_clients())
     page += fmt::format("| {} {} | 1.{} | {} | {} | {} |\n",

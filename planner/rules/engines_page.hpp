@@ -7,7 +7,7 @@
 namespace planner::rules {
 
 /// For a terminal.
-std::string list_engine_facts(int columns = text::page_width);
+std::string list_engine_facts(int columns = text::kPageWidth);
 
 /// docs/engines.md.
 std::string engines_page();

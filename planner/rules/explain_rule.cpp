@@ -82,7 +82,7 @@ std::string contents_of(const RuleGroup& group) {
   return table;
 }
 
-constexpr std::string_view page_head = R"(# Rules
+constexpr std::string_view kPageHead = R"(# Rules
 
 `swarmplan lint` checks a spec, stack files and node dumps against these rules. `swarmplan explain RULE` prints the same
 text, `swarmplan explain --format markdown` prints this page. An **error** is a plan that will not work, that misses a
@@ -96,7 +96,7 @@ services that swarmplan adds because the spec has none.
 ## Contents
 )";
 
-constexpr std::string_view page_forms = R"(
+constexpr std::string_view kPageForms = R"(
 ## Errors of form
 
 An error of form stops a file before any rule can judge it. The exit code is 2, swarmplan writes nothing, and no comment
@@ -156,14 +156,14 @@ std::string rule_section(const Rule& rule) {
 }
 
 std::string rules_page() {
-  std::string page(page_head);
+  std::string page(kPageHead);
   for (const RuleGroup& group : rule_groups()) page += contents_of(group);
   page += "\n[Errors of form](#errors-of-form): what stops a file before any rule can judge it.\n";
   for (const RuleGroup& group : rule_groups()) {
     page += fmt::format("\n## {}\n", group.title);
     for (const Rule* rule : group.rules) page += "\n" + rule_section(*rule);
   }
-  page += page_forms;
+  page += kPageForms;
   for (const FormError& error : form_errors())
     page += fmt::format("| `{}` | {} | {} |\n", error.name, error.summary, error.fix);
   return page;

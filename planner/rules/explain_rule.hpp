@@ -10,10 +10,10 @@
 namespace planner::rules {
 
 /// One rule for a terminal: severity, summary, why, bad and good example, fix.
-std::string explain_rule(const Rule& rule, int columns = text::page_width);
+std::string explain_rule(const Rule& rule, int columns = text::kPageWidth);
 
 /// Explains a rule or an error of form; nullopt for an unknown name.
-std::optional<std::string> explain(std::string_view name, int columns = text::page_width);
+std::optional<std::string> explain(std::string_view name, int columns = text::kPageWidth);
 
 /// For an unknown name: the most similar rule or error of form, or an empty string.
 std::string_view nearest_rule(std::string_view name);

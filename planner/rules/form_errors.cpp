@@ -6,7 +6,7 @@
 namespace planner::rules {
 namespace {
 
-constexpr std::array errors{
+constexpr std::array kErrors{
     FormError{"invalid-syntax",
               "The text is not TOML, YAML or JSON, or not UTF-8. For TOML only the first such error is reported.",
               "Correct the character under the caret; the error often begins just before it."},
@@ -47,11 +47,11 @@ constexpr std::array errors{
 
 }  // namespace
 
-std::span<const FormError> form_errors() { return errors; }
+std::span<const FormError> form_errors() { return kErrors; }
 
 const FormError* find_form_error(std::string_view name) {
-  const auto found = std::ranges::find(errors, name, &FormError::name);
-  return found == errors.end() ? nullptr : &*found;
+  const auto found = std::ranges::find(kErrors, name, &FormError::name);
+  return found == kErrors.end() ? nullptr : &*found;
 }
 
 }  // namespace planner::rules

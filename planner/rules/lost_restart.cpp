@@ -56,7 +56,7 @@ bool is_restart_default(const stackfile::StackFile& stack, std::string_view serv
   const yaml::YamlField* restart = stackfile::written_services(stack)[*place].value.find("restart");
   if (restart == nullptr) return false;
   const std::string text = settled(restart->value.text);
-  const std::optional<stackfile::PlacementEntry>& condition = stack.services[*place].restart_condition;
+  const std::optional<stackfile::WrittenText>& condition = stack.services[*place].restart_condition;
   return (text == "always" || text == "unless-stopped") &&
          (!condition || condition->text.empty() || condition->text == "any");
 }

@@ -47,7 +47,7 @@ std::string near_key(const std::string& key) {
 struct Asked {
   std::string key, value;
   bool equal = true;
-  const stackfile::PlacementEntry* entry = nullptr;
+  const stackfile::WrittenText* entry = nullptr;
 };
 
 /// Why no node can satisfy the constraint; empty if one may.
@@ -82,7 +82,7 @@ bool contradict(const Asked& a, const Asked& b) {
 std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const stackfile::StackFileService& service) {
   std::vector<UnsatisfiableConstraint> result;
   std::map<std::string, std::vector<Asked>> by_key;
-  for (const stackfile::PlacementEntry& entry : service.constraints) {
+  for (const stackfile::WrittenText& entry : service.constraints) {
     const std::optional<std::string> text = docker::without_escapes(entry.text);
     const std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
     if (!constraint) continue;

@@ -8,7 +8,7 @@
 namespace planner::rules {
 
 struct UnsatisfiableConstraint {
-  const stackfile::PlacementEntry* entry = nullptr;
+  const stackfile::WrittenText* entry = nullptr;
   std::string why, help;
 };
 

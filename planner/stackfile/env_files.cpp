@@ -9,8 +9,8 @@
 namespace planner::stackfile {
 namespace {
 
-constexpr std::size_t most_files = 1'000;  // further ones are not read
-constexpr std::size_t most_names = 3;
+constexpr std::size_t kMostFiles = 1'000;  // further ones are not read
+constexpr std::size_t kMostNames = 3;
 
 /// Reads the file; the caller fills in the service and the position.
 StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
@@ -25,7 +25,7 @@ StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
   }
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines) {
     if (!line.reads_otherwise) continue;
-    if (++file.literals <= most_names) file.literal.push_back(line.name);
+    if (++file.literals <= kMostNames) file.literal.push_back(line.name);
   }
   return file;
 }
@@ -38,7 +38,7 @@ void look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
   std::map<std::string, StackEnvFile> known;
   const auto look = [&](const std::string& service, const yaml::YamlValue& named) {
     const std::optional<std::string> path = named.is_mapping() ? std::nullopt : docker::without_escapes(named.text);
-    if (!path || path->empty() || path->starts_with('~') || known.size() >= most_files) return;
+    if (!path || path->empty() || path->starts_with('~') || known.size() >= kMostFiles) return;
     const std::string place = text::path_from(folder, *path);
     if (!known.contains(place)) known.emplace(place, read(place, inputs));
     StackEnvFile& file = stack.env_files.emplace_back(known.at(place));

@@ -22,7 +22,7 @@ namespace {
 
 using Kind = StackTrouble::Kind;
 
-constexpr std::size_t most_guesses = 100;  // suggestions for unknown keys
+constexpr std::size_t kMostGuesses = 100;  // suggestions for unknown keys
 
 /// The same text for equal values of equal type.
 std::string fingerprint(const yaml::YamlValue& value) {
@@ -73,8 +73,8 @@ class Walk {
   std::vector<StackTrouble> take();
 
  private:
-  void tell(Kind kind, const Place& place, text::SourceRange where, std::string detail,
-            const docker::ComposeKey* key = nullptr);
+  void add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
+                   const docker::ComposeKey* key = nullptr);
   void field(const yaml::YamlField& entry, const Place& parent);
   void value(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key, text::SourceRange where);
   void scalar(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key);
@@ -87,9 +87,9 @@ class Walk {
   std::vector<StackTrouble> troubles_;
 };
 
-void Walk::tell(Kind kind, const Place& place, text::SourceRange where, std::string detail,
-                const docker::ComposeKey* key) {
-  if (troubles_.size() > most_troubles) return;
+void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
+                       const docker::ComposeKey* key) {
+  if (troubles_.size() > kMostTroubles) return;
   troubles_.push_back({.kind = kind,
                        .path = place.path(),
                        .service = std::string(place.service),
@@ -113,23 +113,23 @@ void Walk::field(const yaml::YamlField& entry, const Place& parent) {
   const std::string name = text::shortened(entry.key);
   if (key == nullptr) {
     const Place here = parent.below({}, name);
-    return tell(Kind::unknown, here, entry.where,
-                guesses_++ < most_guesses
-                    ? docker::cure_of_unknown_key({std::string(parent.pattern), parent.path()}, name, entry.value)
-                    : "");
+    return add_trouble(Kind::unknown, here, entry.where,
+                       guesses_++ < kMostGuesses ? docker::cure_of_unknown_key(
+                                                       {std::string(parent.pattern), parent.path()}, name, entry.value)
+                                                 : "");
   }
   const Place here = parent.below(key->path, name);
   if (key->path.ends_with('*') && !key->path.ends_with("x-*") && !docker::may_be_named(*key, entry.key))
-    return tell(Kind::misshapen, here, entry.where, "named with one or more of A-Z a-z 0-9 . _ -");
+    return add_trouble(Kind::misshapen, here, entry.where, "named with one or more of A-Z a-z 0-9 . _ -");
   if (key->path == "networks.*" && !docker::may_be_named(*docker::find_compose_key("volumes.*"), entry.key) &&
       !entry.value.is_scalar())
     return;  // not checked
-  if (key->since == docker::kNever) return tell(Kind::refused, here, entry.where, "", key);
-  if (key->since > version_) return tell(Kind::too_new, here, entry.where, "", key);
+  if (key->since == docker::kNever) return add_trouble(Kind::refused, here, entry.where, "", key);
+  if (key->since > version_) return add_trouble(Kind::too_new, here, entry.where, "", key);
   if (key->treatment != docker::Treatment::taken) {
     const docker::ComposeKey* around = docker::find_compose_key(parent.pattern);
     if (around == nullptr || around->treatment == docker::Treatment::taken)
-      tell(kind_of(key->treatment), here, entry.where, "", key);
+      add_trouble(kind_of(key->treatment), here, entry.where, "", key);
   }
   value(entry.value, here, *key, entry.where);
 }
@@ -146,7 +146,7 @@ void Walk::value(const yaml::YamlValue& value, const Place& place, const docker:
     else if (value.is_scalar() && (key.value.shapes & docker::kText) != 0)
       expected += fmt::format(": \"{}\" with quotes", text::shortened(value.text));
     dollars(value, place);
-    return tell(Kind::misshapen, place, at, std::move(expected), &key);
+    return add_trouble(Kind::misshapen, place, at, std::move(expected), &key);
   }
   if (key.value.shapes == docker::kAny || (value.is_mapping() && !has_children(key.path))) return dollars(value, place);
   if (value.is_scalar()) return scalar(value, place, key);
@@ -158,12 +158,12 @@ void Walk::value(const yaml::YamlValue& value, const Place& place, const docker:
 void Walk::scalar(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key) {
   dollars(value, place);
   if (yaml::type_of(value) == yaml::ScalarType::old_boolean)
-    tell(Kind::two_readings, place, value.where, text::shortened(value.text));
+    add_trouble(Kind::two_readings, place, value.where, text::shortened(value.text));
   if (key.value.form != docker::Form::task_template && docker::holds_variable(value.text)) return;
   for (const docker::FormCheck& check : docker::checks_of(key.value.form))
     if (!check.fits(value))
-      return tell(check.by == docker::Refuser::client ? Kind::misshapen : Kind::ill_formed, place, value.where,
-                  fmt::format("{}, not \"{}\"", check.expected, text::shortened(value.text)));
+      return add_trouble(check.by == docker::Refuser::client ? Kind::misshapen : Kind::ill_formed, place, value.where,
+                         fmt::format("{}, not \"{}\"", check.expected, text::shortened(value.text)));
 }
 
 void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::ComposeKey& key) {
@@ -176,7 +176,7 @@ void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::C
     const std::string number = std::to_string(i);
     const Place here{pattern, number, place.service, &place};
     if (once && !seen.insert(fingerprint(item)).second)
-      tell(Kind::misshapen, here, item.where, "written once, and the list has it already");
+      add_trouble(Kind::misshapen, here, item.where, "written once, and the list has it already");
     if (of_items != nullptr)
       value(item, here, *of_items, item.where);
     else
@@ -188,10 +188,11 @@ void Walk::dollars(const yaml::YamlValue& value, const Place& place) {
   if (value.is_scalar() && value.text.find('$') != std::string::npos) {
     const docker::VariableUses variables = docker::variables_of(value.text);
     if (variables.malformed)
-      tell(docker::is_overlooked(value.text, *variables.malformed) ? Kind::unseen_dollar : Kind::malformed_dollar,
-           place, value.where, text::shortened(value.text.substr(*variables.malformed)));
+      add_trouble(
+          docker::is_overlooked(value.text, *variables.malformed) ? Kind::unseen_dollar : Kind::malformed_dollar, place,
+          value.where, text::shortened(value.text.substr(*variables.malformed)));
     for (const std::string& name : docker::unasked_variables(value.text))
-      tell(Kind::unasked_variable, place, value.where, text::shortened(name));
+      add_trouble(Kind::unasked_variable, place, value.where, text::shortened(name));
   }
   for (const yaml::YamlValue& item : value.items) dollars(item, place);
   for (const yaml::YamlField& entry : value.entries) dollars(entry.value, place);
@@ -201,7 +202,7 @@ void Walk::dollars(const yaml::YamlValue& value, const Place& place) {
 void Walk::required(const yaml::YamlValue& map, const Place& place, const docker::ComposeKey& key,
                     text::SourceRange where) {
   const auto need = [&](std::string_view name, Kind kind) {
-    if (map.find(name) == nullptr) tell(kind, place, where, fmt::format("given with {}", name));
+    if (map.find(name) == nullptr) add_trouble(kind, place, where, fmt::format("given with {}", name));
   };
   std::string_view names = key.value.required;
   while (!names.empty()) {
@@ -211,13 +212,13 @@ void Walk::required(const yaml::YamlValue& map, const Place& place, const docker
   }
   if (key.value.has(docker::kSourced)) need("source", Kind::ill_formed);
   if (key.value.has(docker::kOneKey) && map.entries.size() > 1)
-    tell(Kind::ill_formed, place, where, "given with one of config, file and registry");
+    add_trouble(Kind::ill_formed, place, where, "given with one of config, file and registry");
   if (place.pattern != "services.*.healthcheck") return;
   const yaml::YamlField* disable = map.find("disable");
   const yaml::YamlField* test = map.find("test");
   if (disable == nullptr || test == nullptr || !is_true(disable->value)) return;
   if (test->value.is_scalar() || !test->value.items.empty())
-    tell(Kind::ill_formed, place.below({}, "test"), test->where, "left out where disable is true");
+    add_trouble(Kind::ill_formed, place.below({}, "test"), test->where, "left out where disable is true");
 }
 
 /// An alias repeats the same mistake wherever it is used. Reports it once, for the first use.

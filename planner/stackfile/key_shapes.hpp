@@ -9,10 +9,10 @@
 
 namespace planner::stackfile {
 
-constexpr std::size_t most_troubles = 100'000;
+constexpr std::size_t kMostTroubles = 100'000;
 
 /// Returns every key and value that deploy refuses, does not know or ignores, without duplicates, by position. Stops
-/// soon after `most_troubles`. `version`: of the format, 3.N.
+/// soon after `kMostTroubles`. `version`: of the format, 3.N.
 std::vector<StackTrouble> find_key_troubles(const yaml::YamlValue& root, int version);
 
 /// "3.8" → 8; missing, "" and "3" → the newest. Returns nullopt if deploy does not support the version.

@@ -15,12 +15,12 @@ struct Sender {
   bool names_region = false;
 };
 
-constexpr std::array<Sender, 6> senders{{{"awslogs", "awslogs-region", true},
-                                         {"fluentd", "fluentd-address"},
-                                         {"gcplogs", ""},
-                                         {"gelf", "gelf-address"},
-                                         {"splunk", "splunk-url"},
-                                         {"syslog", "syslog-address"}}};
+constexpr std::array<Sender, 6> kSenders{{{"awslogs", "awslogs-region", true},
+                                          {"fluentd", "fluentd-address"},
+                                          {"gcplogs", ""},
+                                          {"gelf", "gelf-address"},
+                                          {"splunk", "splunk-url"},
+                                          {"syslog", "syslog-address"}}};
 
 /// "udp://[fd00::7]:12201" is fd00::7.
 std::string host_in(std::string_view address) {
@@ -36,8 +36,8 @@ LogsSent logs_sent(const model::Service& service) {
   const yaml::YamlField* logging = service.rest.find("logging");
   const yaml::YamlField* driver = logging == nullptr ? nullptr : logging->value.find("driver");
   if (driver == nullptr) return {};
-  const auto sender = std::ranges::find(senders, driver->value.text, &Sender::driver);
-  if (sender == senders.end()) return {};
+  const auto sender = std::ranges::find(kSenders, driver->value.text, &Sender::driver);
+  if (sender == kSenders.end()) return {};
   const yaml::YamlField* options = logging->value.find("options");
   const yaml::YamlField* option = options == nullptr ? nullptr : options->value.find(sender->option);
   if (option == nullptr)  // syslog and fluentd then ask the node's own daemon

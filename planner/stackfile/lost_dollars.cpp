@@ -15,9 +15,9 @@
 namespace planner::stackfile {
 namespace {
 
-constexpr std::string_view no_shell =
+constexpr std::string_view kNoShell =
     "write the value itself, because no shell replaces $$NAME here; or start one: [\"sh\", \"-c\", \"… $$NAME\"]";
-constexpr std::string_view no_shell_in_check =
+constexpr std::string_view kNoShellInCheck =
     "use [\"CMD-SHELL\", \"… $$NAME\"], because CMD starts no shell that replaces $$NAME; or write the value itself";
 
 /// The methods of crypt(5) that begin with a letter. $2y$ and $6$ are malformed variables and reported as such.
@@ -94,7 +94,7 @@ class Search {
                 const std::string& path, const std::string& service) {
     if (value.is_scalar())
       for (const docker::VariableUse& variable : docker::variables_of(value.text).found)
-        if (is_literal(value.text, variable)) return tell(value, variable, path, service);
+        if (is_literal(value.text, variable)) return add_trouble(value, variable, path, service);
     for (const yaml::YamlValue& item : value.items) literals(item, is_literal, path, service);
     for (const yaml::YamlField& entry : value.entries) literals(entry.value, is_literal, path, service);
   }
@@ -103,21 +103,21 @@ class Search {
     if (value.is_scalar())
       for (const docker::VariableUse& variable : docker::variables_of(value.text).found)
         if (!has_default(variable) && own.contains(std::string(variable.name)))
-          return tell(value, variable, path, service, instead);
+          return add_trouble(value, variable, path, service, instead);
     if (const std::string_view name = find_escaped(value.text, own); !name.empty() && !instead.empty())
-      return tell(StackTrouble::Kind::kept_dollar, value, name, path, service, instead);
+      return add_trouble(StackTrouble::Kind::kept_dollar, value, name, path, service, instead);
     for (const yaml::YamlValue& item : value.items) commands(item, own, path, service, instead);
   }
   std::vector<StackTrouble> troubles;
 
  private:
-  void tell(const yaml::YamlValue& value, const docker::VariableUse& variable, const std::string& path,
-            const std::string& service, std::string_view instead = {}) {
-    tell(StackTrouble::Kind::lost_dollar, value, std::string_view(value.text).substr(variable.at, variable.size), path,
-         service, instead);
+  void add_trouble(const yaml::YamlValue& value, const docker::VariableUse& variable, const std::string& path,
+                   const std::string& service, std::string_view instead = {}) {
+    add_trouble(StackTrouble::Kind::lost_dollar, value, std::string_view(value.text).substr(variable.at, variable.size),
+                path, service, instead);
   }
-  void tell(StackTrouble::Kind kind, const yaml::YamlValue& value, std::string_view detail, const std::string& path,
-            const std::string& service, std::string_view instead) {
+  void add_trouble(StackTrouble::Kind kind, const yaml::YamlValue& value, std::string_view detail,
+                   const std::string& path, const std::string& service, std::string_view instead) {
     constexpr std::size_t most = 10'000;
     if (troubles.size() < most && told_.insert(value.where).second)
       troubles.push_back({.kind = kind,
@@ -150,11 +150,11 @@ std::vector<StackTrouble> find_lost_dollars(const yaml::YamlValue& root) {
     const bool shell = starts_shell("command") || starts_shell("entrypoint");
     for (const std::string_view key : {"command", "entrypoint"})
       if (const yaml::YamlField* field = service.value.find(key))
-        search.commands(field->value, own, fmt::format("{}.{}", path, key), name, shell ? "" : no_shell);
+        search.commands(field->value, own, fmt::format("{}.{}", path, key), name, shell ? "" : kNoShell);
     if (const yaml::YamlField* check = service.value.find("healthcheck"))
       if (const yaml::YamlField* test = check->value.find("test"))
         search.commands(test->value, own, path + ".healthcheck.test", name,
-                        test->value.is_scalar() || names_shell(test->value) ? "" : no_shell_in_check);
+                        test->value.is_scalar() || names_shell(test->value) ? "" : kNoShellInCheck);
   }
   return std::move(search.troubles);
 }

@@ -30,7 +30,7 @@ void report_conflicts(const yaml::YamlValue& root, std::string_view section, std
   const yaml::YamlField* field = root.find(section);
   if (field == nullptr) return;
   for (const yaml::YamlField& entry : field->value.entries) {
-    const auto tell = [&](const yaml::YamlField& at, std::string_view other) {
+    const auto add_trouble = [&](const yaml::YamlField& at, std::string_view other) {
       troubles.push_back({.kind = Kind::misshapen,
                           .path = fmt::format("{}.{}.{}", section, text::shortened(entry.key), at.key),
                           .where = at.where,
@@ -38,13 +38,14 @@ void report_conflicts(const yaml::YamlValue& root, std::string_view section, std
     };
     const yaml::YamlField* external = entry.value.find("external");
     const yaml::YamlField* name = entry.value.find("name");
-    if (external != nullptr && name != nullptr && external->value.find("name") != nullptr) tell(*name, "external.name");
+    if (external != nullptr && name != nullptr && external->value.find("name") != nullptr)
+      add_trouble(*name, "external.name");
     const yaml::YamlField* driver = entry.value.find("driver");
     const yaml::YamlField* file = entry.value.find("file");
-    if (section == "secrets" && driver != nullptr && file != nullptr) tell(*file, "driver");
+    if (section == "secrets" && driver != nullptr && file != nullptr) add_trouble(*file, "driver");
     if (section != "volumes" || external == nullptr || !read_object(entry).external) continue;
     for (const std::string_view key : {"driver", "driver_opts", "labels"})
-      if (const yaml::YamlField* other = entry.value.find(key)) tell(*other, "external");
+      if (const yaml::YamlField* other = entry.value.find(key)) add_trouble(*other, "external");
   }
 }
 
@@ -95,11 +96,11 @@ StackReading read_stack_file(std::string_view yaml, std::string_view file) {
   yaml::YamlReading reading = yaml::read_yaml(yaml, file);
   if (!reading.root) return {std::nullopt, std::move(reading.findings)};
   StackFile stack = read_stack(std::move(*reading.root), file);
-  if (stack.troubles.size() > most_troubles)
+  if (stack.troubles.size() > kMostTroubles)
     return {
         std::nullopt,
         {{.rule = "too-large",
-          .message = fmt::format("docker stack deploy would refuse more than {} entries of this file", most_troubles),
+          .message = fmt::format("docker stack deploy would refuse more than {} entries of this file", kMostTroubles),
           .file = std::string(file),
           .help = "this is hardly a stack file: name another one"}}};
   stack.refused.insert(stack.refused.begin(), std::make_move_iterator(reading.refused.begin()),

@@ -12,16 +12,16 @@
 namespace planner::stackfile {
 namespace {
 
-constexpr double most_count = 1e15;
+constexpr double kMostCount = 1e15;
 
-std::optional<PlacementEntry> text_of(const yaml::YamlField* entry) {
+std::optional<WrittenText> text_of(const yaml::YamlField* entry) {
   if (entry == nullptr || !entry->value.is_scalar()) return std::nullopt;
-  return PlacementEntry{entry->value.text, entry->value.where};
+  return WrittenText{entry->value.text, entry->value.where};
 }
 
 /// A variable counts as its default.
-std::optional<PlacementEntry> settled_text_of(const yaml::YamlField* entry) {
-  std::optional<PlacementEntry> text = text_of(entry);
+std::optional<WrittenText> settled_text_of(const yaml::YamlField* entry) {
+  std::optional<WrittenText> text = text_of(entry);
   if (text) text->text = docker::default_of(text->text).value_or(text->text);
   return text;
 }
@@ -31,7 +31,7 @@ std::optional<PlacementEntry> settled_text_of(const yaml::YamlField* entry) {
 std::optional<std::int64_t> count_of(const yaml::YamlField* entry) {
   if (entry == nullptr || !docker::is_whole_number(entry->value)) return std::nullopt;
   const double number = docker::number_of(entry->value);
-  if (number < 0 || number >= most_count) return std::nullopt;
+  if (number < 0 || number >= kMostCount) return std::nullopt;
   return static_cast<std::int64_t>(number);
 }
 
@@ -57,7 +57,7 @@ void read_placement(const yaml::YamlField* field, StackFileService& service) {
       if (item.is_scalar()) service.constraints.push_back({item.text, item.where});
   if (const yaml::YamlField* preferences = field->value.find("preferences"))
     for (const yaml::YamlValue& item : preferences->value.items)
-      if (std::optional<PlacementEntry> spread = text_of(item.find("spread")))
+      if (std::optional<WrittenText> spread = text_of(item.find("spread")))
         service.preferences.push_back(std::move(*spread));
   service.max_replicas_per_node = count_of(field->value.find("max_replicas_per_node"));
 }
@@ -65,7 +65,7 @@ void read_placement(const yaml::YamlField* field, StackFileService& service) {
 void read_deploy(const yaml::YamlField* field, StackFileService& service) {
   if (field == nullptr) return;
   const yaml::YamlValue& deploy = field->value;
-  if (const std::optional<PlacementEntry> mode = text_of(deploy.find("mode"))) {
+  if (const std::optional<WrittenText> mode = text_of(deploy.find("mode"))) {
     service.mode = mode->text;
     service.mode_where = mode->where;
   }
@@ -87,7 +87,7 @@ void read_deploy(const yaml::YamlField* field, StackFileService& service) {
       service.max_attempts = count_of(attempts);
       service.max_attempts_where = attempts->where;
     }
-    const std::optional<PlacementEntry> window = text_of(restart->value.find("window"));
+    const std::optional<WrittenText> window = text_of(restart->value.find("window"));
     service.restart_window = window && docker::parse_docker_duration(window->text) != 0.0;
   }
   read_labels(deploy.find("labels"), service.labels);
@@ -110,9 +110,9 @@ void read_port(const yaml::YamlValue& item, StackFileService& service) {
     port =
         StackPort{.target = static_cast<int>(target.value_or(0)), .published = static_cast<int>(published.value_or(0))};
     port->published_last = port->published;
-    if (const std::optional<PlacementEntry> protocol = text_of(item.find("protocol")))
+    if (const std::optional<WrittenText> protocol = text_of(item.find("protocol")))
       port->protocol = text::lower_case(protocol->text);
-    const std::optional<PlacementEntry> mode = text_of(item.find("mode"));
+    const std::optional<WrittenText> mode = text_of(item.find("mode"));
     port->host = mode && text::lower_case(mode->text) == "host";
   }
   if (!port) return;
@@ -153,7 +153,7 @@ void read_mount(const yaml::YamlValue& item, StackFileService& service) {
                          .options = std::move(read->options)};
   } else if (item.is_mapping()) {
     const auto word = [&](std::string_view key) {
-      const std::optional<PlacementEntry> text = text_of(item.find(key));
+      const std::optional<WrittenText> text = text_of(item.find(key));
       return text ? text->text : std::string();
     };
     mount = StackMount{.type = word("type"), .source = word("source"), .target = word("target")};
@@ -165,12 +165,12 @@ void read_mount(const yaml::YamlValue& item, StackFileService& service) {
 }
 
 /// Reads a list of keys, of mappings with `source`, or a mapping by key.
-void read_references(const yaml::YamlField* field, std::vector<PlacementEntry>& out) {
+void read_references(const yaml::YamlField* field, std::vector<WrittenText>& out) {
   if (field == nullptr) return;
   for (const yaml::YamlValue& item : field->value.items) {
     if (item.is_scalar())
       out.push_back({item.text, item.where});
-    else if (std::optional<PlacementEntry> source = text_of(item.find("source")))
+    else if (std::optional<WrittenText> source = text_of(item.find("source")))
       out.push_back(std::move(*source));
   }
   for (const yaml::YamlField& entry : field->value.entries) out.push_back({entry.key, entry.where});
@@ -178,10 +178,10 @@ void read_references(const yaml::YamlField* field, std::vector<PlacementEntry>& 
 
 /// Reads `restart`, which deploy uses if there is no deploy.restart_policy.
 void read_restart(const yaml::YamlField* field, StackFileService& service) {
-  const std::optional<PlacementEntry> restart = settled_text_of(field);
+  const std::optional<WrittenText> restart = settled_text_of(field);
   constexpr std::string_view condition = "on-failure", limited = "on-failure:";
   if (!restart || (restart->text != condition && !restart->text.starts_with(limited))) return;
-  service.restart_condition = PlacementEntry{std::string(condition), restart->where};
+  service.restart_condition = WrittenText{std::string(condition), restart->where};
   if (restart->text == condition) return;
   yaml::YamlField count{"restart", field->where, field->value};
   count.value.text = restart->text.substr(limited.size());
@@ -190,11 +190,11 @@ void read_restart(const yaml::YamlField* field, StackFileService& service) {
   service.max_attempts_where = field->where;
 }
 
-void read_targets(const yaml::YamlField* field, std::vector<PlacementEntry>& out) {
+void read_targets(const yaml::YamlField* field, std::vector<WrittenText>& out) {
   if (field == nullptr) return;
   for (const yaml::YamlValue& item : field->value.items) {
-    std::optional<PlacementEntry> target = text_of(item.find("target"));
-    if (!target) target = item.is_scalar() ? PlacementEntry{item.text, item.where} : text_of(item.find("source"));
+    std::optional<WrittenText> target = text_of(item.find("target"));
+    if (!target) target = item.is_scalar() ? WrittenText{item.text, item.where} : text_of(item.find("source"));
     if (target) out.push_back(std::move(*target));
   }
 }
@@ -216,7 +216,7 @@ StackFileService read_service(const yaml::YamlField& entry) {
   service.mode_where = entry.where;
   const yaml::YamlValue& value = entry.value;
   if (!value.is_mapping()) {
-    service.image = PlacementEntry{"", entry.where};  // no second report for a missing image
+    service.image = WrittenText{"", entry.where};  // no second report for a missing image
     return service;
   }
   service.image = text_of(value.find("image"));
@@ -233,7 +233,7 @@ StackFileService read_service(const yaml::YamlField& entry) {
   read_references(value.find("secrets"), service.secrets);
   read_references(value.find("configs"), service.configs);
   if (const yaml::YamlField* account = value.find("credential_spec"))
-    if (std::optional<PlacementEntry> config = text_of(account->value.find("config")))
+    if (std::optional<WrittenText> config = text_of(account->value.find("config")))
       service.configs.push_back(std::move(*config));
   read_targets(value.find("secrets"), service.secret_targets);
   read_targets(value.find("configs"), service.config_targets);
@@ -253,7 +253,7 @@ StackObject read_object(const yaml::YamlField& entry) {
     object.external = is_true(external) || (external != nullptr && external->value.is_scalar() &&
                                             docker::holds_variable(external->value.text));
   }
-  if (const std::optional<PlacementEntry> driver = text_of(value.find("driver"))) object.driver = driver->text;
+  if (const std::optional<WrittenText> driver = text_of(value.find("driver"))) object.driver = driver->text;
   read_labels(value.find("driver_opts"), object.driver_opts);
   const yaml::YamlField* file = value.find("file");
   object.file = text_of(file);

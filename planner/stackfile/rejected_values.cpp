@@ -18,7 +18,7 @@
 namespace planner::stackfile {
 namespace {
 
-constexpr std::size_t most_rejected = 10'000;
+constexpr std::size_t kMostRejected = 10'000;
 
 /// A name and its value, from a list of NAME=VALUE or from a mapping.
 struct Pair {
@@ -75,8 +75,8 @@ struct RejectedValues {
   bool on_host;
   std::vector<StackTrouble>& troubles;
 
-  void tell(std::string_view key, const text::SourceRange& where, std::string detail, std::string_view instead) {
-    if (troubles.size() < most_rejected)
+  void add_trouble(std::string_view key, const text::SourceRange& where, std::string detail, std::string_view instead) {
+    if (troubles.size() < kMostRejected)
       troubles.push_back({.kind = StackTrouble::Kind::rejected,
                           .path = fmt::format("services.{}.{}", name, key),
                           .service = name,
@@ -117,32 +117,33 @@ struct RejectedValues {
 void RejectedValues::capabilities(std::string_view key) {
   each_text(key, [&](const yaml::YamlValue& item) {
     if (!docker::is_capability(item.text))
-      tell(key, item.where, fmt::format("\"{}\" is not a capability", text::shortened(item.text)),
-           "a name of capabilities(7), such as NET_ADMIN");
+      add_trouble(key, item.where, fmt::format("\"{}\" is not a capability", text::shortened(item.text)),
+                  "a name of capabilities(7), such as NET_ADMIN");
   });
 }
 
 void RejectedValues::process() {
   each_text("working_dir", [&](const yaml::YamlValue& folder) {
     if (!folder.text.empty() && !folder.text.starts_with('/'))
-      tell("working_dir", folder.where, fmt::format("\"{}\" is not an absolute path", text::shortened(folder.text)),
-           "write the whole path, from /");
+      add_trouble("working_dir", folder.where,
+                  fmt::format("\"{}\" is not an absolute path", text::shortened(folder.text)),
+                  "write the whole path, from /");
   });
   each_text("stop_signal", [&](const yaml::YamlValue& signal) {
     if (!signal.text.empty() && !docker::is_signal(signal.text))
-      tell("stop_signal", signal.where, fmt::format("\"{}\" is not a signal", text::shortened(signal.text)),
-           "a name such as SIGTERM, or its number");
+      add_trouble("stop_signal", signal.where, fmt::format("\"{}\" is not a signal", text::shortened(signal.text)),
+                  "a name such as SIGTERM, or its number");
   });
   each_text("isolation", [&](const yaml::YamlValue& isolation) {
     const std::string word = text::lower_case(isolation.text);
     if (word == "process" || word == "hyperv")
-      tell("isolation", isolation.where, fmt::format("Linux nodes do not support isolation {}", word),
-           "remove it, or add the constraint node.platform.os == windows");
+      add_trouble("isolation", isolation.where, fmt::format("Linux nodes do not support isolation {}", word),
+                  "remove it, or add the constraint node.platform.os == windows");
   });
   if (const yaml::YamlValue* environment = look_up(service, {"environment"}))
     for (const Pair& variable : pairs_of(*environment))
       if (variable.name.empty() && !variable.value.empty())
-        tell("environment", variable.where, "a variable without a name", "NAME=value");
+        add_trouble("environment", variable.where, "a variable without a name", "NAME=value");
 }
 
 void RejectedValues::user() {
@@ -157,12 +158,12 @@ void RejectedValues::user() {
     };
     const std::string_view group = colon == value.npos ? std::string_view() : std::string_view(value).substr(colon + 1);
     if (group.find(':') != group.npos)
-      tell("user", user.where, fmt::format("\"{}\" has more than a user and a group", text::shortened(value)),
-           "USER or USER:GROUP");
+      add_trouble("user", user.where, fmt::format("\"{}\" has more than a user and a group", text::shortened(value)),
+                  "USER or USER:GROUP");
     else if (beyond(std::string_view(value).substr(0, colon)) || beyond(group))
-      tell("user", user.where,
-           fmt::format("\"{}\" is not between 0 and {}", text::shortened(value), docker::kLargestUserId),
-           "a number of a user in the container, such as \"1000\"");
+      add_trouble("user", user.where,
+                  fmt::format("\"{}\" is not between 0 and {}", text::shortened(value), docker::kLargestUserId),
+                  "a number of a user in the container, such as \"1000\"");
   });
 }
 
@@ -175,10 +176,10 @@ void RejectedValues::hostname() {
       host_name.erase(begin, end == host_name.npos ? end : end + 2 - begin);
     }
     if (host_name.size() > docker::kLongestHostname)
-      tell("hostname", host.where,
-           fmt::format("\"{}\" has {} characters, and Linux takes {}", text::shortened(host.text), host_name.size(),
-                       docker::kLongestHostname),
-           "a shorter name; or leave it out, for the service's name resolves already");
+      add_trouble("hostname", host.where,
+                  fmt::format("\"{}\" has {} characters, and Linux takes {}", text::shortened(host.text),
+                              host_name.size(), docker::kLongestHostname),
+                  "a shorter name; or leave it out, for the service's name resolves already");
   });
 }
 
@@ -199,9 +200,9 @@ void RejectedValues::windows_paths() {
     const bool drive = source.size() > 2 && text::is_ascii_alnum(source[0]) && !text::is_digit(source[0]) &&
                        source[1] == ':' && (source[2] == '/' || source[2] == '\\');
     if (drive && target.starts_with('/'))
-      tell("volumes", volume.where,
-           fmt::format("{} is a path of Windows, which Linux nodes do not have", text::shortened(source)),
-           "a path of the nodes that begins with /; or the constraint node.platform.os == windows");
+      add_trouble("volumes", volume.where,
+                  fmt::format("{} is a path of Windows, which Linux nodes do not have", text::shortened(source)),
+                  "a path of the nodes that begins with /; or the constraint node.platform.os == windows");
   }
 }
 
@@ -212,8 +213,8 @@ void RejectedValues::owners(std::string_view key) {
     for (const std::string_view owner : {"uid", "gid"}) {
       const yaml::YamlValue* id = look_up(grant, {owner});
       if (id == nullptr || docker::holds_variable(id->text) || std::ranges::all_of(id->text, text::is_digit)) continue;
-      tell(key, id->where, fmt::format("{} \"{}\" is no number", owner, text::shortened(id->text)),
-           "the number of the user or group in the container");
+      add_trouble(key, id->where, fmt::format("{} \"{}\" is no number", owner, text::shortened(id->text)),
+                  "the number of the user or group in the container");
     }
 }
 
@@ -222,14 +223,15 @@ void RejectedValues::sysctls() {
   if (value == nullptr) return;
   for (const Pair& setting : pairs_of(*value)) {
     if (on_host && setting.name.starts_with("net."))
-      tell(
+      add_trouble(
           "sysctls", setting.where,
           fmt::format("{} belongs to the node's own network, on which the service runs", text::shortened(setting.name)),
           "set it on each node, in /etc/sysctl.d, and take it out here");
     if (!setting.name.empty() && !docker::holds_variable(setting.name) && !docker::is_namespaced_sysctl(setting.name))
-      tell("sysctls", setting.where,
-           fmt::format("{} belongs to the whole node, so no container can set it", text::shortened(setting.name)),
-           "set it on each node, in /etc/sysctl.d, and remove it here");
+      add_trouble(
+          "sysctls", setting.where,
+          fmt::format("{} belongs to the whole node, so no container can set it", text::shortened(setting.name)),
+          "set it on each node, in /etc/sysctl.d, and remove it here");
   }
 }
 
@@ -238,17 +240,18 @@ void RejectedValues::ulimits() {
   if (limits == nullptr) return;
   for (const yaml::YamlField& limit : limits->entries) {
     if (!docker::holds_variable(limit.key) && !docker::is_ulimit(limit.key))
-      tell("ulimits", limit.where, fmt::format("{} is no limit of Linux", text::shortened(limit.key)),
-           "a name of setrlimit(2) in lower case, such as nofile, nproc or memlock");
+      add_trouble("ulimits", limit.where, fmt::format("{} is no limit of Linux", text::shortened(limit.key)),
+                  "a name of setrlimit(2) in lower case, such as nofile, nproc or memlock");
     const yaml::YamlValue* soft = look_up(limit.value, {"soft"});
     const yaml::YamlValue* hard = look_up(limit.value, {"hard"});
     const double low = soft == nullptr ? 0 : docker::number_of(*soft),
                  high = hard == nullptr ? 0 : docker::number_of(*hard);
     if (text::lower_case(limit.key) == "nofile" && docker::number_of(hard == nullptr ? limit.value : *hard) < 0)
-      tell("ulimits", limit.where, "Linux has no unlimited nofile", "a number up to fs.nr_open of the nodes: 1048576");
+      add_trouble("ulimits", limit.where, "Linux has no unlimited nofile",
+                  "a number up to fs.nr_open of the nodes: 1048576");
     if (soft != nullptr && hard != nullptr && high >= 0 && (low > high || low < 0))
-      tell("ulimits", limit.where, fmt::format("the soft limit of {} is above the hard one", limit.key),
-           "write a soft limit up to the hard one");
+      add_trouble("ulimits", limit.where, fmt::format("the soft limit of {} is above the hard one", limit.key),
+                  "write a soft limit up to the hard one");
   }
 }
 
@@ -256,14 +259,14 @@ void RejectedValues::names() {
   each_text("dns", [&](const yaml::YamlValue& server) {
     const std::optional<docker::Subnet> address = docker::parse_subnet(server.text);
     if (!address || server.text.find('/') != std::string::npos)
-      tell("dns", server.where, fmt::format("\"{}\" is not an IP address", text::shortened(server.text)),
-           "the IP address of a name server");
+      add_trouble("dns", server.where, fmt::format("\"{}\" is not an IP address", text::shortened(server.text)),
+                  "the IP address of a name server");
   });
   const auto host = [&](std::string address, const yaml::YamlValue& item) {
     if (address.starts_with('[') && address.ends_with(']')) address = address.substr(1, address.size() - 2);
     if (address != "host-gateway" && !docker::parse_subnet(address))
-      tell("extra_hosts", item.where, fmt::format("\"{}\" is not an IP address", text::shortened(address)),
-           "NAME:ADDRESS; for another name of a service: networks.NAME.aliases of that service");
+      add_trouble("extra_hosts", item.where, fmt::format("\"{}\" is not an IP address", text::shortened(address)),
+                  "NAME:ADDRESS; for another name of a service: networks.NAME.aliases of that service");
   };
   each_text("extra_hosts", [&](const yaml::YamlValue& item) {
     if (const std::size_t end = item.text.find_first_of(":="); end != std::string::npos)
@@ -280,21 +283,21 @@ void RejectedValues::limits() {
       cpus == nullptr || docker::holds_variable(cpus->text) ? 0 : docker::docker_processors(cpus->text).value_or(0);
   constexpr double cpus_refused_below = 0.001;  // by Swarm itself: value_forms.cpp
   if (share >= cpus_refused_below && share < docker::kLeastCpuLimit)
-    tell("deploy.resources.limits.cpus", cpus->where, fmt::format("{} is too little: Linux needs 0.01", cpus->text),
-         "0.01 or more");
+    add_trouble("deploy.resources.limits.cpus", cpus->where,
+                fmt::format("{} is too little: Linux needs 0.01", cpus->text), "0.01 or more");
   const yaml::YamlValue* limit = look_up(service, {"deploy", "resources", "limits", "memory"});
   if (limit == nullptr || docker::holds_variable(limit->text)) return;
   const std::int64_t bytes = docker::docker_size(limit->text).value_or(0);
   constexpr std::int64_t refused_below = 4 * 1024 * 1024;  // by Swarm itself: value_forms.cpp
   if (bytes >= refused_below && bytes < docker::kLeastMemoryLimit)
-    tell("deploy.resources.limits.memory", limit->where,
-         fmt::format("{} is too little: the engine needs 6M", limit->text), "6M or more");
+    add_trouble("deploy.resources.limits.memory", limit->where,
+                fmt::format("{} is too little: the engine needs 6M", limit->text), "6M or more");
 }
 
 void RejectedValues::log_options(const std::string& driver, const std::vector<Pair>& options) {
   for (const Pair& option : options) {
     const auto wrong = [&](std::string detail, std::string_view instead) {
-      tell("logging.options", option.where, std::move(detail), instead);
+      add_trouble("logging.options", option.where, std::move(detail), instead);
     };
     if (!driver.empty() && !docker::has_log_option(driver, option.name))
       wrong(fmt::format("{} is not an option of the log driver {}", text::shortened(option.name), driver),
@@ -319,8 +322,8 @@ void RejectedValues::log_options(const std::string& driver, const std::vector<Pa
 
 void RejectedValues::log_value(const Pair& option) {
   const auto wrong = [&](std::string_view why, std::string_view instead) {
-    tell("logging.options", option.where, fmt::format("{} \"{}\" {}", option.name, text::shortened(option.value), why),
-         instead);
+    add_trouble("logging.options", option.where,
+                fmt::format("{} \"{}\" {}", option.name, text::shortened(option.value), why), instead);
   };
   if (option.value.empty()) return;
   if (option.name == "max-buffer-size" && !docker::docker_size(option.value))
@@ -344,8 +347,8 @@ void RejectedValues::entrypoint() {
   if (words == nullptr || words->items.empty() || words->items.front().text.find(" -") == std::string::npos) return;
   const yaml::YamlValue& program = words->items.front();
   if (!docker::holds_variable(program.text))
-    tell("entrypoint", program.where, fmt::format("no program is called \"{}\"", text::shortened(program.text)),
-         "one item of the list for each word");
+    add_trouble("entrypoint", program.where, fmt::format("no program is called \"{}\"", text::shortened(program.text)),
+                "one item of the list for each word");
 }
 
 void RejectedValues::log_address(const std::string& driver, const Pair& option) {
@@ -354,9 +357,9 @@ void RejectedValues::log_address(const std::string& driver, const Pair& option) 
   const bool network = has("udp://") || has("tcp://");
   const bool local = driver == "syslog" && (has("tcp+tls://") || has("unix://") || has("unixgram://"));
   if (!network && !local)
-    tell("logging.options", option.where,
-         fmt::format("{} \"{}\" does not begin with a protocol", option.name, text::shortened(option.value)),
-         "udp://HOST:PORT or tcp://HOST:PORT");
+    add_trouble("logging.options", option.where,
+                fmt::format("{} \"{}\" does not begin with a protocol", option.name, text::shortened(option.value)),
+                "udp://HOST:PORT or tcp://HOST:PORT");
 }
 
 /// Options that the driver needs, by itself or because of another one.
@@ -369,7 +372,7 @@ void RejectedValues::missing_log_options(const std::string& driver, const std::v
   const auto need = [&](std::string_view option, std::string_view because, const text::SourceRange& at,
                         std::string_view instead) {
     if (given(option) != options.end()) return;
-    tell("logging.options", at, fmt::format("{} needs the option {}", because, option), instead);
+    add_trouble("logging.options", at, fmt::format("{} needs the option {}", because, option), instead);
     troubles.back().may_be_default = true;
   };
   if (driver == "gelf") need("gelf-address", "the log driver gelf", where, "gelf-address: udp://HOST:PORT");
@@ -380,16 +383,16 @@ void RejectedValues::missing_log_options(const std::string& driver, const std::v
   if (const auto buffer = given("max-buffer-size"); buffer != options.end()) {
     need("mode", "max-buffer-size", buffer->where, "mode: non-blocking");
     if (value("mode") == "blocking")
-      tell("logging.options", buffer->where, "max-buffer-size is not for mode blocking", "mode: non-blocking");
+      add_trouble("logging.options", buffer->where, "max-buffer-size is not for mode blocking", "mode: non-blocking");
   }
   const auto compress = given("compress");
   const bool one_file = value("max-file") == "1";
   if (driver == "local" && one_file && value("compress") != "false" && !docker::holds_variable(value("compress")))
-    tell("logging.options", given("max-file")->where, "the log driver local compresses, which needs max-file 2 or more",
-         "2 or more, or compress: \"false\"");
+    add_trouble("logging.options", given("max-file")->where,
+                "the log driver local compresses, which needs max-file 2 or more", "2 or more, or compress: \"false\"");
   if (driver != "json-file" || value("compress") != "true") return;
   if (one_file)
-    tell("logging.options", compress->where, "compress needs max-file 2 or more", "max-file: \"2\" or more");
+    add_trouble("logging.options", compress->where, "compress needs max-file 2 or more", "max-file: \"2\" or more");
   need("max-file", "compress", compress->where, "max-file: \"2\" or more");
   need("max-size", "compress", compress->where, "max-size, such as 10m");
 }
@@ -408,8 +411,8 @@ void RejectedValues::logging() {
   for (const Pair& option : given)  // the driver is that of daemon.json, which may be another on each node
     if (option.name.starts_with("max-") &&
         std::ranges::none_of(drivers, [&](std::string_view each) { return docker::has_log_option(each, option.name); }))
-      tell("logging.options", option.where, fmt::format("{} is not an option of any log driver", option.name),
-           "max-size or max-file");
+      add_trouble("logging.options", option.where, fmt::format("{} is not an option of any log driver", option.name),
+                  "max-size or max-file");
 }
 
 /// The MTU of an overlay network, which each node reads when its first task joins.
@@ -436,8 +439,8 @@ void volume_options(const yaml::YamlValue& root, std::vector<StackTrouble>& trou
     const yaml::YamlValue* driver = look_up(volume.value, {"driver"});
     const yaml::YamlValue* options = look_up(volume.value, {"driver_opts"});
     if (options == nullptr || options->entries.empty() || (driver != nullptr && driver->text != "local")) continue;
-    const auto tell = [&](const text::SourceRange& where, std::string detail, std::string_view instead) {
-      if (troubles.size() < most_rejected)
+    const auto add_trouble = [&](const text::SourceRange& where, std::string detail, std::string_view instead) {
+      if (troubles.size() < kMostRejected)
         troubles.push_back({.kind = StackTrouble::Kind::rejected,
                             .path = fmt::format("volumes.{}.driver_opts", text::shortened(volume.key)),
                             .where = where,
@@ -449,14 +452,14 @@ void volume_options(const yaml::YamlValue& root, std::vector<StackTrouble>& trou
       return std::ranges::find(known, option.key) == known.end();
     });
     if (unknown != options->entries.end()) {
-      tell(unknown->where, fmt::format("{} is no option of the driver local", text::shortened(unknown->key)),
-           "type, device, o or size");
+      add_trouble(unknown->where, fmt::format("{} is no option of the driver local", text::shortened(unknown->key)),
+                  "type, device, o or size");
       continue;
     }
     const bool type = options->find("type") != nullptr, device = options->find("device") != nullptr;
     if ((type && device) || (!type && !device && options->find("o") == nullptr)) continue;
-    tell(options->entries.front().where, fmt::format("the option {} is missing", type ? "device" : "type"),
-         "type and device together, and o for the options of mount(8)");
+    add_trouble(options->entries.front().where, fmt::format("the option {} is missing", type ? "device" : "type"),
+                "type and device together, and o for the options of mount(8)");
   }
 }
 

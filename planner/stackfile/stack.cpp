@@ -167,7 +167,7 @@ std::optional<int> underlay_mtu(const model::Cluster& cluster) {
   if (least) return least;
   for (const model::Link& link : cluster.links)
     if (link.mtu && (!least || *link.mtu < *least)) least = link.mtu;
-  if (cluster.network.wireguard_port) return least.value_or(docker::default_mtu) - docker::wireguard_overhead;
+  if (cluster.network.wireguard_port) return least.value_or(docker::kDefaultMtu) - docker::kWireguardOverhead;
   return least;
 }
 

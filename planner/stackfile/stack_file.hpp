@@ -15,7 +15,7 @@
 namespace planner::stackfile {
 
 /// A text in the file: "node.labels.zone == a".
-struct PlacementEntry {
+struct WrittenText {
   std::string text{};
   text::SourceRange where{};
 };
@@ -46,17 +46,17 @@ struct StackLabel {
 struct StackFileService {
   std::string name{};
   text::SourceRange where{};
-  std::optional<PlacementEntry> image{};
-  std::vector<PlacementEntry> constraints{};
-  std::vector<PlacementEntry> preferences{};  // the value of `spread`: "node.labels.zone"
-  std::string mode = "replicated";            // as written: may hold a variable
+  std::optional<WrittenText> image{};
+  std::vector<WrittenText> constraints{};
+  std::vector<WrittenText> preferences{};  // the value of `spread`: "node.labels.zone"
+  std::string mode = "replicated";         // as written: may hold a variable
   text::SourceRange mode_where{};
   std::optional<std::int64_t> replicas{};  // nullopt: missing, or a variable
   std::optional<text::SourceRange> replicas_where{};
   std::int64_t wanted = 1;     // replicas; for a variable its default, or 1
   model::Resources reserve{};  // for a variable its default, or nothing
   std::optional<std::int64_t> max_replicas_per_node{};
-  std::optional<PlacementEntry> endpoint_mode{}, update_order{}, restart_condition{};
+  std::optional<WrittenText> endpoint_mode{}, update_order{}, restart_condition{};
   std::optional<text::SourceRange> update_config{};
   std::optional<std::int64_t> max_attempts{};
   std::optional<text::SourceRange> max_attempts_where{};
@@ -64,9 +64,9 @@ struct StackFileService {
   std::vector<StackPort> ports{};          // without those that contain a variable
   std::vector<StackPort> default_ports{};  // those, as they are without a value for the variable
   std::vector<StackMount> mounts{};
-  std::vector<PlacementEntry> networks{}, secrets{}, configs{};    // the keys of the objects
-  std::vector<PlacementEntry> secret_targets{}, config_targets{};  // their targets, else their keys
-  std::vector<std::pair<std::string, std::string>> aliases{};      // the key of a network, an additional name there
+  std::vector<WrittenText> networks{}, secrets{}, configs{};    // the keys of the objects
+  std::vector<WrittenText> secret_targets{}, config_targets{};  // their targets, else their keys
+  std::vector<std::pair<std::string, std::string>> aliases{};   // the key of a network, an additional name there
   std::vector<StackLabel> labels{}, container_labels{};
 };
 
@@ -75,11 +75,11 @@ struct StackObject {
   std::string key{};
   text::SourceRange where{};
   bool external = false;
-  std::optional<PlacementEntry> name{};  // nullopt: STACK_KEY, or the key of an external object
+  std::optional<WrittenText> name{};  // nullopt: STACK_KEY, or the key of an external object
   std::string driver{};
   std::vector<StackLabel> driver_opts{};
   bool from_file = false;
-  std::optional<PlacementEntry> file{};   // its path as written
+  std::optional<WrittenText> file{};      // its path as written
   std::optional<std::uintmax_t> bytes{};  // of that file; nullopt if unknown
   bool absent = false;                    // there is no such plain file
 };

@@ -11,7 +11,7 @@
 namespace planner::text {
 namespace {
 
-constexpr std::string_view blanks = " \t";
+constexpr std::string_view kBlanks = " \t";
 
 std::string_view trim(std::string_view text) {
   const std::size_t first = text.find_first_not_of(" \t\r");
@@ -22,7 +22,7 @@ std::string_view trim(std::string_view text) {
 /// Removes and returns the first word of `text`.
 std::string_view take_word(std::string_view& text) {
   text = trim(text);
-  const std::string_view word = text.substr(0, text.find_first_of(blanks));
+  const std::string_view word = text.substr(0, text.find_first_of(kBlanks));
   text = trim(text.substr(word.size()));
   return word;
 }
@@ -34,7 +34,7 @@ std::optional<std::string_view> addressed(std::string_view comment) {
   if (!same_word(comment.substr(0, name.size()), name)) return std::nullopt;
   std::string_view rest = trim(comment.substr(name.size()));
   if (rest.starts_with(':')) return trim(rest.substr(1));
-  const bool a_word_of_its_own = comment.size() > name.size() && blanks.find(comment[name.size()]) != blanks.npos;
+  const bool a_word_of_its_own = comment.size() > name.size() && kBlanks.find(comment[name.size()]) != kBlanks.npos;
   std::string_view after = rest;
   if (a_word_of_its_own && same_word(take_word(after), "allow")) return rest;
   return std::nullopt;

@@ -13,7 +13,7 @@
 namespace planner::text {
 namespace {
 
-constexpr std::size_t block = 128;
+constexpr std::size_t kBlock = 128;
 
 bool begins(char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }
 
@@ -26,13 +26,13 @@ std::size_t count(std::string_view text) {
 
 /// The number of code points before the offset.
 std::size_t before(const TextIndex& index, std::size_t offset) {
-  const std::size_t number = std::min(offset / block, index.characters.size() - 1);
-  return index.characters[number] + count(index.text.substr(number * block, offset - number * block));
+  const std::size_t number = std::min(offset / kBlock, index.characters.size() - 1);
+  return index.characters[number] + count(index.text.substr(number * kBlock, offset - number * kBlock));
 }
 
 /// The number of code points from `from` to `to`; most spans are short.
 std::size_t between(const TextIndex& index, std::size_t from, std::size_t to) {
-  if (to - from < block) return count(index.text.substr(from, to - from));
+  if (to - from < kBlock) return count(index.text.substr(from, to - from));
   return before(index, to) - before(index, from);
 }
 
@@ -42,8 +42,8 @@ TextIndex index_text(std::string_view text) {
   TextIndex index{text, {0}, {0}};
   for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))
     index.lines.push_back(at + 1);
-  for (std::size_t at = 0; at + block <= text.size(); at += block)
-    index.characters.push_back(index.characters.back() + count(text.substr(at, block)));
+  for (std::size_t at = 0; at + kBlock <= text.size(); at += kBlock)
+    index.characters.push_back(index.characters.back() + count(text.substr(at, kBlock)));
   return index;
 }
 
@@ -76,8 +76,8 @@ std::size_t offset_of(const TextIndex& index, int line, int column) {
   const std::size_t wanted = before(index, start) + static_cast<std::size_t>(std::max(column, 1)) - 1;
   // The last block that begins before or at the requested code point.
   const auto next = std::ranges::upper_bound(index.characters, wanted);
-  std::size_t at = static_cast<std::size_t>(next - index.characters.begin() - 1) * block;
-  std::size_t seen = index.characters[at / block];
+  std::size_t at = static_cast<std::size_t>(next - index.characters.begin() - 1) * kBlock;
+  std::size_t seen = index.characters[at / kBlock];
   if (at < start) {
     at = start;
     seen = before(index, start);

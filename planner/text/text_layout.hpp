@@ -6,7 +6,7 @@
 
 namespace planner::text {
 
-inline constexpr int page_width = 80;
+inline constexpr int kPageWidth = 80;
 
 /// Width in terminal columns.
 int width_of(std::string_view text);

@@ -16,16 +16,16 @@ namespace planner::toml_text {
 namespace {
 
 // toml++ reads numbers up to this length; a longer one is certainly wrong.
-constexpr std::size_t longest_number = 100;
+constexpr std::size_t kLongestNumber = 100;
 
 constexpr std::array<bool, 256> make_word_ends() {
   std::array<bool, 256> ends{};
   for (const char c : std::string_view("\0 \t\r\n,]}#=;\"'[{", 15)) ends[static_cast<unsigned char>(c)] = true;
   return ends;
 }
-constexpr std::array<bool, 256> word_ends = make_word_ends();
+constexpr std::array<bool, 256> kWordEnds = make_word_ends();
 
-bool ends_word(char c) { return word_ends[static_cast<unsigned char>(c)]; }
+bool ends_word(char c) { return kWordEnds[static_cast<unsigned char>(c)]; }
 
 // The fast path for nearly all numbers of a spec.
 bool is_small_number(std::string_view word) {
@@ -143,7 +143,7 @@ std::optional<text::Mistake> mistake_in_bare_value(std::string_view word) {
   if (looks_like_date_time(word)) return mistake_in_date_time(word);
   const bool integer = is_integer(word);
   if (integer || is_float(word)) {
-    if (word.size() > longest_number)
+    if (word.size() > kLongestNumber)
       return text::Mistake{0, word.size(), fmt::format("a number of {} characters", word.size()),
                            "100 are read at most"};
     if (fits_in_64_bits(word, integer)) return std::nullopt;

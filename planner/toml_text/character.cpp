@@ -14,7 +14,7 @@ struct LookAlike {
   std::string_view instead;
 };
 
-constexpr std::array look_alikes{
+constexpr std::array kLookAlikes{
     LookAlike{0x00A0, 0x00A0, "no-break space", " "},  LookAlike{0x00AD, 0x00AD, "soft hyphen", "-"},
     LookAlike{0x00AB, 0x00AB, "angle quote", "\""},    LookAlike{0x00BB, 0x00BB, "angle quote", "\""},
     LookAlike{0x1680, 0x1680, "wide space", " "},      LookAlike{0x2000, 0x2006, "wide space", " "},
@@ -53,7 +53,7 @@ Decoded decode(std::string_view text, std::size_t at) {
 std::optional<Pasted> pasted_at(std::string_view text, std::size_t at) {
   if (static_cast<unsigned char>(peek(text, at)) < 0xC2) return std::nullopt;
   const auto [code, bytes] = decode(text, at);
-  for (const LookAlike& it : look_alikes) {
+  for (const LookAlike& it : kLookAlikes) {
     if (code < it.first || code > it.last) continue;
     const bool blank = it.instead == " ";
     const std::string shown = blank ? "" : fmt::format(" {}", text.substr(at, bytes));

@@ -15,15 +15,15 @@
 namespace planner::toml_text {
 namespace {
 
-constexpr std::size_t none = std::string_view::npos;
+constexpr std::size_t kNone = std::string_view::npos;
 
 struct Statements {
   Grammar grammar;
   TomlCheck result;
   const Notation& notation;
-  std::size_t next_zone = 0;       // in its zone_ends
-  int table = 0;                   // the header that keys belong to
-  std::size_t astray_from = none;  // the duplicate header that contains the current keys
+  std::size_t next_zone = 0;        // in its zone_ends
+  int table = 0;                    // the header that keys belong to
+  std::size_t astray_from = kNone;  // the duplicate header that contains the current keys
 };
 
 std::size_t line_end(std::string_view text, std::size_t at) { return std::min(text.find('\n', at), text.size()); }
@@ -62,11 +62,11 @@ bool read_header(Statements& state) {
   if (here(grammar) == ']' || at_line_end(grammar))
     return fail(grammar, begin, grammar.at - begin, "a header without a name");
   if (!read_key(grammar) || !read_closing(grammar, begin, list)) return false;
-  if (state.astray_from != none) state.result.unreadable.push_back({state.astray_from, begin});
-  state.astray_from = none;
+  if (state.astray_from != kNone) state.result.unreadable.push_back({state.astray_from, begin});
+  state.astray_from = kNone;
   KeyPlace place = declare_header(grammar.declared, grammar.key, list);
   state.table = place.index;
-  if (depth_of(state) > deepest) return fail(grammar, begin, 1, fmt::format("more than {} tables deep", deepest));
+  if (depth_of(state) > kDeepest) return fail(grammar, begin, 1, fmt::format("more than {} tables deep", kDeepest));
   if (place.mistake) {
     grammar.clashes.push_back(std::move(*place.mistake));
     state.astray_from = begin;
@@ -121,12 +121,12 @@ bool settle(Statements& state, std::size_t begin, bool read) {
   grammar.clashes.clear();
   if (!read) mistakes.push_back(std::move(*grammar.mistake));
   grammar.mistake.reset();
-  if ((!read && grammar.zone_end == 0) || mistakes.size() >= most_mistakes) {
+  if ((!read && grammar.zone_end == 0) || mistakes.size() >= kMostMistakes) {
     state.result.readable = begin;
     return false;
   }
   if (!read) grammar.at = line_end(grammar.text, begin);
-  if ((clashed || !read) && state.astray_from == none) state.result.unreadable.push_back({begin, grammar.at});
+  if ((clashed || !read) && state.astray_from == kNone) state.result.unreadable.push_back({begin, grammar.at});
   return true;
 }
 
@@ -158,7 +158,7 @@ TomlCheck check_toml(const Notation& notation) {
     state.result.readable = state.grammar.at;
     state.result.mistakes.push_back(std::move(*state.grammar.mistake));
   }
-  if (state.astray_from != none) state.result.unreadable.push_back({state.astray_from, state.result.readable});
+  if (state.astray_from != kNone) state.result.unreadable.push_back({state.astray_from, state.result.readable});
   return state.result;
 }
 

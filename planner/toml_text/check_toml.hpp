@@ -15,12 +15,12 @@ struct Stretch {
 };
 
 struct TomlCheck {
-  std::vector<text::Mistake> mistakes;  // unsorted; the check stops at most_mistakes
+  std::vector<text::Mistake> mistakes;  // unsorted; the check stops at kMostMistakes
   std::vector<Stretch> unreadable;      // statements to hide from toml++: duplicates and broken zone lines
   std::size_t readable = 0;             // bytes before the statement with the first syntax error; without one, all
 };
 
-constexpr std::size_t most_mistakes = 100;
+constexpr std::size_t kMostMistakes = 100;
 
 /// Checks the output of the notation pass, in linear time.
 TomlCheck check_toml(const Notation& notation);

@@ -29,7 +29,7 @@
 namespace planner::toml_text {
 namespace {
 
-constexpr std::size_t most_findings = 100;
+constexpr std::size_t kMostFindings = 100;
 
 struct Pass {
   std::string_view text;
@@ -43,12 +43,12 @@ struct Pass {
 };
 
 constexpr std::array<bool, 256> make_matters() {
-  std::array<bool, 256> matters{};
-  for (const char c : std::string_view("\"'#[]{}\n")) matters[static_cast<unsigned char>(c)] = true;
-  for (const unsigned lead : {0xC2u, 0xE1u, 0xE2u, 0xE3u, 0xEFu}) matters[lead] = true;
-  return matters;
+  std::array<bool, 256> kMatters{};
+  for (const char c : std::string_view("\"'#[]{}\n")) kMatters[static_cast<unsigned char>(c)] = true;
+  for (const unsigned lead : {0xC2u, 0xE1u, 0xE2u, 0xE3u, 0xEFu}) kMatters[lead] = true;
+  return kMatters;
 }
-constexpr std::array<bool, 256> matters = make_matters();
+constexpr std::array<bool, 256> kMatters = make_matters();
 
 char here(const Pass& pass) { return peek(pass.text, pass.at); }
 
@@ -57,8 +57,8 @@ void copy_to(Pass& pass, std::size_t end) {
   pass.copied = end;
 }
 
-void tell(Pass& pass, std::size_t at, std::size_t length, std::string message, std::string help) {
-  if (pass.out.findings.size() >= most_findings) return;
+void add_mistake(Pass& pass, std::size_t at, std::size_t length, std::string message, std::string help) {
+  if (pass.out.findings.size() >= kMostFindings) return;
   const std::string_view line = pass.text.substr(pass.line_start);
   const int column = 1 + text::code_points(line.substr(0, at - pass.line_start));
   const text::SourceRange where{pass.line, column, std::max(1, text::code_points(pass.text.substr(at, length)))};
@@ -70,7 +70,7 @@ void tell(Pass& pass, std::size_t at, std::size_t length, std::string message, s
 bool take_pasted_blank(Pass& pass) {
   const std::optional<Pasted> pasted = pasted_blank_at(pass.text, pass.at);
   if (!pasted) return false;
-  if (pass.pasted_line != pass.line) tell(pass, pass.at, pasted->bytes, pasted->described, pasted->help);
+  if (pass.pasted_line != pass.line) add_mistake(pass, pass.at, pasted->bytes, pasted->described, pasted->help);
   pass.pasted_line = pass.line;
   copy_to(pass, pass.at);
   pass.out.toml += ' ';
@@ -109,7 +109,7 @@ void take_statement(Pass& pass) {
   int open = 0;
   while (pass.at < pass.text.size()) {
     const char c = pass.text[pass.at];
-    if (!matters[static_cast<unsigned char>(c)]) {
+    if (!kMatters[static_cast<unsigned char>(c)]) {
       ++pass.at;
     } else if (c == '\n') {
       take_newline(pass);
@@ -178,7 +178,7 @@ std::optional<Rejection> take_body(Pass& pass) {
         rejection = Rejection{pass.at, 1, fmt::format("{} closes nothing on this line", c), "take it out"};
       if (fits) open.pop_back();
     }
-    if (!matters[static_cast<unsigned char>(c)] || !take_pasted_blank(pass)) ++pass.at;
+    if (!kMatters[static_cast<unsigned char>(c)] || !take_pasted_blank(pass)) ++pass.at;
   }
   if (!rejection && !open.empty()) rejection = not_closed(pass.text, open.back());
   return rejection;
@@ -228,7 +228,7 @@ void take_zone(Pass& pass, const ZoneHeader& zone) {
   if (zone.last_dot != 0) rejection = dotted(pass.text, zone);
   copy_to(pass, pass.at);
   if (rejection) {
-    tell(pass, rejection->at, rejection->length, std::move(rejection->message), std::move(rejection->help));
+    add_mistake(pass, rejection->at, rejection->length, std::move(rejection->message), std::move(rejection->help));
     pass.out.toml.resize(before);
   } else {
     close_zone(pass);

@@ -95,8 +95,8 @@ bool read_key(Grammar& grammar) {
   grammar.key.clear();
   for (;; ++grammar.at) {
     skip_blanks(grammar);
-    if (grammar.key.size() >= static_cast<std::size_t>(deepest))
-      return fail_here(grammar, fmt::format("a name of more than {} parts", deepest));
+    if (grammar.key.size() >= static_cast<std::size_t>(kDeepest))
+      return fail_here(grammar, fmt::format("a name of more than {} parts", kDeepest));
     if (!read_key_part(grammar)) return false;
     skip_blanks(grammar);
     if (here(grammar) != '.') return true;

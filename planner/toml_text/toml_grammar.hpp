@@ -24,7 +24,7 @@ struct Grammar {
 
 /// The maximum depth of nested tables and lists, including the parts of headers and keys. Later stages recurse this
 /// deep.
-constexpr int deepest = 100;
+constexpr int kDeepest = 100;
 
 bool fail(Grammar& grammar, std::size_t at, std::size_t length, std::string message, std::string help = "");
 bool fail_here(Grammar& grammar, std::string message, std::string help = "");

@@ -133,8 +133,8 @@ bool fail_no_value(Grammar& grammar) {
 }  // namespace
 
 bool read_value(Grammar& grammar, int leaf, int depth) {
-  if (depth > deepest)
-    return fail_here(grammar, fmt::format("tables and lists are nested more than {} deep here", deepest));
+  if (depth > kDeepest)
+    return fail_here(grammar, fmt::format("tables and lists are nested more than {} deep here", kDeepest));
   Declared& how = grammar.declared.tree.declarations[static_cast<std::size_t>(leaf)].how;
   const char c = here(grammar);
   if (c == '"' || c == '\'') return read_string(grammar);

@@ -6,9 +6,9 @@
 namespace planner::yaml {
 namespace {
 
-constexpr std::string_view quote = "put the text in quotes";
-constexpr YamlMistake tab{"", false, "a tab indents this line, and only spaces may", "indent by two spaces a level"};
-constexpr std::array<YamlMistake, 14> mistakes{{
+constexpr std::string_view kQuote = "put the text in quotes";
+constexpr YamlMistake kTab{"", false, "a tab indents this line, and only spaces may", "indent by two spaces a level"};
+constexpr std::array<YamlMistake, 14> kMistakes{{
     {"could not find expected ':'", true, "this is neither a key nor part of the value above",
      "write \"key: value\", with a space after the colon, or correct the indentation"},
     {"mapping values are not allowed in this context", false, "a key cannot begin inside a value",
@@ -28,8 +28,8 @@ constexpr std::array<YamlMistake, 14> mistakes{{
     {"found unknown escape character", false, "this escape does not exist",
      "write \\\\ for a backslash; a single quote needs no backslash"},
     {"did not find expected alphabetic or numeric character", true,
-     "a name of letters, digits, - and _ has to follow & and *", quote},
-    {"found character that cannot start any token", false, "a value cannot begin with this character", quote},
+     "a name of letters, digits, - and _ has to follow & and *", kQuote},
+    {"found character that cannot start any token", false, "a value cannot begin with this character", kQuote},
     {"block sequence entries are not allowed in this context", false, "a list cannot begin on the line of its key",
      "begin it on the next line, or put the text in quotes"},
 }};
@@ -37,9 +37,9 @@ constexpr std::array<YamlMistake, 14> mistakes{{
 }  // namespace
 
 YamlMistake explain(std::string_view problem, std::string_view at) {
-  if (at.starts_with('\t')) return tab;
-  const auto* const found = std::ranges::find(mistakes, problem, &YamlMistake::problem);
-  if (found != mistakes.end()) return *found;
+  if (at.starts_with('\t')) return kTab;
+  const auto* const found = std::ranges::find(kMistakes, problem, &YamlMistake::problem);
+  if (found != kMistakes.end()) return *found;
   return {problem, false, problem, "check indentation and quotes on this line and the one above"};
 }
 

@@ -184,8 +184,8 @@ YamlNodes Collector::first_document() {
   return std::move(result_);
 }
 
-constexpr std::size_t most_read_again = 32 << 20;  // bytes, so that a long file of such places costs seconds at most
-constexpr char bell = '\a';
+constexpr std::size_t kMostReadAgain = 32 << 20;  // bytes, so that a long file of such places costs seconds at most
+constexpr char kBell = '\a';
 
 /// Docker's parser accepts two things that libyaml refuses: \' in double quotes, and a tab before a comment if the last
 /// line with text is a comment too. Replaces the one at `at` by as many bytes: \a, which the nodes turn into ', and
@@ -210,11 +210,11 @@ bool amend(std::string& yaml, std::size_t at) {
 YamlNodes read_yaml_nodes(std::string_view yaml, std::size_t deepest) {
   std::string amended(yaml);
   YamlNodes read = Collector(amended, deepest).first_document();
-  for (std::size_t bytes = 0; bytes < most_read_again && read.mistake && amend(amended, read.mistake->at);
+  for (std::size_t bytes = 0; bytes < kMostReadAgain && read.mistake && amend(amended, read.mistake->at);
        bytes += yaml.size())
     read = Collector(amended, deepest).first_document();
   if (amended != yaml)
-    for (YamlNode& node : read.nodes) std::ranges::replace(node.text, bell, '\'');
+    for (YamlNode& node : read.nodes) std::ranges::replace(node.text, kBell, '\'');
   return read;
 }
 

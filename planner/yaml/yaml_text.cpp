@@ -7,7 +7,7 @@
 namespace planner::yaml {
 namespace {
 
-constexpr std::string_view spaces = " \t";
+constexpr std::string_view kSpaces = " \t";
 
 std::size_t line_begin(std::string_view text, std::size_t at) {
   return at == 0 ? 0 : text.rfind('\n', at - 1) + 1;  // npos + 1 is 0
@@ -21,7 +21,7 @@ std::size_t line_end(std::string_view text, std::size_t at) {
 /// Columns before a node. A list item's dash counts too.
 std::size_t indent_of(std::string_view text, const YamlNode& node) { return node.at - line_begin(text, node.at); }
 
-bool is_only_blank(std::string_view text) { return text.find_first_not_of(spaces) == std::string_view::npos; }
+bool is_only_blank(std::string_view text) { return text.find_first_not_of(kSpaces) == std::string_view::npos; }
 
 /// Returns whether the blank lines after this offset belong to a text in a block that keeps them (|+).
 bool keeps_blank_lines(const YamlText& yaml, std::size_t end) {
@@ -64,9 +64,9 @@ std::optional<YamlEntry> find(const YamlText& yaml, Accept accept) {
 }
 
 std::vector<text::TextEdit> take_out_of_brackets(std::string_view text, std::size_t begin, std::size_t end) {
-  std::size_t after = text.find_first_not_of(spaces, end);
+  std::size_t after = text.find_first_not_of(kSpaces, end);
   if (after != std::string_view::npos && text[after] == ',') {
-    after = std::min(text.find_first_not_of(spaces, after + 1), text.size());
+    after = std::min(text.find_first_not_of(kSpaces, after + 1), text.size());
     return {{begin, after - begin, ""}};
   }
   const std::size_t before = begin == 0 ? std::string_view::npos : text.find_last_not_of(" \t\r\n", begin - 1);

@@ -21,11 +21,11 @@
 namespace planner::yaml {
 namespace {
 
-constexpr std::size_t most_bytes = 4 << 20;  // some 20,000 services
-constexpr std::size_t most_values = 1'000'000;
-constexpr std::size_t most_refusals = 1000;
-constexpr std::size_t value_bytes = 64;  // longer strings count as several values, since aliases can repeat them
-constexpr std::size_t deepest = 100;
+constexpr std::size_t kMostBytes = 4 << 20;  // some 20,000 services
+constexpr std::size_t kMostValues = 1'000'000;
+constexpr std::size_t kMostRefusals = 1000;
+constexpr std::size_t kValueBytes = 64;  // longer strings count as several values, since aliases can repeat them
+constexpr std::size_t kDeepest = 100;
 
 /// Ends the parsing with a reason.
 struct Stop {
@@ -35,7 +35,7 @@ struct Stop {
 
 using Keys = std::unordered_set<std::string_view>;  // views into the nodes
 
-/// The values of a node, each alias counted with its content; at most a little more than `most_values`.
+/// The values of a node, each alias counted with its content; at most a little more than `kMostValues`.
 class ExpandedSize {
  public:
   explicit ExpandedSize(const std::vector<YamlNode>& nodes) : nodes_(nodes), sizes_(nodes.size(), unknown) {}
@@ -44,8 +44,8 @@ class ExpandedSize {
     if (sizes_[index] != unknown) return sizes_[index];
     sizes_[index] = 0;  // an alias inside of its own anchor adds nothing; the reader refuses it
     const YamlNode& node = nodes_[index];
-    std::size_t size = 1 + node.text.size() / value_bytes;
-    for (const std::size_t child : node.children) size = std::min(size + of(child), most_values + 1);
+    std::size_t size = 1 + node.text.size() / kValueBytes;
+    for (const std::size_t child : node.children) size = std::min(size + of(child), kMostValues + 1);
     return sizes_[index] = size;
   }
 
@@ -108,13 +108,13 @@ void Reader::enter(const YamlNode& node) {
     throw Stop{"invalid-syntax", "this anchor contains an alias of itself, so it has no end",
                "repeat what is meant instead of its anchor", range_of(node)};
   around_.push_back(&node);
-  if (around_.size() > deepest)
+  if (around_.size() > kDeepest)
     throw Stop{"invalid-syntax", "this YAML is nested too deep to be read",
                "take out what is nested: a stack file has about ten levels", range_of(node)};
 }
 
 void Reader::refuse(const YamlNode& at, std::string message) {
-  if (refused.size() < most_refusals) refused.push_back({.message = std::move(message), .where = range_of(at)});
+  if (refused.size() < kMostRefusals) refused.push_back({.message = std::move(message), .where = range_of(at)});
 }
 
 bool is_merge(const YamlNode& key) { return key.is_scalar() && key.text == "<<" && !key.is_text; }
@@ -194,10 +194,10 @@ YamlValue Reader::value(const YamlNode& node) {
 
 YamlValue Reader::root(std::vector<YamlNode> nodes) {
   nodes_ = std::move(nodes);
-  if (ExpandedSize(nodes_).of(0) > most_values)
+  if (ExpandedSize(nodes_).of(0) > kMostValues)
     throw Stop{
         "too-large",
-        fmt::format("this file expands to more than {} values, each alias counted with its content", most_values),
+        fmt::format("this file expands to more than {} values, each alias counted with its content", kMostValues),
         "write fewer aliases of aliases, or split the stack",
         {}};
   return value(nodes_.front());
@@ -242,7 +242,7 @@ YamlReading refused(std::string_view file, Stop stop) {
 }
 
 YamlReading read(std::string_view yaml, std::string_view file) {
-  YamlNodes nodes = read_yaml_nodes(yaml, deepest);
+  YamlNodes nodes = read_yaml_nodes(yaml, kDeepest);
   YamlReading reading;
   if (nodes.mistake) {
     reading.findings.push_back(text::syntax_finding(yaml, file, *nodes.mistake));
@@ -269,9 +269,9 @@ YamlReading read(std::string_view yaml, std::string_view file) {
 }  // namespace
 
 YamlReading read_yaml(std::string_view yaml, std::string_view file) {
-  if (yaml.size() > most_bytes)
+  if (yaml.size() > kMostBytes)
     return refused(file, {"too-large",
-                          fmt::format("{} bytes of YAML, at most {} MiB are read", yaml.size(), most_bytes >> 20),
+                          fmt::format("{} bytes of YAML, at most {} MiB are read", yaml.size(), kMostBytes >> 20),
                           "split the stack, or take what is no configuration out of it",
                           {}});
   yaml = text::without_byte_order_mark(yaml);

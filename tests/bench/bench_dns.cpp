@@ -61,7 +61,7 @@ int main() {
     std::printf("%8d %10d  %-14s %8.1f\n", regions, regions * balancers, "table", sum);
     for (const emit::Emitter& emitter : emit::all_emitters()) {
       const std::string_view kind = emitter.name.substr(0, emitter.name.find('-'));
-      if (kind != "dns" && std::ranges::count(geodns::known_providers, kind) == 0) continue;
+      if (kind != "dns" && std::ranges::count(geodns::kKnownProviders, kind) == 0) continue;
       std::size_t bytes = 0;
       const double ms = milliseconds([&] { bytes = emitter.emit(report).size(); });
       std::printf("%8s %10s  %-14s %8.1f %8zu\n", "", "", std::string(emitter.file).c_str(), ms, bytes / 1000);

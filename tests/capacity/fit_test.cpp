@@ -51,7 +51,7 @@ capacity::FitQuestion random_question(std::mt19937& random) {
   }
   for (int node = below(4); node > 0; --node) {
     capacity::NodeKind kind{below(3), {}, {}};
-    for (std::size_t i = 0; i < resources; ++i) kind.has.push_back(below(9) == 0 ? capacity::unbounded : 1 + below(7));
+    for (std::size_t i = 0; i < resources; ++i) kind.has.push_back(below(9) == 0 ? capacity::kUnbounded : 1 + below(7));
     for (std::size_t i = 0; i < question.tasks.size(); ++i) kind.may.push_back(below(6) > 0);
     question.nodes.push_back(std::move(kind));
   }
@@ -114,9 +114,9 @@ TEST_CASE("fit: global services and ports leave no choice") {
 
 TEST_CASE("fit: the largest possible amounts") {
   const capacity::Fit fit = capacity::judge_fit(
-      {{tasks(1'000'000, {std::int64_t{1} << 50})}, {{1'000'000, {capacity::unbounded - 1}, {true}}}});
+      {{tasks(1'000'000, {std::int64_t{1} << 50})}, {{1'000'000, {capacity::kUnbounded - 1}, {true}}}});
   CHECK(fit.fits == capacity::Fits::yes);
-  CHECK(capacity::judge_fit({{tasks(3, {capacity::unbounded - 1})}, {{2, {capacity::unbounded - 1}, {true}}}})
+  CHECK(capacity::judge_fit({{tasks(3, {capacity::kUnbounded - 1})}, {{2, {capacity::kUnbounded - 1}, {true}}}})
             .shortages.at(0)
             .held == 2);
   CHECK(capacity::judge_fit({{tasks(1, {})}, {}}).fits == capacity::Fits::no);

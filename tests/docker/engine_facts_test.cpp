@@ -45,18 +45,18 @@ TEST_CASE("the release that mends a fault is that of the engine's own line") {
   CHECK(docker::mended_in(kFact, "24.0") == docker::Release{25, 0, 12});
   CHECK(docker::mended_in(kFact, "28.2.2") == docker::Release{28, 3, 0});
   CHECK_FALSE(docker::mended_in(kFact, "28.5"));
-  CHECK_FALSE(docker::mended_in({"new", {{{{29, 0, 0}, docker::after_newest}}}, "", "", ""}, "29.1"));
+  CHECK_FALSE(docker::mended_in({"new", {{{{29, 0, 0}, docker::kAfterNewest}}}, "", "", ""}, "29.1"));
 }
 
 TEST_CASE("releases in words") {
   CHECK(docker::write_releases(kFact.in) == "before 25.0.12, 28.0 until 28.3");
-  constexpr docker::Releases since[] = {{{29, 0, 0}, docker::after_newest}};
+  constexpr docker::Releases since[] = {{{29, 0, 0}, docker::kAfterNewest}};
   CHECK(docker::write_releases(since) == "since 29.0");
 }
 
 TEST_CASE("every fact has a name of its own, releases in order, a source, and a text without a full stop") {
   std::set<std::string_view> names;
-  for (const docker::EngineFact& fact : docker::engine_fact_rows) {
+  for (const docker::EngineFact& fact : docker::kEngineFactRows) {
     CAPTURE(fact.name);
     CHECK(names.insert(fact.name).second);
     CHECK_FALSE(docker::is_empty(fact.in[0]));

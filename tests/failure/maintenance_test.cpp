@@ -131,15 +131,15 @@ bool check_level(const model::Cluster& cluster, const Question& asked, const std
     const int most = most_stopped(counted, bearing, 0, asked.before, goals);
     const int truth = most < 0 ? 0 : most + free;
     some = some || (most > 0 && most < static_cast<int>(bearing.size()));
-    for (const std::int64_t steps : {failure::maintenance_steps, std::int64_t{0}, std::int64_t{2}, std::int64_t{7}}) {
-      if (steps != failure::maintenance_steps && !limits) continue;
+    for (const std::int64_t steps : {failure::kMaintenanceSteps, std::int64_t{0}, std::int64_t{2}, std::int64_t{7}}) {
+      if (steps != failure::kMaintenanceSteps && !limits) continue;
       CAPTURE(steps);
       const failure::Maintenance found = failure::largest_stop(cluster, asked.failure, level, steps);
       const failure::LargestStop& stop = goals ? found.with_goals : found.quorum_only;
       CHECK(found.domains == static_cast<int>(pieces.size()));
       CHECK(stop.largest <= truth);
       CHECK(stop.at_most >= truth);
-      if (steps == failure::maintenance_steps) CHECK(stop.largest == stop.at_most);
+      if (steps == failure::kMaintenanceSteps) CHECK(stop.largest == stop.at_most);
       stopped = stopped || stop.largest < stop.at_most;
       check_set(counted, pieces, asked.before, stop, goals);
       CHECK(found.missed.size() == cluster.goals.survive.size() - counted.goals.survive.size());

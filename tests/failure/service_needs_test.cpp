@@ -38,7 +38,7 @@ struct Judged {
   failure::Maintenance most(const std::string& level, const std::vector<std::string>& failed = {}) const {
     const failure::Failure failure = fail(failed);
     failure::ServiceNeeds needs(cluster, *model, failure::without_tasks(failure));
-    return failure::largest_stop(cluster, failure, level, failure::maintenance_steps, &needs);
+    return failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, &needs);
   }
   failure::StopJudged judge(const std::vector<std::string>& names) const {
     failure::ServiceNeeds needs(cluster, *model, failure::without_tasks(fail({})));

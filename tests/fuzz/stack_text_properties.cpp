@@ -42,7 +42,7 @@ std::string broken_stack_property(std::string_view text) {
   for (const stackfile::StackFileService& service : reading.stack->services) {
     if (outside(text, service.where)) return "a service is outside the text";
     for (const auto* entries : {&service.constraints, &service.preferences})
-      for (const stackfile::PlacementEntry& entry : *entries)
+      for (const stackfile::WrittenText& entry : *entries)
         if (outside(text, entry.where)) return "an entry is outside the text";
   }
   rules::Facts facts;

@@ -23,7 +23,7 @@ void check_equal(const links::PartitionCuts& cuts, const Cuts& expected) {
   CHECK(cuts.count.exact);
   CHECK(cuts.count.decimal == std::to_string(expected.size()));
   CHECK(cuts.smallest == (expected.empty() ? std::nullopt : std::optional(static_cast<int>(expected[0].size()))));
-  const std::size_t listed = std::min(expected.size(), quorum::listed_sets);
+  const std::size_t listed = std::min(expected.size(), quorum::kListedSets);
   CHECK(cuts.truncated == (listed < expected.size()));
   CHECK(cuts.sets == Cuts(expected.begin(), expected.begin() + static_cast<std::ptrdiff_t>(listed)));
 }
@@ -32,7 +32,7 @@ void check_equal(const links::PartitionCuts& cuts, const Cuts& expected) {
 void check_search(const NamedRouting& named, bool sites_fail, int within, const Cuts& all) {
   const links::CutModel model = links::cut_model(named.routing, named.names(), sites_fail);
   if (!model.held) return;
-  const links::FoundCuts found = links::cuts_by_search(model, within, links::partition_steps);
+  const links::FoundCuts found = links::cuts_by_search(model, within, links::kPartitionSteps);
   CHECK(found.complete);
   CHECK(found.sizes_done == within);
   Cuts listed, expected;
@@ -46,7 +46,7 @@ void check_search(const NamedRouting& named, bool sites_fail, int within, const 
     CHECK(found.of_size[at(size)] == static_cast<std::uint64_t>(of_size));
   }
   for (const auto& set : all)
-    if (static_cast<int>(set.size()) <= within && expected.size() < quorum::listed_sets) expected.push_back(set);
+    if (static_cast<int>(set.size()) <= within && expected.size() < quorum::kListedSets) expected.push_back(set);
   CHECK(listed == expected);
 }
 
@@ -81,10 +81,10 @@ TEST_CASE("link cuts of random routings equal brute force, by table and by searc
     const Cuts all = brute_cuts(named, false, 9);
     check_equal(links::link_cuts(named.routing, named.names()), all);
     const int within = below(random, 5);
-    const links::PartitionCuts some = links::link_cuts(named.routing, named.names(), {within, links::partition_steps});
+    const links::PartitionCuts some = links::link_cuts(named.routing, named.names(), {within, links::kPartitionSteps});
     CHECK(some.within == within);
     check_equal(some, brute_cuts(named, false, within));
-    for (int size = 1; size <= links::cut_size; ++size) check_search(named, false, size, all);
+    for (int size = 1; size <= links::kCutSize; ++size) check_search(named, false, size, all);
     found += all.size();
     large += at(std::ranges::count_if(all, [](const auto& set) { return set.size() >= 3; }));
   }
@@ -100,9 +100,9 @@ TEST_CASE("mixed cuts of random routings equal brute force, by table and by sear
     const Cuts all = brute_cuts(named, true, 16);
     check_equal(links::mixed_cuts(named.routing, named.names()), all);
     const int within = below(random, 5);
-    check_equal(links::mixed_cuts(named.routing, named.names(), {within, links::partition_steps}),
+    check_equal(links::mixed_cuts(named.routing, named.names(), {within, links::kPartitionSteps}),
                 brute_cuts(named, true, within));
-    for (int size = 1; size <= links::cut_size; ++size) check_search(named, true, size, all);
+    for (int size = 1; size <= links::kCutSize; ++size) check_search(named, true, size, all);
     found += all.size();
   }
   CHECK(found > 300);
@@ -175,10 +175,10 @@ TEST_CASE("table and search share only the model and agree on 24 links") {
     const links::CutModel model = links::cut_model(named.routing, named.names(), false);
     REQUIRE(model.elements.size() <= 24);
     if (!model.held) continue;
-    std::int64_t steps = links::partition_steps;
+    std::int64_t steps = links::kPartitionSteps;
     const auto by_table = links::cuts_by_table(model, 3, steps);
     REQUIRE(by_table);
-    const links::FoundCuts by_search = links::cuts_by_search(model, 3, links::partition_steps);
+    const links::FoundCuts by_search = links::cuts_by_search(model, 3, links::kPartitionSteps);
     CHECK(by_search.of_size == by_table->of_size);
     CHECK(by_search.listed == by_table->listed);
     for (const std::uint64_t count : by_search.of_size) found += count;
@@ -197,8 +197,8 @@ TEST_CASE("above 24 elements, sets have at most three elements") {
     const links::PartitionCuts cuts = links::link_cuts(named.routing, named.names());
     CHECK(cuts.within == 3);
     check_equal(cuts, brute_cuts(fewer, false, 3));
-    CHECK(links::link_cuts(named.routing, named.names(), {2, links::partition_steps}).within == 2);
-    check_equal(links::link_cuts(named.routing, named.names(), {2, links::partition_steps}),
+    CHECK(links::link_cuts(named.routing, named.names(), {2, links::kPartitionSteps}).within == 2);
+    check_equal(links::link_cuts(named.routing, named.names(), {2, links::kPartitionSteps}),
                 brute_cuts(fewer, false, 2));
     CHECK(links::mixed_cuts(fewer.routing, fewer.names()).within == std::nullopt);
     CHECK(links::mixed_cuts(named.routing, named.names()).within == 3);
@@ -217,7 +217,7 @@ TEST_CASE("a search that hit a limit reports only real cuts, and its completed s
     const Cuts all = brute_cuts(named, true, 16);
     const links::CutModel model = links::cut_model(named.routing, named.names(), true);
     if (!model.held) continue;
-    const links::FoundCuts full = links::cuts_by_search(model, 3, links::partition_steps);
+    const links::FoundCuts full = links::cuts_by_search(model, 3, links::kPartitionSteps);
     for (std::int64_t steps = 0; steps < 20'000; steps += 1 + steps / 8) {
       const links::FoundCuts found = links::cuts_by_search(model, 3, steps);
       for (std::size_t size = 1; size <= 3; ++size) {
@@ -226,7 +226,7 @@ TEST_CASE("a search that hit a limit reports only real cuts, and its completed s
       }
       const links::PartitionCuts cuts = links::mixed_cuts(named.routing, named.names(), {{}, steps});
       CHECK(std::stoull(cuts.count.decimal) <= all.size());
-      CHECK(cuts.truncated == (!cuts.count.exact || all.size() > quorum::listed_sets));
+      CHECK(cuts.truncated == (!cuts.count.exact || all.size() > quorum::kListedSets));
       if (cuts.count.exact) check_equal(cuts, all);
       if (cuts.smallest && !all.empty()) CHECK(*cuts.smallest == static_cast<int>(all[0].size()));
       for (const auto& set : cuts.sets) CHECK(std::ranges::count(all, set) == 1);

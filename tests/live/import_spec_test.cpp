@@ -102,7 +102,7 @@ void check_same(const std::string& json) {
     REQUIRE(nodes.contains(name));
     CHECK(described(after, nodes.at(name)) == described(before, node));
   }
-  for (const model::Level level : live::place_levels) {
+  for (const model::Level level : live::kPlaceLevels) {
     const std::map<std::string, std::string> all = neighbours(after, level);
     for (const auto& [node, first] : neighbours(before, level)) CHECK(all.at(node) == first);
   }

@@ -28,7 +28,7 @@ bool is_overfull(const capacity::FitQuestion& question, const OneNode& node) {
     }
   }
   for (std::size_t resource = 0; resource < used.size(); ++resource)
-    if (kind.has[resource] != capacity::unbounded && used[resource] > kind.has[resource]) return true;
+    if (kind.has[resource] != capacity::kUnbounded && used[resource] > kind.has[resource]) return true;
   return false;
 }
 

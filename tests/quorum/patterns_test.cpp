@@ -117,7 +117,7 @@ TEST_CASE("too many kinds give no patterns") {
   CHECK(quorum::find_patterns(domains, next / 2).empty());
   domains.erase(domains.begin());
   const std::vector<quorum::CutPattern> patterns = quorum::find_patterns(domains, 24);
-  CHECK(patterns.size() <= quorum::patterns_at_most);
+  CHECK(patterns.size() <= quorum::kPatternsAtMost);
 }
 
 }  // namespace planner::test::patterns_test

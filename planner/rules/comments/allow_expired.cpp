@@ -35,7 +35,7 @@ extern const Rule rule{
         "`because REASON until 2027-01-31` silences a finding to the end of that day, in UTC. From the next day on the "
         "comment silences 0 findings, so that what was put off is not forgotten. `lint` alone looks at the date.",
     .fix = "Fix the finding and remove the comment, or write a later day.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -54,7 +54,7 @@ extern const Rule rule{
     .fix =
         "Write `# swarmplan: allow RULE because REASON`, in lower case, on the line of the finding or on the line "
         "above. One comment allows one rule.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

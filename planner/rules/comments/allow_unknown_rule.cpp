@@ -49,7 +49,7 @@ extern const Rule rule{
     .summary = "an allow comment names a rule that does not exist",
     .why = "A comment with a misspelt rule silences 0 findings, now and when the finding appears that it is meant for.",
     .fix = "Take the name from the brackets at the end of the finding, or from `swarmplan explain`.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

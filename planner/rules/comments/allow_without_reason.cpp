@@ -35,7 +35,7 @@ extern const Rule rule{
         "Without the reason the next reader of the file cannot distinguish a decision from a shortcut. A comment "
         "without `because` and at least 1 word after it silences 0 findings.",
     .fix = "Write after the rule: because REASON. If there is no reason, fix what the finding names.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -64,7 +64,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/issues/3207, "
         "https://github.com/docker/cli/tree/master/cli/compose/convert",
     .fix = "Create the volume with docker volume create, and declare it as external in the file.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -60,7 +60,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/blob/master/api/validation/secrets.go; seen on engines 20.10, 26.1 "
         "and 28",
     .fix = "Split the file into several, or put what is large into the image or a volume; leave out what is empty.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -77,7 +77,7 @@ extern const Rule rule{
         "failover is worth a look.\n"
         "Source: https://book.appread.io/high-availability",
     .fix = "Take an engine of the list, or name the 2 or more regions that a replicated one fails over between.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -63,7 +63,7 @@ extern const Rule rule{
     .fix =
         "A managed database, or three servers of it with a failover and one address in front. Then allow the rule with "
         "that reason.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -133,7 +133,7 @@ extern const Rule rule{
     .fix =
         "Run one replica and update it stop-first. For more servers use the replication of the database: one service "
         "for each, with its own volume.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

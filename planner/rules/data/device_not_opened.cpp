@@ -81,7 +81,7 @@ extern const Rule rule{
     .fix =
         "Run the container with docker run --device or docker compose on the node that has the device, and connect it "
         "to an attachable network of the stack. Services then reach it by name.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -40,7 +40,7 @@ struct MountKind {
 };
 
 /// Source: github.com/docker/cli cli/compose/convert/volume.go
-constexpr std::array<MountKind, 5> kinds{{
+constexpr std::array<MountKind, 5> kKinds{{
     {"bind", Source::wanted, "bind", "source: a path on the nodes, or type: volume for one that Docker makes"},
     {"cluster", Source::wanted, "", "source: a volume of the file"},
     {"npipe", Source::wanted, "bind", "source: a pipe of the nodes"},
@@ -55,8 +55,9 @@ struct Mistake {
 
 std::vector<Mistake> mistakes_of(const yaml::YamlValue& mount) {
   const yaml::YamlField* type = mount.find("type");
-  const auto kind = std::ranges::find(kinds, type == nullptr ? std::string_view() : type->value.text, &MountKind::type);
-  if (kind == kinds.end()) return {};
+  const auto kind =
+      std::ranges::find(kKinds, type == nullptr ? std::string_view() : type->value.text, &MountKind::type);
+  if (kind == kKinds.end()) return {};
   std::vector<Mistake> mistakes;
   const yaml::YamlField* source = mount.find("source");
   const bool has_source = source != nullptr && !source->value.text.empty();
@@ -84,8 +85,8 @@ std::vector<Mistake> mistakes_of(const stackfile::StackMount& mount) {
   return mistakes;
 }
 
-void tell(std::string_view service, std::string_view target, std::string_view type, std::vector<Mistake> mistakes,
-          std::vector<text::Finding>& findings) {
+void add_finding(std::string_view service, std::string_view target, std::string_view type,
+                 std::vector<Mistake> mistakes, std::vector<text::Finding>& findings) {
   for (Mistake& mistake : mistakes)
     findings.push_back(
         {.message = fmt::format("services.{}: the mount at {} has the type {} {}: docker stack deploy refuses it",
@@ -103,7 +104,8 @@ void check_long_forms(const yaml::YamlField& service, std::vector<text::Finding>
     const yaml::YamlField* target = mount.find("target");
     const yaml::YamlField* type = mount.find("type");
     if (type != nullptr)
-      tell(service.key, target == nullptr ? "" : target->value.text, type->value.text, mistakes_of(mount), findings);
+      add_finding(service.key, target == nullptr ? "" : target->value.text, type->value.text, mistakes_of(mount),
+                  findings);
   }
 }
 
@@ -112,7 +114,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const yaml::YamlField& service : stackfile::written_services(stack)) check_long_forms(service, findings);
   for (const stackfile::StackFileService& service : stack.services)
     for (const stackfile::StackMount& mount : service.mounts)
-      tell(service.name, mount.target, mount.type, mistakes_of(mount), findings);
+      add_finding(service.name, mount.target, mount.type, mistakes_of(mount), findings);
   return findings;
 }
 
@@ -132,7 +134,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/volume.go; seen on clients 20.10 and "
         "28",
     .fix = "Give the source that the type needs, take out the keys of another type, or change the type.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -79,7 +79,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/volume.go; seen on clients 20.10 and "
         "28",
     .fix = "Leave the option out; label folders for SELinux on the nodes themselves.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

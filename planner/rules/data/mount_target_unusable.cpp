@@ -32,7 +32,7 @@ bool names_drive(std::string_view path) {
 }
 
 bool on_windows(const stackfile::StackFileService& service) {
-  return std::ranges::any_of(service.constraints, [](const stackfile::PlacementEntry& entry) {
+  return std::ranges::any_of(service.constraints, [](const stackfile::WrittenText& entry) {
     const std::optional<docker::Constraint> asked = docker::parse_constraint(entry.text);
     return docker::holds_variable(entry.text) || (asked && asked->key == "node.platform.os" && asked->equal);
   });
@@ -113,7 +113,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/moby/blob/master/daemon/cluster/executor/container/validate.go; seen on "
         "engines 20.10 and 28",
     .fix = "Write the whole path, from / on; give the volume a name of two letters or more.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -39,10 +39,10 @@ std::set<std::string_view> keys_of(std::span<const stackfile::StackFile> files, 
   return keys;
 }
 
-void check_references(const stackfile::StackFileService& service, const std::vector<stackfile::PlacementEntry>& entries,
+void check_references(const stackfile::StackFileService& service, const std::vector<stackfile::WrittenText>& entries,
                       const std::set<std::string_view>& keys, std::string_view kind,
                       std::vector<text::Finding>& findings) {
-  for (const stackfile::PlacementEntry& entry : entries) {
+  for (const stackfile::WrittenText& entry : entries) {
     if (has(keys, entry.text) || (kind == "network" && entry.text == "default")) continue;
     findings.push_back(
         {.message = fmt::format("services.{} names the {} {}, which the file does not have: the service is "
@@ -56,8 +56,8 @@ void check_references(const stackfile::StackFileService& service, const std::vec
   }
 }
 
-std::vector<stackfile::PlacementEntry> volumes_of(const stackfile::StackFileService& service) {
-  std::vector<stackfile::PlacementEntry> entries;
+std::vector<stackfile::WrittenText> volumes_of(const stackfile::StackFileService& service) {
+  std::vector<stackfile::WrittenText> entries;
   for (const stackfile::StackMount& mount : service.mounts)
     if ((mount.type == "volume" || mount.type == "cluster") && !mount.source.empty())
       entries.push_back({mount.source, mount.where});
@@ -104,7 +104,7 @@ extern const Rule rule{
     .fix =
         "Declare the object at the top: with an empty entry for one that the stack makes, with external: true for "
         "one that exists.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

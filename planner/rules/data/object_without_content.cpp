@@ -71,7 +71,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/compose.go; seen on clients 20.10 and "
         "28",
     .fix = "Say `external: true` where it exists already, or name the `file` that holds the content.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -197,7 +197,7 @@ extern const Rule rule{
     .fix =
         "Use configs or secrets for files, and a volume that all nodes reach for data. Or create the path on each "
         "node, or pin the service to one node.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

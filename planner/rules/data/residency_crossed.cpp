@@ -191,7 +191,7 @@ extern const Rule rule{
     .fix =
         "Constrain the service to the places where its data may be, and name homes in them only. Write "
         "exceptions into [residency.services], with the reason.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -66,7 +66,7 @@ extern const Rule rule{
         "while 1 service uses it. Seen on engines 20.10, 26.1 and 28.\n"
         "Source: https://github.com/moby/moby/issues/35048",
     .fix = "Put a hash or a version into `name`; the key by which services call it stays. `swarmplan stack` does so.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -73,7 +73,7 @@ extern const Rule rule{
     .fix =
         "Name a driver that every node reaches, for all three uses. A single node that keeps all, or a network file "
         "system mounted on every node, is not driver local: use s3-compatible with the endpoint that serves it.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

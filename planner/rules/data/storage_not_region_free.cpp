@@ -79,7 +79,7 @@ extern const Rule rule{
         "without the mark is reported.\n"
         "Source: https://book.appread.io/high-availability",
     .fix = "Take a driver with the mark, or replicate the bucket to a second region and name both in storage.regions.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

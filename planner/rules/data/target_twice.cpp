@@ -25,16 +25,16 @@ services:
     volumes: ["/srv:/data", "/opt:/more"]
 )"}};
 
-std::vector<stackfile::PlacementEntry> targets_of(const std::vector<stackfile::StackMount>& mounts) {
-  std::vector<stackfile::PlacementEntry> targets;
+std::vector<stackfile::WrittenText> targets_of(const std::vector<stackfile::StackMount>& mounts) {
+  std::vector<stackfile::WrittenText> targets;
   for (const stackfile::StackMount& mount : mounts) targets.push_back({mount.target, mount.where});
   return targets;
 }
 
 void check_targets(const stackfile::StackFileService& service, std::string_view kind,
-                   const std::vector<stackfile::PlacementEntry>& targets, std::vector<text::Finding>& findings) {
+                   const std::vector<stackfile::WrittenText>& targets, std::vector<text::Finding>& findings) {
   std::set<std::string> written, taken;  // /data and /data/ are one path, which only the nodes see
-  for (const stackfile::PlacementEntry& target : targets) {
+  for (const stackfile::WrittenText& target : targets) {
     if (target.text.empty() || docker::holds_variable(target.text)) continue;
     const bool again = !written.insert(target.text).second;
     if (taken.insert(text::path_from("", target.text)).second) continue;
@@ -71,7 +71,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/service.go; seen on engines 20.10 and "
         "28",
     .fix = "Give one of the two another target, or take it out.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

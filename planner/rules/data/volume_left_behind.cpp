@@ -96,7 +96,7 @@ extern const Rule rule{
     .fix =
         "Pin the service to the node that keeps the data, which makes that node its single point of failure; or "
         "use a volume that every node reaches (NFS, CSI, object storage), or a database that replicates by itself.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

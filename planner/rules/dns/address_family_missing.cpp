@@ -50,7 +50,7 @@ extern const Rule rule{
         "answer for such clients: they get the next region, or none. About half of all users have IPv6.\n"
         "Source: https://www.google.com/intl/en/ipv6/statistics.html",
     .fix = "Give at least one load balancer of each region an IPv4 address.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

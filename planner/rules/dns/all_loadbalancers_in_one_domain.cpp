@@ -50,7 +50,7 @@ extern const Rule rule{
         "Source: "
         "https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/health-checks-how-route-53-chooses-records.html",
     .fix = "Put a load balancer into a second zone; if one provider holds all of them, into a second provider.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -102,7 +102,7 @@ extern const Rule rule{
         "the mistake shows weeks later.\n"
         "Sources: https://www.rfc-editor.org/rfc/rfc8659, https://letsencrypt.org/docs/caa/",
     .fix = "Name the authority under `caa`. Traefik uses Let's Encrypt unless `acme.caserver` says otherwise.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -75,7 +75,7 @@ extern const Rule rule{
     .fix =
         "Use the DNS-01 challenge, which needs no load balancer. Or let one replica get the certificates, and route "
         "/.well-known/acme-challenge/ from all load balancers to it.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -59,7 +59,7 @@ extern const Rule rule{
         "delegation fail.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc1912#section-2.4",
     .fix = "Use a name below the zone, an address as the `endpoint`, or a DNS provider with alias records.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

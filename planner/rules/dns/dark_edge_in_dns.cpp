@@ -84,7 +84,7 @@ extern const Rule rule{
         "and fails with it.\n"
         "Source: docs/dns.md",
     .fix = "Let the health check ask for a path of a service that runs in the homes.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -25,10 +25,10 @@ a = { loadbalancer = 1, services = 2 }
 b = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr double slow_s = 300;  // our threshold; the defaults need 100 s
+constexpr double kSlowS = 300;  // our threshold; the defaults need 100 s
 
 std::vector<text::Finding> check(const Facts& facts) {
-  if (!facts.cluster.dns || facts.cluster.dns->failover_s <= slow_s) return {};
+  if (!facts.cluster.dns || facts.cluster.dns->failover_s <= kSlowS) return {};
   const model::Dns& dns = *facts.cluster.dns;
   const double checks_s = dns.failover_s - dns.ttl;
   return {
@@ -54,7 +54,7 @@ extern const Rule rule{
         "of an hour, 3640 s. Amazon recommends a TTL of 60 s or less with health checks.\n"
         "Source: https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/resource-record-sets-values-geoprox.html",
     .fix = "Shorten the TTL or the health checks, whichever takes longer. The limit of 300 s is swarmplan's own.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -39,7 +39,7 @@ location = { lat = 48.9, lon = 2.3 }
 a = { services = 2, nodes = [{ hostname = "lb2", role = "loadbalancer", public = "198.51.100.8" }] }
 )"}};
 
-constexpr std::size_t clients_named = 4;
+constexpr std::size_t kClientsNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dns) return {};
@@ -48,14 +48,14 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const std::string& provider : facts.cluster.dns->providers) {
     const auto is_it = [&](std::string_view name) { return text::same_word(name, provider); };
     text::Finding finding{.severity = text::Severity::warning, .where = facts.cluster.dns->where};
-    if (std::ranges::none_of(geodns::known_providers, is_it)) {
+    if (std::ranges::none_of(geodns::kKnownProviders, is_it)) {
       finding.message = fmt::format("`plan` writes no file for the DNS provider {}: it knows {}", provider,
-                                    text::enumerate({geodns::known_providers.begin(), geodns::known_providers.end()}));
+                                    text::enumerate({geodns::kKnownProviders.begin(), geodns::kKnownProviders.end()}));
       finding.help = "give the answers in dns.json to your provider with a tool of your own";
-    } else if (!against.empty() && std::ranges::any_of(geodns::distance_providers, is_it)) {
+    } else if (!against.empty() && std::ranges::any_of(geodns::kDistanceProviders, is_it)) {
       finding.message = fmt::format(
           "`plan` writes no file for {}: it gives every client the nearest region, and the spec says otherwise for {}",
-          provider, text::folded(against, clients_named));
+          provider, text::folded(against, kClientsNamed));
       finding.help = "name octodns, gdnsd or powerdns in `providers`, or take out `overrides` and `residency.users`";
     } else {
       continue;
@@ -76,7 +76,7 @@ extern const Rule rule{
         "`residency.users`. Without a file nothing sends clients to the load balancers.\n"
         "Source: docs/dns.md",
     .fix = "Name a provider that takes orders for countries and networks, or leave the choice to distance.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -57,7 +57,7 @@ extern const Rule rule{
         "spec.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc2182#section-3.1",
     .fix = "Put the servers into different regions, if possible with different providers.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

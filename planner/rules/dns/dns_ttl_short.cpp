@@ -24,10 +24,10 @@ a = { loadbalancer = 1, services = 2 }
 b = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr int short_s = 10;  // our threshold
+constexpr int kShortS = 10;  // our threshold
 
 std::vector<text::Finding> check(const Facts& facts) {
-  if (!facts.cluster.dns || facts.cluster.dns->ttl >= short_s) return {};
+  if (!facts.cluster.dns || facts.cluster.dns->ttl >= kShortS) return {};
   const model::Dns& dns = *facts.cluster.dns;
   return {
       {.severity = text::Severity::warning,
@@ -51,7 +51,7 @@ extern const Rule rule{
         "questions. Some resolvers keep answers for longer all the same, so the short TTL is no promise either.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc1035#section-3.2.1",
     .fix = "30 to 60 seconds.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

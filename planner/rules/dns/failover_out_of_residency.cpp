@@ -37,7 +37,7 @@ location = { lat = 48.9, lon = 2.3 }
 a = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr std::size_t countries_named = 4;
+constexpr std::size_t kCountriesNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
@@ -50,7 +50,7 @@ std::vector<text::Finding> check(const Facts& facts) {
         {.severity = residency.users.empty() ? text::Severity::error : text::Severity::info,
          .message = fmt::format("while {} is down, DNS sends clients in {} to {}: what they write is decrypted there, "
                                 "and data may be in {} only",
-                                lost.id, text::folded(crossing.countries, countries_named),
+                                lost.id, text::folded(crossing.countries, kCountriesNamed),
                                 text::enumerate(model::place_ids(topology, crossing.regions)),
                                 text::enumerate(model::place_ids(topology, residency.places))),
          .where = lost.where,
@@ -75,7 +75,7 @@ extern const Rule rule{
         "hint.\n"
         "Source: docs/dns.md",
     .fix = "Name the bound countries in residency.users, and have two regions with load balancers inside the border.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

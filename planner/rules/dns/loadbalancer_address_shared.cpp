@@ -62,7 +62,7 @@ extern const Rule rule{
         "other is idle, and each region's fallback is the region that just failed.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc4786",
     .fix = "Give each load balancer its own address.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

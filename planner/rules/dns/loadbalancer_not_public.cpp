@@ -23,7 +23,7 @@ a = { services = 2, nodes = [{ hostname = "lb1", role = "loadbalancer", address 
 b = { services = 2, nodes = [{ hostname = "lb2", role = "loadbalancer", public = "198.51.100.8" }] }
 )"}};
 
-constexpr std::size_t named_at_most = 6;
+constexpr std::size_t kNamedAtMost = 6;
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dns_weaknesses || facts.dns_weaknesses->without_public.empty()) return {};
@@ -33,7 +33,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const model::Node& first = topology.nodes[facts.dns_weaknesses->without_public.front()];
   return {{.severity = text::Severity::warning,
            .message = fmt::format("{} {} no public address{}: DNS cannot send clients there",
-                                  text::folded(names, named_at_most), names.size() == 1 ? "has" : "have",
+                                  text::folded(names, kNamedAtMost), names.size() == 1 ? "has" : "have",
                                   first.address.empty() ? "" : fmt::format(", and {} is a private one", first.address)),
            .where = topology.pools[first.pool].where,
            .place = first.id,
@@ -55,7 +55,7 @@ extern const Rule rule{
         "Source: https://www.rfc-editor.org/rfc/rfc1918",
     .fix =
         "Give each load balancer its `public` address, or the region an `endpoint` if something is in front of them.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -44,7 +44,7 @@ location = { lat = 39.0, lon = -77.5 }
 a = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr std::size_t countries_named = 4;
+constexpr std::size_t kCountriesNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
@@ -52,7 +52,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   const std::string kept = text::enumerate(model::place_ids(topology, facts.cluster.residency->places));
   for (const geodns::OnlyAnswer& only : facts.dns_weaknesses->only) {
-    const std::string clients = text::folded(only.countries, countries_named);
+    const std::string clients = text::folded(only.countries, kCountriesNamed);
     text::Finding finding{.where = facts.cluster.residency->where,
                           .help = fmt::format("a load balancer in a second region of {}", kept)};
     if (only.region) {
@@ -83,7 +83,7 @@ extern const Rule rule{
         "an error where no region is left from the start.\n"
         "Source: docs/dns.md",
     .fix = "Have load balancers in two regions where data may be.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -75,7 +75,7 @@ extern const Rule rule{
         "lead to addresses too. With names in all regions, `plan` writes CNAME records for Route 53 and octoDNS.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc1034#section-3.6.2",
     .fix = "State the address as the `endpoint`. Some providers rent fixed ones for their load balancers.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

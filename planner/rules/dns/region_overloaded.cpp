@@ -86,7 +86,7 @@ extern const Rule rule{
         "[dns].users or by the internet users of each country.\n"
         "Source: docs/dns.md",
     .fix = "Add load balancers, or workers, until every region carries what it gets after the loss of any other one.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

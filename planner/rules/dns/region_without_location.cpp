@@ -30,7 +30,7 @@ location = { lat = 51.5, lon = -0.1 }
 a = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr std::size_t named_at_most = 6;
+constexpr std::size_t kNamedAtMost = 6;
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dns || facts.dns->entrances.without_location.empty()) return {};
@@ -43,7 +43,7 @@ std::vector<text::Finding> check(const Facts& facts) {
       {.severity = text::Severity::warning,
        .message =
            fmt::format("{} {} and no location, so DNS cannot compute whose nearest region {}: no client gets there",
-                       text::folded(regions, named_at_most), one ? "has a load balancer" : "have load balancers",
+                       text::folded(regions, kNamedAtMost), one ? "has a load balancer" : "have load balancers",
                        one ? "it is" : "they are"),
        .where = first.where,
        .place = first.id,
@@ -62,7 +62,7 @@ extern const Rule rule{
         "servers.\n"
         "Source: docs/dns.md",
     .fix = "Add the latitude and longitude of the data centre in degrees. One decimal place (11 km) is enough.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -30,21 +30,21 @@ location = { lat = 39.0, lon = -77.5 }
 a = { loadbalancer = 1, services = 2 }
 )"}};
 
-constexpr int far_km = 8000;                  // a fifth of the way round the earth; our threshold
-constexpr int km_per_ms_of_round_trip = 100;  // light in fibre: 200 km/ms, there and back
+constexpr int kFarKm = 8000;              // a fifth of the way round the earth; our threshold
+constexpr int kKmPerMsOfRoundTrip = 100;  // light in fibre: 200 km/ms, there and back
 
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!facts.dns_weaknesses) return findings;
   const model::Topology& topology = facts.cluster.topology;
   for (const geodns::SecondChoice& choice : facts.dns_weaknesses->second) {
-    if (choice.km < far_km) continue;
+    if (choice.km < kFarKm) continue;
     const model::Place& region = topology.places[choice.region];
     findings.push_back({.severity = text::Severity::info,
                         .message = fmt::format(
                             "while {} is down, its clients get {}, at least {} km away: a round trip takes {} ms or "
                             "more",
-                            region.id, topology.places[choice.next].id, choice.km, choice.km / km_per_ms_of_round_trip),
+                            region.id, topology.places[choice.next].id, choice.km, choice.km / kKmPerMsOfRoundTrip),
                         .where = region.where,
                         .place = region.id,
                         .help = fmt::format("add a load balancer in a region nearer to {}", region.id)});
@@ -63,7 +63,7 @@ extern const Rule rule{
         "requests one after the other opens 0.8 s later.\n"
         "Source: docs/dns.md",
     .fix = "Add a region on the same continent, or an edge with a cache. The limit is swarmplan's own.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -59,7 +59,7 @@ extern const Rule rule{
         "26.1.5 and 28.5.2 pass them.\n"
         "Source: https://github.com/moby/moby/pull/46790",
     .fix = "Upgrade every engine to 25.0 or later, or use IPv4 between the nodes.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -42,9 +42,9 @@ struct Limit {
   int oldest = 0;  // the engine takes API 1.N and later
 };
 
-constexpr Limit limits[] = {{docker::engine_fact("api-from-1.44"), 44},
-                            {docker::engine_fact("api-from-1.40"), 40},
-                            {docker::engine_fact("api-from-1.24"), 24}};
+constexpr Limit kLimits[] = {{docker::engine_fact("api-from-1.44"), 44},
+                             {docker::engine_fact("api-from-1.40"), 40},
+                             {docker::engine_fact("api-from-1.24"), 24}};
 
 struct Refused {
   docker::Holds holds = docker::Holds::no;
@@ -55,7 +55,7 @@ struct Refused {
 /// Whether an engine refuses API 1.`speaks`. Where the version leaves it open, only what the newest engine does counts.
 Refused refused(int speaks, bool on_managers, std::span<const model::EngineGroup> engines) {
   Refused result;
-  for (const Limit& limit : limits) {
+  for (const Limit& limit : kLimits) {
     if (speaks >= limit.oldest) continue;
     const model::EngineGroup* engine =
         on_managers ? docker::worst_manager(limit.fact, engines) : docker::worst(limit.fact, engines);
@@ -133,7 +133,7 @@ extern const Rule rule{
     .fix =
         "Upgrade the program before the engines. Until then DOCKER_MIN_API_VERSION=1.24 in the environment of dockerd "
         "lets it in.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

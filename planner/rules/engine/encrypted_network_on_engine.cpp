@@ -55,9 +55,9 @@ networks:
       encrypted: ""
 )"}};
 
-constexpr const docker::EngineFact& apart = docker::engine_fact("encryption-not-understood");
-constexpr const docker::EngineFact& one_port = docker::engine_fact("encryption-on-one-port");
-constexpr const docker::EngineFact& gaps = docker::engine_fact("encryption-has-gaps");
+constexpr const docker::EngineFact& kApart = docker::engine_fact("encryption-not-understood");
+constexpr const docker::EngineFact& kOnePort = docker::engine_fact("encryption-on-one-port");
+constexpr const docker::EngineFact& kGaps = docker::engine_fact("encryption-has-gaps");
 
 struct Reason {
   text::Severity severity = text::Severity::error;
@@ -74,7 +74,7 @@ std::string upgrade(const docker::EngineFact& fact, std::string_view version) {
 std::optional<Reason> find_reason(const model::Cluster& layout) {
   const auto has = [&](docker::Holds wanted) {
     return std::ranges::find_if(layout.engines, [&](const model::EngineGroup& group) {
-      return !group.version.empty() && docker::holds(apart, group.version) == wanted;
+      return !group.version.empty() && docker::holds(kApart, group.version) == wanted;
     });
   };
   const auto odd = has(docker::Holds::yes), other = has(docker::Holds::no);
@@ -82,19 +82,19 @@ std::optional<Reason> find_reason(const model::Cluster& layout) {
     return Reason{.text = fmt::format("engines {} and {} do not understand each other's packets: no task on one "
                                       "reaches a task on the other through it",
                                       odd->version, other->version),
-                  .cure = upgrade(apart, odd->version)};
-  const int port = layout.network.data_path_port.value_or(docker::default_data_path_port);
-  if (port != docker::default_data_path_port && docker::holds_on_any(one_port, layout.engines) == docker::Holds::yes)
+                  .cure = upgrade(kApart, odd->version)};
+  const int port = layout.network.data_path_port.value_or(docker::kDefaultDataPathPort);
+  if (port != docker::kDefaultDataPathPort && docker::holds_on_any(kOnePort, layout.engines) == docker::Holds::yes)
     return Reason{
         .text = fmt::format("engine {} encrypts only on port {}, and data_path_port is {}: it carries nothing "
                             "between nodes",
-                            docker::worst(one_port, layout.engines)->version, docker::default_data_path_port, port),
-        .cure = upgrade(one_port, docker::worst(one_port, layout.engines)->version)};
-  if (docker::holds_on_any(gaps, layout.engines) == docker::Holds::yes)
+                            docker::worst(kOnePort, layout.engines)->version, docker::kDefaultDataPathPort, port),
+        .cure = upgrade(kOnePort, docker::worst(kOnePort, layout.engines)->version)};
+  if (docker::holds_on_any(kGaps, layout.engines) == docker::Holds::yes)
     return Reason{.severity = text::Severity::warning,
                   .text = fmt::format("engine {} takes in packets that are not encrypted, and may send such ones",
-                                      docker::worst(gaps, layout.engines)->version),
-                  .cure = upgrade(gaps, docker::worst(gaps, layout.engines)->version)};
+                                      docker::worst(kGaps, layout.engines)->version),
+                  .cure = upgrade(kGaps, docker::worst(kGaps, layout.engines)->version)};
   return std::nullopt;
 }
 
@@ -102,7 +102,7 @@ std::optional<Reason> find_reason(const model::Cluster& layout) {
 std::optional<Reason> reason_on_windows(const stackfile::StackFile& stack, const std::string& network) {
   for (const stackfile::StackFileService& service : stack.services)
     if (held_to_windows(service) &&
-        std::ranges::find(service.networks, network, &stackfile::PlacementEntry::text) != service.networks.end())
+        std::ranges::find(service.networks, network, &stackfile::WrittenText::text) != service.networks.end())
       return Reason{.text = fmt::format("Windows nodes cannot join it: the tasks of {} never start", service.name),
                     .cure = "remove encrypted, or put this service on a network of its own"};
   return std::nullopt;
@@ -143,7 +143,7 @@ extern const Rule rule{
         "https://docs.docker.com/engine/network/drivers/overlay/",
     .fix =
         "Upgrade to the release that the finding names, in one step where two releases do not understand each other.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

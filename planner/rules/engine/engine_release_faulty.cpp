@@ -26,10 +26,10 @@ b = { managers = 1, workers = 1 }
 c = { managers = 1, workers = 1 }
 )"}};
 
-constexpr const docker::EngineFact& apart = docker::engine_fact("encryption-not-understood");
+constexpr const docker::EngineFact& kApart = docker::engine_fact("encryption-not-understood");
 
 /// A fault that no release fixes is a hint: what to do when it happens.
-text::Finding tell(const docker::EngineFact& fact, const model::EngineGroup& group) {
+text::Finding finding_of(const docker::EngineFact& fact, const model::EngineGroup& group) {
   const std::optional<docker::Release> mended = docker::mended_in(fact, group.version);
   const std::string upgrade = mended ? fmt::format("upgrade to {} or later", docker::write_release(*mended)) : "";
   return {.severity = mended ? text::Severity::warning : text::Severity::info,
@@ -45,17 +45,17 @@ std::vector<text::Finding> check_engines(const std::vector<model::EngineGroup>& 
   const model::EngineGroup *odd = nullptr, *other = nullptr;
   for (const model::EngineGroup& group : engines) {
     nodes += group.nodes;
-    const docker::Holds holds = docker::holds(apart, group.version);
+    const docker::Holds holds = docker::holds(kApart, group.version);
     if (holds == docker::Holds::yes) odd = &group;
     if (holds == docker::Holds::no && !group.version.empty()) other = &group;
   }
   if (nodes < 2) return findings;
   for (const model::EngineGroup& group : engines)
-    for (const docker::EngineFact& fact : docker::engine_fact_rows)
+    for (const docker::EngineFact& fact : docker::kEngineFactRows)
       if (fact.fault && !group.version.empty() && docker::holds(fact, group.version) == docker::Holds::yes)
-        findings.push_back(tell(fact, group));
+        findings.push_back(finding_of(fact, group));
   if (odd != nullptr && other != nullptr) {
-    findings.push_back(tell(apart, *odd));
+    findings.push_back(finding_of(kApart, *odd));
     findings.back().message += fmt::format(", such as {} on {}", other->version, text::counted(other->nodes, "node"));
   }
   return findings;
@@ -80,7 +80,7 @@ extern const Rule rule{
         "a number that is not stated, nothing is said.\n"
         "Source: docs/engines.md lists the faults, each with its own",
     .fix = "Upgrade to the release that the finding names.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check_spec,

@@ -39,10 +39,10 @@ struct Format {
   const docker::EngineFact& unknown;
 };
 
-constexpr Format formats[] = {{10, docker::engine_fact("format-3.10-unknown")},
-                              {11, docker::engine_fact("format-3.11-unknown")},
-                              {12, docker::engine_fact("format-3.12-unknown")},
-                              {13, docker::engine_fact("format-3.13-unknown")}};
+constexpr Format kFormats[] = {{10, docker::engine_fact("format-3.10-unknown")},
+                               {11, docker::engine_fact("format-3.11-unknown")},
+                               {12, docker::engine_fact("format-3.12-unknown")},
+                               {13, docker::engine_fact("format-3.13-unknown")}};
 
 std::string client_of(const docker::EngineFact& fact, const model::Cluster& layout) {
   return fmt::format("the docker client of engine {}", docker::worst_manager(fact, layout.engines)->version);
@@ -56,8 +56,8 @@ bool holds(const docker::EngineFact& fact, const model::Cluster& layout) {
 void look_at_version(const FileAndLayout& in, std::vector<text::Finding>& findings) {
   const stackfile::StackFile& stack = in.stack;
   const bool missing = !stack.version_where;
-  for (const Format& format : formats) {
-    if (missing ? format.minor != formats[0].minor : format.minor != stack.version) continue;
+  for (const Format& format : kFormats) {
+    if (missing ? format.minor != kFormats[0].minor : format.minor != stack.version) continue;
     if (!holds(format.unknown, in.layout)) continue;
     findings.push_back({.severity = text::Severity::warning,
                         .message = missing ? fmt::format("the file does not say its version: {} refuses it",
@@ -99,7 +99,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/tree/master/cli/compose/schema/data; seen on clients 20.10.24, 26.1.5 "
         "and 28.5.2",
     .fix = "Write version: \"3.8\", which every client knows, or deploy from a machine with a newer client.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

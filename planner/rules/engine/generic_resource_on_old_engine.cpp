@@ -77,7 +77,7 @@ extern const Rule rule{
         "again. Seen on engine 20.10.24; 26.1.5 and 28.5.2 leave the tasks alone.\n"
         "Source: https://github.com/moby/moby/issues/44378",
     .fix = "Upgrade the managers, or place the service by a label of the nodes that have the resource.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -71,7 +71,7 @@ extern const Rule rule{
         "28.0 or later, nothing is reported.\n"
         "Source: https://github.com/docker/cli/pull/5833; seen on clients 20.10.24 and 28.5.2",
     .fix = "Give each service a volume of its own, or deploy with a newer client and set `engine` in [cluster].",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -116,7 +116,7 @@ extern const Rule rule{
     .fix =
         "Add as many nodes as the message says, outside the loss that it names, or larger ones; reserve less; run "
         "fewer replicas; or promise less. A service that constraints tie to one place has no room anywhere else.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -104,7 +104,7 @@ extern const Rule rule{
     .fix =
         "Move managers out of the place that contributes most, or add a zone; the report names it and shows the gain. "
         "Or raise downtime.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -94,7 +94,7 @@ extern const Rule rule{
     .fix =
         "Name one home more than the number of regions that may be lost, and give each edge links to two of them "
         "that share no region, link or provider.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

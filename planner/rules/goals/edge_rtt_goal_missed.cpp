@@ -85,7 +85,7 @@ extern const Rule rule{
         "a warning for edges whose round trip is unknown. `simulate` compares what is left after a failure.\n"
         "Source: https://appwrite.io/docs/products/network",
     .fix = "Name the nearest region first in `home`, or put a region nearer to the edge.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

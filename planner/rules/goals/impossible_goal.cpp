@@ -82,7 +82,7 @@ extern const Rule rule{
         "that overlap or leave places out, since managers can be outside them.\n"
         "Sources: docs/quorum.md, https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes",
     .fix = "Add as many places as the message says: a third site needs only one small manager. Or ask for less.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -81,7 +81,7 @@ extern const Rule rule{
     .fix =
         "Put the managers where each of them is near a majority, or raise commit_latency. A distant place can have "
         "workers without a manager.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

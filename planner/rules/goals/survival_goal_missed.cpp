@@ -93,7 +93,7 @@ extern const Rule rule{
     .fix =
         "Spread the managers so that no loss which the goal names takes more than (N - 1)/2 of them; any k domains of "
         "a level may die only if 2k + 1 of them hold managers. Or promise less.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -23,12 +23,12 @@ constexpr text::SourceFile good[] = {{"swarm.json", R"([
 ]
 )"}};
 
-constexpr std::int64_t day = 86400;
-constexpr std::int64_t near = 180 * day;  // nodes renew their own certificates every three months
+constexpr std::int64_t kDay = 86400;
+constexpr std::int64_t kNear = 180 * kDay;  // nodes renew their own certificates every three months
 
 std::vector<text::Finding> check(const live::Dump& dump) {
   const std::int64_t left = dump.authority_until - dump.latest;
-  if (dump.authority_until == 0 || dump.latest == 0 || left >= near) return {};
+  if (dump.authority_until == 0 || dump.latest == 0 || left >= kNear) return {};
   const std::string date = live::date_of(dump.authority_until);
   return {{.severity = left < dump.certificates || left <= 0 ? text::Severity::error : text::Severity::warning,
            .message = left <= 0
@@ -37,7 +37,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
                                         date)
                           : fmt::format("the certificate of this Swarm's authority expires on {}, in {}: then nodes "
                                         "no longer trust each other, and none can join",
-                                        date, text::counted(static_cast<int>(left / day), "day")),
+                                        date, text::counted(static_cast<int>(left / kDay), "day")),
            .help = "replace it while all nodes are up: docker swarm ca --rotate"}};
 }
 
@@ -57,7 +57,7 @@ extern const Rule rule{
     .fix =
         "`docker swarm ca --rotate` makes a new authority, and each node gets a certificate from it. A node that is "
         "down meanwhile must leave and join again.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -59,7 +59,7 @@ extern const Rule rule{
         "differences. The rule ignores patch releases.\n"
         "Source: https://docs.docker.com/ee/upgrade/",
     .fix = "Upgrade the older engines.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -66,7 +66,7 @@ extern const Rule rule{
         "and the old one stays in the list until you remove it.\n"
         "Source: https://docs.docker.com/reference/cli/docker/node/rm/",
     .fix = "Remove the dead node, or rename one of the machines.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

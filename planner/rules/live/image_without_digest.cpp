@@ -62,7 +62,7 @@ extern const Rule rule{
         "between two starts, the service runs two versions. A dump does not say which image a node has.\n"
         "Source: https://docs.docker.com/engine/swarm/services/#specify-the-image-version-the-service-should-use",
     .fix = "Update the service while the registry answers, or name the image with its digest.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -87,7 +87,7 @@ extern const Rule rule{
     .fix =
         "Start the manager again. If it is gone for good, demote and remove it while there is a quorum, and promote "
         "another node.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

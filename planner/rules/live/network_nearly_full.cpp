@@ -11,7 +11,7 @@
 namespace planner::rules::network_nearly_full {
 namespace {
 
-constexpr std::int64_t percent = 80;  // our threshold; Docker states none
+constexpr std::int64_t kPercent = 80;  // our threshold; Docker states none
 
 constexpr text::SourceFile bad[] = {{"swarm.json", R"([
   { "ID": "n1", "Description": { "Hostname": "fra-1" } },
@@ -56,7 +56,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const capacity::OverlayNetwork& network : capacity::overlay_networks(facts.stack, facts.cluster.network)) {
     if (network.addresses <= 0 || network.services.empty()) continue;
     const capacity::AddressCount taken = taken_in(network, facts);
-    if (taken.sum() * 100 < network.addresses * percent) continue;
+    if (taken.sum() * 100 < network.addresses * kPercent) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
          .message =
@@ -84,7 +84,7 @@ extern const Rule rule{
         "none is left, tasks wait without a word of the reason.\n"
         "Source: https://docs.docker.com/engine/network/drivers/overlay/",
     .fix = "Give the stack a network with a larger subnet; that of a network that exists cannot change.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -55,7 +55,7 @@ extern const Rule rule{
         "not 2. `lint` compares host names when it gets one spec and one dump.\n"
         "Source: https://docs.docker.com/engine/swarm/join-nodes/",
     .fix = "Join the nodes, or take them out of the spec.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

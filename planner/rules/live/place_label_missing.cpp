@@ -108,7 +108,7 @@ extern const Rule rule{
         "in a spread.\n"
         "Source: https://docs.docker.com/engine/swarm/services/#placement-preferences",
     .fix = "Give every node the label, spelt the same.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -33,12 +33,12 @@ constexpr text::SourceFile good[] = {{"swarm.json", R"([
 ]
 )"}};
 
-constexpr std::string_view node_labels = "node.labels.";
+constexpr std::string_view kNodeLabels = "node.labels.";
 
 /// The label that the service spreads over first; empty: Swarm spreads it over nodes.
 std::string_view spread_label(const live::DumpedService& service) {
-  if (service.preferences.empty() || !service.preferences.front().starts_with(node_labels)) return {};
-  return std::string_view(service.preferences.front()).substr(node_labels.size());
+  if (service.preferences.empty() || !service.preferences.front().starts_with(kNodeLabels)) return {};
+  return std::string_view(service.preferences.front()).substr(kNodeLabels.size());
 }
 
 std::string_view place_of(const live::DumpedNode& node, std::string_view label) {
@@ -114,7 +114,7 @@ extern const Rule rule{
         "have reserved there. It is a warning if one place has more than half of the tasks, else a hint.\n"
         "Source: https://docs.docker.com/engine/swarm/services/#control-service-placement",
     .fix = "Update the service with --force while all nodes are up.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

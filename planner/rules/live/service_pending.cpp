@@ -120,7 +120,7 @@ extern const Rule rule{
         "network: no address is left, or two subnets overlap.\n"
         "Source: https://docs.docker.com/engine/swarm/how-swarm-mode-works/services/#pending-services",
     .fix = "Relax the constraint or the reservation that the message names, or add a node that meets it.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -50,7 +50,7 @@ extern const Rule rule{
         "Their managers are not one group, so every command refuses the dump.\n"
         "Source: https://docs.docker.com/engine/swarm/raft/",
     .fix = "Make one dump for each Swarm, in one call.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -48,7 +48,7 @@ extern const Rule rule{
     .fix =
         "Keep the key in a safe place and print it again after each rotation, or turn autolock off: `docker swarm "
         "update --autolock=false`.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -78,7 +78,7 @@ extern const Rule rule{
         "left belongs to an update that stopped half-way.\n"
         "Source: github.com/moby/swarmkit manager/orchestrator/constraintenforcer",
     .fix = "Update the service with --force, or correct the constraint or the label of the node.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -53,7 +53,7 @@ extern const Rule rule{
         "service runs in two versions, and nothing reports it.\n"
         "Source: https://docs.docker.com/reference/cli/docker/service/update/",
     .fix = "Find out why the new task failed, then update the service again or roll it back.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -70,7 +70,7 @@ extern const Rule rule{
         "nodes that already carry more.\n"
         "Source: https://docs.docker.com/engine/swarm/admin_guide/#force-the-swarm-to-rebalance",
     .fix = "Bring the node back, then spread the services again; or remove it from the Swarm if it is gone for good.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

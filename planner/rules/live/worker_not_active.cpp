@@ -48,7 +48,7 @@ extern const Rule rule{
         "at the next loss. Managers are often drained on purpose, so the rule ignores them.\n"
         "Source: https://docs.docker.com/engine/swarm/swarm-tutorial/drain-node/",
     .fix = "Set the node to active after its maintenance, or remove it from the Swarm.",
-    .automatic = by_hand::running,
+    .automatic = by_hand::kRunning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -66,7 +66,7 @@ extern const Rule rule{
         "the spec says.\n"
         "Source: docs/edges.md",
     .fix = "A load balancer in the region, or the address of a managed one as its `endpoint`.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

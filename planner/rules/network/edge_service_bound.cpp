@@ -90,7 +90,7 @@ extern const Rule rule{
         "user either.\n"
         "Source: https://appwrite.io/docs/products/network",
     .fix = "Run at the edges what is stateless: caches, static content, light computation. All else stays in a region.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -109,7 +109,7 @@ extern const Rule rule{
         "jurisdiction are often what the law asks for.\n"
         "Source: docs/edges.md",
     .fix = "Two homes, and a link to each of them that does not pass the other.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

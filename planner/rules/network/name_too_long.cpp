@@ -42,8 +42,8 @@ home = ["fra", "iad"]
 a = { loadbalancer = 1 }
 )"}};
 
-constexpr std::size_t longest_name = 253;  // RFC 1035, 2.3.4, without the length bytes
-constexpr std::size_t longest_common_name = 64;
+constexpr std::size_t kLongestName = 253;  // RFC 1035, 2.3.4, without the length bytes
+constexpr std::size_t kLongestCommonName = 64;
 
 std::vector<text::Finding> check(const Facts& facts) {
   if (facts.endpoints.empty()) return {};
@@ -52,16 +52,16 @@ std::vector<text::Finding> check(const Facts& facts) {
   const edges::Endpoint& widest = *std::ranges::max_element(
       facts.endpoints, {}, [](const edges::Endpoint& endpoint) { return endpoint.certificate.size(); });
   const text::SourceRange where = facts.cluster.dns->where;
-  if (longest.name.size() > longest_name)
+  if (longest.name.size() > kLongestName)
     return {{.message = fmt::format("{} has {} characters, and DNS allows {}: no client can resolve it", longest.name,
-                                    longest.name.size(), longest_name),
+                                    longest.name.size(), kLongestName),
              .where = where,
              .help = "use a shorter zone"}};
-  if (widest.certificate.size() > longest_common_name)
+  if (widest.certificate.size() > kLongestCommonName)
     return {{.severity = text::Severity::warning,
              .message = fmt::format("{} has {} characters, and the common name of a certificate allows {}: some "
                                     "authorities refuse it",
-                                    widest.certificate, widest.certificate.size(), longest_common_name),
+                                    widest.certificate, widest.certificate.size(), kLongestCommonName),
              .where = where,
              .help = "use a shorter zone, or an authority that issues certificates without a common name"}};
   return {};
@@ -80,7 +80,7 @@ extern const Rule rule{
         "Sources: https://www.rfc-editor.org/rfc/rfc1035#section-2.3.4, "
         "https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name)",
     .fix = "Use a shorter [dns].zone.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

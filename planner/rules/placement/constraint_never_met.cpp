@@ -53,7 +53,7 @@ extern const Rule rule{
     .fix =
         "Correct the key or the value. To allow several values, give those nodes a label of their own, or exclude the "
         "other values with !=.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -31,7 +31,7 @@ services:
 )"}};
 
 /// Constraints to specific nodes may mean Windows nodes.
-bool may_stay_off_linux(const stackfile::PlacementEntry& entry) {
+bool may_stay_off_linux(const stackfile::WrittenText& entry) {
   const std::optional<docker::Constraint> asked = docker::parse_constraint(entry.text);
   return docker::holds_variable(entry.text) || (asked && asked->equal && !asked->key.ends_with("role"));
 }
@@ -61,7 +61,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/moby/blob/master/daemon/cluster/executor/container/container.go; seen on "
         "engines 20.10 and 28",
     .fix = "Constrain the service to `node.platform.os == windows`.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

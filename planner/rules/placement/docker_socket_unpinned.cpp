@@ -28,7 +28,7 @@ services:
 )"}};
 
 bool asks_for_role(const stackfile::StackFileService& service) {
-  return std::ranges::any_of(service.constraints, [](const stackfile::PlacementEntry& entry) {
+  return std::ranges::any_of(service.constraints, [](const stackfile::WrittenText& entry) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
     return constraint && constraint->key.ends_with("role");
   });
@@ -66,7 +66,7 @@ extern const Rule rule{
     .fix =
         "Constrain it to managers if it asks the Swarm; make it global if it serves each node; constrain it to one "
         "node if it owns what it starts.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

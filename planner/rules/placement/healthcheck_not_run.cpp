@@ -27,7 +27,7 @@ services:
       test: [CMD, curl, -f, "http://localhost"]
 )"}};
 
-constexpr std::array<std::string_view, 3> known{"CMD", "CMD-SHELL", "NONE"};
+constexpr std::array<std::string_view, 3> kKnown{"CMD", "CMD-SHELL", "NONE"};
 
 const yaml::YamlField* test_of(const yaml::YamlField& service) {
   const yaml::YamlField* health = service.value.find("healthcheck");
@@ -39,23 +39,24 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   if (test == nullptr || test->value.items.empty()) return;
   const yaml::YamlValue& first = test->value.items.front();
   if (!first.is_scalar() || docker::holds_variable(first.text)) return;
-  const auto tell = [&](std::string message, std::string help) {
+  const auto add_finding = [&](std::string message, std::string help) {
     findings.push_back({.message = std::move(message),
                         .where = first.where,
                         .place = text::shortened(service.key),
                         .help = std::move(help)});
   };
-  if (std::ranges::find(known, first.text) == known.end())
-    return tell(
+  if (std::ranges::find(kKnown, first.text) == kKnown.end())
+    return add_finding(
         fmt::format("services.{}: a health check that is a list must begin with CMD, CMD-SHELL or NONE, not with {}: "
                     "the engine runs no check, Swarm waits for its result, and no task gets beyond starting",
                     text::shortened(service.key), text::shortened(first.text)),
         "put CMD first; or write the command as one text, which a shell runs");
   if (first.text == "CMD" && test->value.items.size() == 1)
-    tell(fmt::format("services.{}: the health check is CMD without a command: it crashes the engine of each node that "
-                     "runs a task, and ends all containers there",
-                     text::shortened(service.key)),
-         "add the command and its arguments as further items");
+    add_finding(
+        fmt::format("services.{}: the health check is CMD without a command: it crashes the engine of each node that "
+                    "runs a task, and ends all containers there",
+                    text::shortened(service.key)),
+        "add the command and its arguments as further items");
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -79,7 +80,7 @@ extern const Rule rule{
         "range), on each node that runs such a task.\n"
         "Source: https://github.com/moby/moby/blob/master/daemon/health.go; seen on engines 20.10 and 28",
     .fix = "Write CMD before the command, or the command as one text.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -26,7 +26,7 @@ services:
         constraints: [node.labels.disk == ssd]
 )"}};
 
-text::Finding finding_of(const stackfile::StackFileService& service, const stackfile::PlacementEntry& entry) {
+text::Finding finding_of(const stackfile::StackFileService& service, const stackfile::WrittenText& entry) {
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
   return {.severity = text::Severity::warning,
           .message = fmt::format("services.{} runs only on {}: the service is lost with that node, and a machine that "
@@ -43,7 +43,7 @@ text::Finding finding_of(const stackfile::StackFileService& service, const stack
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (in.room != nullptr && in.room->known && in.room->nodes == 0) return {};  // stack-unplaceable reports it
   std::vector<text::Finding> findings;
-  for (const stackfile::PlacementEntry& entry : in.service.constraints)
+  for (const stackfile::WrittenText& entry : in.service.constraints)
     if (names_one_node(entry)) findings.push_back(finding_of(in.service, entry));
   return findings;
 }
@@ -61,7 +61,7 @@ extern const Rule rule{
         "node that joins again gets a new id.\n"
         "Source: https://docs.docker.com/engine/swarm/services/#placement-constraints",
     .fix = "Constrain to a label, and give it to every node that may run the service, or to the one that has the data.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -136,14 +136,14 @@ void check_written(const model::Topology& topology, const stackfile::StackFileSe
                    const std::vector<LabelledPool>& pools, std::vector<text::Finding>& findings) {
   model::Service service;
   service.name = written.name;
-  for (const stackfile::PlacementEntry& entry : written.constraints) {
+  for (const stackfile::WrittenText& entry : written.constraints) {
     service.where = entry.where;
     const std::optional<std::string> text = docker::without_escapes(entry.text);
     if (const auto constraint = text ? docker::parse_constraint(*text) : std::nullopt)
       check_constraint(topology, *constraint, service, pools, findings);
   }
   if (written.mode.starts_with("global")) return;  // Swarm ignores all its preferences
-  for (const stackfile::PlacementEntry& entry : written.preferences) {
+  for (const stackfile::WrittenText& entry : written.preferences) {
     const std::string_view key = node_label_key(entry.text);
     service.where = entry.where;
     if (!key.empty() && !docker::holds_variable(key)) check_spread(topology, key, service, pools, findings);
@@ -196,7 +196,7 @@ extern const Rule rule{
     .fix =
         "Declare the label on the places, pools or nodes that should have it; for a spread on all nodes, managers "
         "included. swarmplan sets group, region, zone, rack and role on every node where the layout has them.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check_cluster,

@@ -37,8 +37,8 @@ services:
 ]
 )"}};
 
-constexpr std::string_view key_words = "a key may contain only A-Z a-z 0-9 _ - .";
-constexpr std::string_view value_words =
+constexpr std::string_view kKeyWords = "a key may contain only A-Z a-z 0-9 _ - .";
+constexpr std::string_view kValueWords =
     "a value is 1 or more of A-Z a-z 0-9 : - _ . * ( ) ? + [ ] \\ ^ $ | / and blanks";
 
 /// Swarm checks the key with its prefix, so a digit or a single letter is enough after "node.labels.".
@@ -58,7 +58,7 @@ std::optional<std::string> interpolated(std::string_view text) {
   return result;
 }
 
-void check_constraint(const stackfile::StackFileService& service, const stackfile::PlacementEntry& entry,
+void check_constraint(const stackfile::StackFileService& service, const stackfile::WrittenText& entry,
                       std::vector<text::Finding>& findings) {
   const std::optional<std::string> text = interpolated(entry.text);  // a variable is only known at deploy time
   if (!text || docker::parse_constraint(*text)) return;
@@ -68,11 +68,11 @@ void check_constraint(const stackfile::StackFileService& service, const stackfil
                               service.name, entry.text),
        .where = entry.where,
        .place = service.name,
-       .help = has_operator ? fmt::format("{}; {}", key_words, value_words)
+       .help = has_operator ? fmt::format("{}; {}", kKeyWords, kValueWords)
                             : "write KEY == VALUE or KEY != VALUE; a single = is no operator"});
 }
 
-void check_preference(const stackfile::StackFileService& service, const stackfile::PlacementEntry& entry,
+void check_preference(const stackfile::StackFileService& service, const stackfile::WrittenText& entry,
                       std::vector<text::Finding>& findings) {
   const std::optional<std::string> text = interpolated(entry.text);
   if (!text) return;
@@ -83,7 +83,7 @@ void check_preference(const stackfile::StackFileService& service, const stackfil
                                              service.name, key),
                       .where = entry.where,
                       .place = service.name,
-                      .help = std::string(key_words)});
+                      .help = std::string(kKeyWords)});
 }
 
 void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, std::vector<text::Finding>& findings) {
@@ -99,13 +99,13 @@ void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, s
                       .where = label.where,
                       .place = name,
                       .help = fmt::format("docker node update --label-rm KEY --label-add NEW=VALUE NODE; {}",
-                                          key ? value_words : key_words)});
+                                          key ? kValueWords : kKeyWords)});
 }
 
 std::vector<text::Finding> check_service(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  for (const stackfile::PlacementEntry& entry : in.service.constraints) check_constraint(in.service, entry, findings);
-  for (const stackfile::PlacementEntry& entry : in.service.preferences) check_preference(in.service, entry, findings);
+  for (const stackfile::WrittenText& entry : in.service.constraints) check_constraint(in.service, entry, findings);
+  for (const stackfile::WrittenText& entry : in.service.preferences) check_preference(in.service, entry, findings);
   return findings;
 }
 
@@ -132,7 +132,7 @@ extern const Rule rule{
     .fix =
         "Rename the key (`zone` for `topology/zone`) or change the value, first on the nodes, then in the constraints: "
         "removing a label stops at once the tasks that need it.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check_service,

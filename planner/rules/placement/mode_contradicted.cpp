@@ -26,19 +26,20 @@ services:
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
-  const auto tell = [&](text::SourceRange where, std::string message, std::string help) {
+  const auto add_finding = [&](text::SourceRange where, std::string message, std::string help) {
     findings.push_back({.message = std::move(message), .where = where, .help = std::move(help)});
   };
   const bool job = service.mode.ends_with("-job");
   if (service.mode.starts_with("global") && service.replicas.value_or(0) > 0)
-    tell(*service.replicas_where,
-         fmt::format("services.{} is {} and asks for {} replicas: docker stack deploy refuses it", service.name,
-                     service.mode, *service.replicas),
-         "remove replicas: a global service has one task on each node that meets its constraints");
+    add_finding(*service.replicas_where,
+                fmt::format("services.{} is {} and asks for {} replicas: docker stack deploy refuses it", service.name,
+                            service.mode, *service.replicas),
+                "remove replicas: a global service has one task on each node that meets its constraints");
   if (job && service.update_config)
-    tell(*service.update_config,
-         fmt::format("services.{} is a {} and has an update_config: the engine refuses it", service.name, service.mode),
-         "remove update_config: Swarm runs a job again, it does not update it");
+    add_finding(
+        *service.update_config,
+        fmt::format("services.{} is a {} and has an update_config: the engine refuses it", service.name, service.mode),
+        "remove update_config: Swarm runs a job again, it does not update it");
   return findings;
 }
 
@@ -56,7 +57,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/service.go; seen on engines 20.10, 26.1 "
         "and 28",
     .fix = "Remove the key that the message names, or change `mode`.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

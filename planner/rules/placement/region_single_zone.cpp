@@ -74,7 +74,7 @@ extern const Rule rule{
         "never to edges or to a witness, a region that only holds drained managers.\n"
         "Source: https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes",
     .fix = "Split the region over two zones or three. A site that has no other zone is fine as it is: allow it there.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

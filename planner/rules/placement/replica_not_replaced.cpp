@@ -103,7 +103,7 @@ extern const Rule rule{
         "or a restart of docker, the service stays at 0/1; seen on engine 28.\n"
         "Source: https://github.com/moby/swarmkit/blob/master/manager/orchestrator/restart/restart.go",
     .fix = "Use condition: any (the default). A service that should run once is a job: mode: replicated-job.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -27,8 +27,8 @@ services:
       replicas: 99
 )"}};
 
-constexpr double most = 10'000'000;
-constexpr double bytes_of_task = 23'000;  // of a manager's memory, measured with 100000 pending tasks
+constexpr double kMost = 10'000'000;
+constexpr double kBytesOfTask = 23'000;  // of a manager's memory, measured with 100000 pending tasks
 
 void check_service(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
   const yaml::YamlField* deploy = service.value.find("deploy");
@@ -36,12 +36,12 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
   if (replicas == nullptr || !docker::is_whole_number(replicas->value)) return;
   const double number = docker::number_of(replicas->value);
   const auto fits = [&](const docker::FormCheck& check) { return check.fits(replicas->value); };
-  if (number <= most || !std::ranges::all_of(docker::checks_of(docker::Form::replicas), fits))
+  if (number <= kMost || !std::ranges::all_of(docker::checks_of(docker::Form::replicas), fits))
     return;  // stack-value-refused reports what the engine refuses
   findings.push_back({.message = fmt::format("services.{} asks for {} replicas: a manager keeps about {:.0f} kB for "
                                              "each task, {:.0f} GB in all, and crashes when its memory is full",
                                              text::shortened(service.key), text::shortened(replicas->value.text),
-                                             bytes_of_task / 1e3, number * bytes_of_task / 1e9),
+                                             kBytesOfTask / 1e3, number * kBytesOfTask / 1e9),
                       .where = replicas->value.where,
                       .place = text::shortened(service.key),
                       .help = "write a number that the nodes can hold"});
@@ -67,7 +67,7 @@ extern const Rule rule{
         "begins with the deploy and costs the quorum.\n"
         "Source: https://github.com/moby/swarmkit/blob/master/manager/orchestrator/replicated/services.go",
     .fix = "Write the number that you mean.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

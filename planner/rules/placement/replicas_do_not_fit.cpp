@@ -56,7 +56,7 @@ extern const Rule rule{
         "through all placements. It also judges a stack file that is given with a spec, each file as if it ran alone.\n"
         "Sources: docs/capacity.md, https://github.com/moby/swarmkit/blob/master/manager/scheduler/filter.go",
     .fix = "Add nodes or larger ones, reserve less, or run fewer replicas. Only reservations count, limits do not.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -74,7 +74,7 @@ extern const Rule rule{
     .fix =
         "Add room for one zone's tasks in the others. To check every such loss, state the goal: capacity = { zone = 1 "
         "}. If fewer replicas are enough while a zone is down, allow this finding and give that reason.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -139,7 +139,7 @@ extern const Rule rule{
     .fix =
         "Let other nodes run it, or give those that should run it availability = \"active\". A manager that runs tasks "
         "shares its CPU and disk with the Raft log: reserve what they need.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

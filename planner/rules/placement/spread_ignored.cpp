@@ -42,7 +42,7 @@ bool is_label(std::string_view descriptor) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
-  for (const stackfile::PlacementEntry& entry : service.preferences) {
+  for (const stackfile::WrittenText& entry : service.preferences) {
     if (entry.text.find('$') != std::string::npos) continue;
     const bool global = service.mode.starts_with("global");
     if (!global && is_label(entry.text)) continue;
@@ -76,7 +76,7 @@ extern const Rule rule{
     .fix =
         "Label the nodes and spread over node.labels.NAME; without any preference Swarm balances tasks over single "
         "nodes.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -47,7 +47,7 @@ replicas = 4
 spread   = ["region", "zone"]
 )"}};
 
-constexpr const docker::EngineFact& hang = docker::engine_fact("nested-spread-hangs");
+constexpr const docker::EngineFact& kHang = docker::engine_fact("nested-spread-hangs");
 
 bool is_label(std::string_view descriptor) {
   return descriptor.starts_with("node.labels.") || descriptor.starts_with("engine.labels.");
@@ -59,26 +59,26 @@ text::Severity severity_of(docker::Holds holds) {
 
 /// In stack files; the engines are those of the spec given with them, if any.
 std::vector<text::Finding> check_service(const ServiceInFile& in) {
-  const docker::Holds hangs = docker::holds_on_manager(hang, in.layout.engines);
+  const docker::Holds hangs = docker::holds_on_manager(kHang, in.layout.engines);
   const stackfile::StackFileService& service = in.service;
   const auto levels = std::ranges::count_if(service.preferences, [](const auto& p) { return is_label(p.text); });
   if (levels < 2 || service.mode.starts_with("global") || hangs == docker::Holds::no) return {};
   return {{.severity = severity_of(hangs),
            .message = fmt::format("services.{} spreads over {} levels: on an engine before {} the loss and return of "
                                   "nodes can hang the scheduler, and then Swarm schedules no task of any service",
-                                  service.name, levels, docker::over_since(hang)),
+                                  service.name, levels, docker::over_since(kHang)),
            .where = service.preferences[1].where,
            .help = fmt::format("use one level, over a label whose values are unique across regions; or run {} or later "
                                "everywhere",
-                               docker::over_since(hang))}};
+                               docker::over_since(kHang))}};
 }
 
 std::vector<text::Finding> check_cluster(const Facts& facts) {
   std::vector<text::Finding> findings;
-  const model::EngineGroup* engine = docker::worst_manager(hang, facts.cluster.engines);
-  const docker::Holds hangs = docker::holds_on_manager(hang, facts.cluster.engines);
+  const model::EngineGroup* engine = docker::worst_manager(kHang, facts.cluster.engines);
+  const docker::Holds hangs = docker::holds_on_manager(kHang, facts.cluster.engines);
   if (facts.cluster.control != model::Control::centralized || hangs == docker::Holds::no) return findings;
-  const std::string since = docker::over_since(hang);
+  const std::string since = docker::over_since(kHang);
   const std::string version = engine != nullptr && !engine->version.empty()
                                   ? fmt::format("engine {}", engine->version)
                                   : fmt::format("an engine before {} (cluster.engine is not set)", since);
@@ -116,7 +116,7 @@ extern const Rule rule{
     .fix =
         "Use one level: spread = [\"zone\"]. Its values are full ids, so zones of two regions are never merged. Or "
         "upgrade every engine to 28.3 or later and set `engine = \"28.3\"`.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check_cluster,

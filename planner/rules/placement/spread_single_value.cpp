@@ -80,7 +80,7 @@ extern const Rule rule{
         "Source: https://docs.docker.com/engine/swarm/services/#placement-preferences",
     .fix =
         "Add nodes with another value, widen `on` or `where`, or spread over a label that differs among these nodes.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -113,7 +113,7 @@ extern const Rule rule{
         "Remove `spread`. The plan then gives the nodes a label without an empty value, and spreads over that. Do the "
         "same in your own stack file, or run `docker service update --force` once after the deploy: it moves one task "
         "at a time to the emptiest zone.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -65,7 +65,7 @@ text::Finding nowhere(const stackfile::StackFileService& service, const capacity
         fmt::format("services.{}: {}: its tasks stay pending forever", service.name, capacity::only_idle_nodes(room));
     finding.help = "let active nodes run it too, or make these active: availability = \"active\" in the spec";
   } else if (room.unmet) {
-    const stackfile::PlacementEntry& entry = service.constraints[*room.unmet];
+    const stackfile::WrittenText& entry = service.constraints[*room.unmet];
     finding.where = entry.where;
     finding.message = fmt::format("services.{}: no node of the layout meets {}: its tasks stay pending forever",
                                   service.name, text::shortened(entry.text));
@@ -162,7 +162,7 @@ extern const Rule rule{
     .fix =
         "Give the nodes the label that the service asks for, widen the constraint, or add nodes where they are "
         "missing.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -96,7 +96,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/moby/issues/40797, "
         "https://github.com/moby/swarmkit/blob/master/manager/scheduler/filter.go",
     .fix = "Use stop-first, or have one node more than replicas, also after the loss that you plan for.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -73,7 +73,7 @@ extern const Rule rule{
     .fix =
         "Set order = \"stop-first\" (Swarm's default), or have one node more than replicas that publish a host port; "
         "in general, leave room for one more task, also while a zone is down.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -76,7 +76,7 @@ bool asks(const stackfile::StackFileService& service, const yaml::YamlValue& tre
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const stackfile::StackFileService& service = in.service;
-  const stackfile::PlacementEntry* worker = held_to_role(service, "worker");
+  const stackfile::WrittenText* worker = held_to_role(service, "worker");
   const bool anywhere = service.mode == "global" && !is_pinned(service) && held_to_role(service, "manager") == nullptr;
   if ((worker == nullptr && !anywhere) || !asks(service, in.written.value)) return {};
   return {{.severity = worker != nullptr ? text::Severity::error : text::Severity::warning,
@@ -109,7 +109,7 @@ extern const Rule rule{
     .fix =
         "Constrain it to managers. To keep a service that faces the network off the managers, run a socket proxy there "
         "that allows only read requests, and set its address as endpoint.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -70,7 +70,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/service.go; seen on engines 26.1 and "
         "28",
     .fix = "Remove `update` and `rollback` from the service, or the job's mode from the compose file.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

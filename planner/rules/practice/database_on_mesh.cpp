@@ -59,7 +59,7 @@ extern const Rule rule{
         "Docker's own rules for the firewall come before those of ufw. Services on one network need no "
         "published port.\nSource: https://docs.docker.com/engine/network/packet-filtering-firewalls/",
     .fix = "Take the port out. For yourself, open it for a while: docker service update --publish-add.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

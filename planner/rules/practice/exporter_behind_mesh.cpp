@@ -55,7 +55,7 @@ extern const Rule rule{
         "the network the name tasks.SERVICE resolves to all of them.\nSource: "
         "https://docs.docker.com/engine/swarm/ingress/",
     .fix = "Publish the port in host mode, or scrape tasks.SERVICE inside the network.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -48,7 +48,7 @@ extern const Rule rule{
         "on a manager the Raft log too. Reported only where a file names the driver: daemon.json can have "
         "limits for all others.\nSource: https://docs.docker.com/engine/logging/drivers/json-file/",
     .fix = "Set max-size and max-file, or use the driver local, which keeps 100 MB a container.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

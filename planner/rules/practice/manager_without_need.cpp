@@ -45,7 +45,7 @@ bool asks_docker(const ServiceInFile& in) {
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const auto on_managers = std::ranges::find_if(in.service.constraints, [](const stackfile::PlacementEntry& entry) {
+  const auto on_managers = std::ranges::find_if(in.service.constraints, [](const stackfile::WrittenText& entry) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
     return constraint && constraint->key == "node.role" && constraint->equal && constraint->value == "manager";
   });
@@ -70,7 +70,7 @@ extern const Rule rule{
         "within seconds. Only what asks for services, nodes and tasks has to be on one.\nSource: "
         "https://docs.docker.com/engine/swarm/admin_guide/",
     .fix = "Let workers run it. Where the data are on one node, constrain it to a label of that node.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -65,7 +65,7 @@ extern const Rule rule{
         "inspect, and in /proc of the process, where its children read them. A secret is a file in memory, "
         "for 1 service.\nSource: https://docs.docker.com/engine/swarm/secrets/",
     .fix = "Create a secret and give the service its file. Change a password that was in a repository.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

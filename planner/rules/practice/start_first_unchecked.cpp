@@ -49,7 +49,7 @@ extern const Rule rule{
         "have a health check of its own, which the file does not show.\nSource: "
         "https://docs.docker.com/reference/compose-file/deploy/#update_config",
     .fix = "Add a healthcheck that asks what users ask.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -76,7 +76,7 @@ extern const Rule rule{
     .fix =
         "Set a longer heartbeat (`docker swarm update --dispatcher-heartbeat 10s`; bootstrap.sh sets it at init). "
         "Swarm then notices dead nodes later. Or run one Swarm on each continent.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

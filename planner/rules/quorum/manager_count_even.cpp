@@ -46,7 +46,7 @@ extern const Rule rule{
         "Sources: https://docs.docker.com/engine/swarm/admin_guide/#maintain-the-quorum-of-managers, "
         "https://docs.docker.com/engine/swarm/raft/",
     .fix = "Add or remove one manager, so that no domain holds more than (N - 1)/2 of them.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

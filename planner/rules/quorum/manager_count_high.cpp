@@ -16,7 +16,7 @@ a = { managers = 7 }
 )"}};
 
 // A recommendation; Swarm enforces no limit: docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/
-constexpr int most_recommended = 7;
+constexpr int kMostRecommended = 7;
 
 std::string fewer_words(int most) {
   const int odd = most % 2 == 0 ? most - 1 : most;
@@ -33,14 +33,14 @@ std::vector<text::Finding> check(const Facts& facts) {
                                     text::counted(managers, "manager"), stated->count),
              .where = stated->where,
              .help = fmt::format("remove {}, or raise max_managers", managers - stated->count)}};
-  if (stated || managers <= most_recommended) return {};
+  if (stated || managers <= kMostRecommended) return {};
   return {{.severity = text::Severity::warning,
            .message = fmt::format(
                "{} managers, but Docker recommends at most {}: every change waits until {} of them have written it",
-               managers, most_recommended, facts.quorum->majority),
+               managers, kMostRecommended, facts.quorum->majority),
            .where = facts.cluster.where,
            .help = fmt::format("{}; make the others workers, or set max_managers = {} in [goals]",
-                               fewer_words(most_recommended), managers)}};
+                               fewer_words(kMostRecommended), managers)}};
 }
 
 }  // namespace
@@ -58,7 +58,7 @@ extern const Rule rule{
     .fix =
         "7 managers as 3-2-2 over three zones tolerate 3 down and any one zone; 5 as 2-2-1 tolerate 2. If you want "
         "more, set `max_managers` in [goals].",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

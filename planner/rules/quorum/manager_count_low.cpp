@@ -15,10 +15,10 @@ constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
 a = { managers = 3 }
 )"}};
 
-constexpr int fewest_that_tolerate_a_loss = 3;
+constexpr int kFewestThatTolerateALoss = 3;
 
 std::vector<text::Finding> check(const Facts& facts) {
-  if (!facts.quorum || facts.quorum->managers >= fewest_that_tolerate_a_loss) return {};
+  if (!facts.quorum || facts.quorum->managers >= kFewestThatTolerateALoss) return {};
   const quorum::Quorum& quorum = *facts.quorum;
   return {{.severity = text::Severity::warning,
            .message = fmt::format(
@@ -26,7 +26,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                text::counted(quorum.managers, "manager"), quorum.majority),
            .where = facts.cluster.where,
            .help = fmt::format("add {}: three managers need a majority of 2, so any one may be down",
-                               fewest_that_tolerate_a_loss - quorum.managers)}};
+                               kFewestThatTolerateALoss - quorum.managers)}};
 }
 
 }  // namespace
@@ -44,7 +44,7 @@ extern const Rule rule{
     .fix =
         "Run three managers. They need not be large machines; workers can be managers too (defaults.managers = { "
         "availability = \"active\" }).",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -63,7 +63,7 @@ extern const Rule rule{
         "three managers the third was not Ready two minutes after its join. Any manager may lead.\n"
         "Sources: swarmkit manager/state/raft/transport/peer.go; measurements in docs/distance.md",
     .fix = "Run only workers in the distant place, or give it a Swarm of its own.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

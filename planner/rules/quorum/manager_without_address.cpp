@@ -19,7 +19,7 @@ b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
 c = { nodes = [{ hostname = "c1", role = "manager", address = "192.0.2.3" }] }
 )"}};
 
-constexpr std::size_t named_at_most = 4;
+constexpr std::size_t kNamedAtMost = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
@@ -43,7 +43,7 @@ std::vector<text::Finding> check(const Facts& facts) {
            .message =
                fmt::format("{} {} no address, though other managers do: the commands of the runbook name {} host {}, "
                            "which ssh must know, and bootstrap.sh needs a file with {}",
-                           text::folded(missing, named_at_most), one ? "has" : "have", one ? "its" : "their",
+                           text::folded(missing, kNamedAtMost), one ? "has" : "have", one ? "its" : "their",
                            one ? "name" : "names", one ? "the address" : "the addresses"),
            .where = where,
            .place = missing.front(),
@@ -62,7 +62,7 @@ extern const Rule rule{
         "--force-new-cluster. There is no finding where most lack it: that spec is a sketch.\n"
         "Source: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-losing-the-quorum",
     .fix = "Give each manager an `address`.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

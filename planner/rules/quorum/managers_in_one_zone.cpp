@@ -62,7 +62,7 @@ extern const Rule rule{
     .fix =
         "Spread the managers over three zones: 3 as 1-1-1, 5 as 2-2-1, 7 as 3-2-2. A third zone needs nothing but a "
         "manager.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

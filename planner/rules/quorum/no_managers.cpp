@@ -40,7 +40,7 @@ extern const Rule rule{
     .fix =
         "Declare managers: three of them tolerate the loss of one. If every host is to run the whole stack by itself, "
         "the plan needs no managers: write `services = N` instead of `workers`, or topology = \"decentralized\".",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

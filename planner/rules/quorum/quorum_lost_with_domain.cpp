@@ -42,8 +42,8 @@ text::Severity severity_of(const Facts& facts, std::string_view level) {
   return small && !left_out ? text::Severity::error : text::Severity::warning;
 }
 
-text::Finding tell(const Facts& facts, std::string_view level, std::string_view id, text::SourceRange where,
-                   int managers) {
+text::Finding finding_of(const Facts& facts, std::string_view level, std::string_view id, text::SourceRange where,
+                         int managers) {
   const quorum::Quorum& quorum = *facts.quorum;
   const int left = quorum.managers - managers;
   return {.severity = severity_of(facts, level),
@@ -76,7 +76,7 @@ void tell_domains(const Facts& facts, std::vector<text::Finding>& findings) {
       findings.push_back(tell_parting(facts, domain, result));
     if (result.kept || result.managers == 0 || result.managers == facts.quorum->managers) continue;
     if (!reported_as_missed(facts, domain.level))
-      findings.push_back(tell(facts, domain.level, domain.id, domain.where, result.managers));
+      findings.push_back(finding_of(facts, domain.level, domain.id, domain.where, result.managers));
   }
 }
 
@@ -86,7 +86,7 @@ void tell_nodes(const Facts& facts, std::vector<text::Finding>& findings) {
   const model::Topology& topology = facts.cluster.topology;
   for (const model::NodeIndex index : model::managers_of(topology)) {
     const model::Node& node = topology.nodes[index];
-    findings.push_back(tell(facts, "node", node.id, topology.pools[node.pool].where, 1));
+    findings.push_back(finding_of(facts, "node", node.id, topology.pools[node.pool].where, 1));
   }
 }
 
@@ -121,7 +121,7 @@ extern const Rule rule{
     .fix =
         "Use three domains or more, none with more than (N - 1)/2 managers: 3 managers as 1-1-1, 5 as 2-2-1, 7 as "
         "3-2-2. Two domains are never enough, since one of them holds half or more: put one manager in a third place.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -75,7 +75,7 @@ extern const Rule rule{
     .fix =
         "Add a second path between the sides (a link from either to a third place is enough), or use an odd number of "
         "managers with more than half on one side.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

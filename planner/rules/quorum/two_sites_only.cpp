@@ -62,7 +62,7 @@ extern const Rule rule{
     .fix =
         "Add a third site with one manager as a witness: 2-2-1 survives the loss of any one site. If there is no third "
         "site, put all managers but a minority in the site that should go on, and write down how to recover the other.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -60,7 +60,7 @@ extern const Rule rule{
         "defaults.\n"
         "Source: https://github.com/docker/cli/blob/master/cli/compose/template/template.go",
     .fix = "Correct the default, or write ${NAME:?} so that the deploy stops without a value.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

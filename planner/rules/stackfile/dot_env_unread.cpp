@@ -56,7 +56,7 @@ extern const Rule rule{
         "others says so.\n"
         "Source: https://docs.docker.com/compose/how-tos/environment-variables/variable-interpolation/",
     .fix = "Give the values when the plan is made, with --env-file .env, or to the shell that deploys.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -99,7 +99,7 @@ extern const Rule rule{
         "tasks stay pending with \"missing plugin\" until a node has it. Seen on engines 20.10 and 28.\n"
         "Source: https://docs.docker.com/engine/extend/",
     .fix = "Correct the name, or install the plugin under this name on every node that may run the service.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

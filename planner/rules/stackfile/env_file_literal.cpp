@@ -56,7 +56,7 @@ extern const Rule rule{
         "so what worked there silently breaks in the Swarm. Checked if the file is next to the stack file.\n"
         "Source: https://github.com/docker/cli/blob/master/pkg/kvfile/kvfile.go; seen on engines 20.10 and 28",
     .fix = "Write the value as the container must get it, without quotes. A value of several lines goes into a config.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -46,7 +46,7 @@ extern const Rule rule{
         "more forms. Checked if the file is next to the stack file.\n"
         "Source: https://github.com/docker/cli/blob/master/pkg/kvfile/kvfile.go; seen on 20.10 and 28",
     .fix = "Write NAME=value, without blanks around the =, without export and without quotes.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -37,8 +37,8 @@ secrets:
 )"}};
 
 /// Permissions that files usually have. As decimal numbers they give unusual ones, which nobody means.
-constexpr std::array<std::string_view, 18> usual{"400", "440", "444", "500", "550", "555", "600", "640", "644",
-                                                 "660", "664", "666", "700", "750", "755", "770", "775", "777"};
+constexpr std::array<std::string_view, 18> kUsual{"400", "440", "444", "500", "550", "555", "600", "640", "644",
+                                                  "660", "664", "666", "700", "750", "755", "770", "775", "777"};
 
 unsigned number(std::string_view digits, int base) {
   unsigned value = 0;
@@ -73,7 +73,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
       const yaml::YamlField* mode = grant.find("mode");
       if (source == nullptr || mode == nullptr || mode->value.is_text) continue;
       const std::string& written = mode->value.text;
-      if (std::ranges::find(usual, written) == usual.end()) continue;
+      if (std::ranges::find(kUsual, written) == kUsual.end()) continue;
       const unsigned meant = number(written, 8), given = number(written, 10);
       findings.push_back({.severity = text::Severity::warning,
                           .message = fmt::format("services.{}: the {} {} gets the permissions {:04o} and not {:04o}, "

@@ -62,7 +62,7 @@ extern const Rule rule{
         "deploys: so it is reported, but not as an error.\n"
         "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/loader.go; seen on engines 20.10 and 28",
     .fix = "Commit the file, or make it in the job that deploys.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -52,7 +52,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/command/stack/deploy_composefile.go; seen on "
         "engines 20.10, 26.1 and 28",
     .fix = "Build and push the image, then name it: image: registry.example/shop/api:1.4.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -25,32 +25,33 @@ services:
     image: registry.example/api:1
 )"}};
 
-constexpr std::size_t longest = docker::kLongestServiceName;
-constexpr std::size_t short_stack_name = 8;
+constexpr std::size_t kLongest = docker::kLongestServiceName;
+constexpr std::size_t kShortStackName = 8;
 
 void check_service(const stackfile::StackFileService& service, std::vector<text::Finding>& findings) {
-  const auto tell = [&](text::Severity severity, std::string message, std::string help) {
+  const auto add_finding = [&](text::Severity severity, std::string message, std::string help) {
     findings.push_back({.severity = severity,
                         .message = std::move(message),
                         .where = service.where,
                         .place = service.name,
                         .help = std::move(help)});
   };
-  if (service.name.size() + 2 > longest)
-    return tell(text::Severity::error,
-                fmt::format("{} has {} characters; with the stack's name and _ before it, at most {} are allowed",
-                            service.name, service.name.size(), longest),
-                "shorten it");
+  if (service.name.size() + 2 > kLongest)
+    return add_finding(
+        text::Severity::error,
+        fmt::format("{} has {} characters; with the stack's name and _ before it, at most {} are allowed", service.name,
+                    service.name.size(), kLongest),
+        "shorten it");
   if (!docker::is_service_name("s_" + service.name))
-    return tell(
+    return add_finding(
         text::Severity::error,
         fmt::format("{} is no name for a service: it becomes a DNS name, and the engine refuses it", service.name),
         "letters and digits, with - and _ between them; no dots");
-  if (service.name.size() + 1 + short_stack_name > longest)
-    tell(text::Severity::warning,
-         fmt::format("{} has {} characters and leaves {} for the name of the stack: {} are taken together",
-                     service.name, service.name.size(), longest - 1 - service.name.size(), longest),
-         "shorten it");
+  if (service.name.size() + 1 + kShortStackName > kLongest)
+    add_finding(text::Severity::warning,
+                fmt::format("{} has {} characters and leaves {} for the name of the stack: {} are taken together",
+                            service.name, service.name.size(), kLongest - 1 - service.name.size(), kLongest),
+                "shorten it");
 }
 
 /// Of a network that the stack makes: its own name, or STACK_KEY.
@@ -90,7 +91,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::set<std::string_view> used;  // the client makes no other network
   for (const stackfile::StackFileService& service : stack.services) {
     if (service.networks.empty()) used.insert("default");
-    for (const stackfile::PlacementEntry& network : service.networks) used.insert(network.text);
+    for (const stackfile::WrittenText& network : service.networks) used.insert(network.text);
   }
   for (const stackfile::StackObject& network : stack.networks)
     if (used.contains(network.key)) check_network(network, findings);
@@ -122,7 +123,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/common.go; seen on engines 20.10, "
         "26.1 and 28",
     .fix = "Shorten the name, or write - for the dot.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

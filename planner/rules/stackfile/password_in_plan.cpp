@@ -79,7 +79,7 @@ extern const Rule rule{
         "manager, and docker service inspect prints them; secrets are never printed.\n"
         "Source: https://docs.docker.com/engine/swarm/secrets/",
     .fix = "Give passwords to the shell that deploys, or create secrets. Do not commit a plan that has them.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -60,7 +60,7 @@ extern const Rule rule{
         "whether your own registry asks, no file says.\n"
         "Source: https://docs.docker.com/reference/cli/docker/stack/deploy/",
     .fix = "Deploy with `--with-registry-auth`, each time, or log in on every node.",
-    .automatic = by_hand::elsewhere,
+    .automatic = by_hand::kElsewhere,
     .bad = bad,
     .good = good,
     .check = check,

@@ -37,8 +37,8 @@ services:
 using Kind = stackfile::StackTrouble::Kind;
 
 /// Keys whose loss changes nothing in a running service.
-constexpr std::array<std::string_view, 4> harmless{"services.*.build", "services.*.container_name", "services.*.expose",
-                                                   "services.*.restart"};
+constexpr std::array<std::string_view, 4> kHarmless{"services.*.build", "services.*.container_name",
+                                                    "services.*.expose", "services.*.restart"};
 
 const yaml::YamlValue* written(const stackfile::StackFile& stack, const std::string& service, std::string_view key) {
   const std::span<const yaml::YamlField> services = stackfile::written_services(stack);
@@ -60,7 +60,7 @@ bool needs_no_word(const stackfile::StackFile& stack, const stackfile::StackTrou
 }
 
 bool is_harmless(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
-  if (std::ranges::find(harmless, trouble.pattern) != harmless.end()) return true;
+  if (std::ranges::find(kHarmless, trouble.pattern) != kHarmless.end()) return true;
   const std::string_view key = trouble.pattern.substr(trouble.pattern.rfind('.') + 1);
   const yaml::YamlValue* value =
       key == "links" || key == "network_mode" ? written(stack, trouble.service, key) : nullptr;

@@ -60,7 +60,7 @@ extern const Rule rule{
         "20.10, 26.1 and 28.\n"
         "Source: https://github.com/moby/moby/blob/master/daemon/container.go",
     .fix = "Write a value that the engine accepts, or set it on the nodes.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -61,7 +61,7 @@ extern const Rule rule{
         "that is. The report on the service holds for the number that was assumed, and for no other. A warning "
         "where the variable has no default, else a hint.",
     .fix = "Give the value when the plan is made, or write the number into the file or into [services.NAME].",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -23,7 +23,7 @@ b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
 c = { nodes = [{ hostname = "c1", role = "manager", address = "192.0.2.3" }] }
 )"}};
 
-constexpr std::size_t named_at_most = 4;
+constexpr std::size_t kNamedAtMost = 4;
 
 struct Family {
   std::string_view name;
@@ -48,7 +48,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (few.nodes.empty()) return {};
   return {{.message = fmt::format("{} {} an {} address and {} an {} one: overlay networks connect nodes of one family "
                                   "only, so tasks on the others cannot be reached",
-                                  text::folded(few.nodes, named_at_most), few.nodes.size() == 1 ? "has" : "have",
+                                  text::folded(few.nodes, kNamedAtMost), few.nodes.size() == 1 ? "has" : "have",
                                   few.name, text::counted(static_cast<int>(many.nodes.size()), "node"), many.name),
            .where = few.where,
            .place = few.nodes.front(),
@@ -68,7 +68,7 @@ extern const Rule rule{
         "nodes join and are Ready, and services on 2 of them do not reach each other.\n"
         "Source: https://github.com/moby/moby/pull/46790",
     .fix = "Give all nodes addresses of one family: IPv4, or IPv6 where every engine is 25 or later.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

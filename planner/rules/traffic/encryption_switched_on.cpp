@@ -55,7 +55,7 @@ extern const Rule rule{
         "through between all nodes, and throughput falls.\n"
         "Source: https://github.com/moby/moby/blob/master/daemon/libnetwork/drivers/overlay/ov_network.go",
     .fix = "Take the option out for a plain network; `encrypted: \"\"` says yes.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

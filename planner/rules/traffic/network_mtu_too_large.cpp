@@ -48,13 +48,13 @@ networks:
     driver_opts: { com.docker.network.driver.mtu: "1420" }
 )"}};
 
-constexpr std::string_view option = "com.docker.network.driver.mtu";
-constexpr int usual = docker::default_mtu;  // where the option is not given
+constexpr std::string_view kOption = "com.docker.network.driver.mtu";
+constexpr int kUsual = docker::kDefaultMtu;  // where the option is not given
 
 /// None: known at deploy time, or no number.
 std::optional<int> mtu_of(const stackfile::StackObject& network) {
-  const auto given = std::ranges::find(network.driver_opts, option, &stackfile::StackLabel::key);
-  if (given == network.driver_opts.end()) return usual;
+  const auto given = std::ranges::find(network.driver_opts, kOption, &stackfile::StackLabel::key);
+  if (given == network.driver_opts.end()) return kUsual;
   int mtu = 0;
   const std::string& text = given->value;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), mtu);
@@ -73,7 +73,7 @@ text::Finding finding_of(std::string_view network, int mtu, int carried, const m
                                  "while small ones pass",
                                  network, mtu, beneath(layout, carried)),
           .help = fmt::format("driver_opts: {{ {}: \"{}\" }} on the network; recreate a network that already exists",
-                              option, carried)};
+                              kOption, carried)};
 }
 
 /// Made by somebody else, and with an MTU of 1500 unless they thought of it.
@@ -81,32 +81,33 @@ text::Finding external_finding(std::string_view key, std::string_view name, int 
   return {.severity = text::Severity::warning,
           .message = fmt::format("networks.{} is external and has an MTU of {} bytes unless it was made with another, "
                                  "but {}: large packets are lost on the way while small ones pass",
-                                 key, usual, beneath(layout, carried)),
+                                 key, kUsual, beneath(layout, carried)),
           .help = fmt::format("docker network inspect {0} shows the option {1}; where it lacks, make the network anew: "
                               "docker network create -d overlay --opt {1}={2} {0}",
-                              text::shell_word(name), option, carried)};
+                              text::shell_word(name), kOption, carried)};
 }
 
 bool is_of_node(std::string_view name) { return name == "host" || name == "bridge" || name == "none"; }
 
 void check_stack(const stackfile::StackFile& stack, int carried, const model::Cluster& layout,
                  std::vector<text::Finding>& findings) {
-  const auto tell = [&](std::string_view network, int mtu, text::SourceRange where) {
+  const auto add_finding = [&](std::string_view network, int mtu, text::SourceRange where) {
     findings.push_back(finding_of(network, mtu, carried, layout));
     findings.back().where = where;
   };
   for (const stackfile::StackObject& network : stack.networks) {
     const std::string& name = network.name ? network.name->text : network.key;
-    if (network.external && usual > carried && !is_of_node(name)) {
+    if (network.external && kUsual > carried && !is_of_node(name)) {
       findings.push_back(external_finding(network.key, name, carried, layout));
       findings.back().where = network.where;
     }
     if (network.external || (!network.driver.empty() && network.driver != "overlay")) continue;
-    if (const std::optional<int> mtu = mtu_of(network); mtu && *mtu > carried) tell(network.key, *mtu, network.where);
+    if (const std::optional<int> mtu = mtu_of(network); mtu && *mtu > carried)
+      add_finding(network.key, *mtu, network.where);
   }
   if (std::ranges::find(stack.networks, "default", &stackfile::StackObject::key) != stack.networks.end()) return;
   const auto alone = std::ranges::find_if(stack.services, [](const auto& s) { return s.networks.empty(); });
-  if (alone != stack.services.end() && usual > carried) tell("default", usual, alone->where);
+  if (alone != stack.services.end() && kUsual > carried) add_finding("default", kUsual, alone->where);
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -119,7 +120,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 std::vector<text::Finding> check_compose(const Facts& facts) {
   std::vector<text::Finding> findings;
   const std::optional<int>& carried = facts.stack.mtu;
-  if (facts.cluster.control != model::Control::centralized || !carried || *carried >= usual) return findings;
+  if (facts.cluster.control != model::Control::centralized || !carried || *carried >= kUsual) return findings;
   for (const yaml::YamlField& network : facts.cluster.objects.networks) {
     const yaml::YamlField* external = network.value.find("external");
     const yaml::YamlField* given = network.value.find("name");
@@ -150,7 +151,7 @@ extern const Rule rule{
         "published ports.\n"
         "Sources: https://docs.docker.com/engine/network/drivers/overlay/, https://github.com/moby/moby/issues/36689",
     .fix = "Give each network the option with the least MTU of the links, and recreate the ingress network with it.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -34,13 +34,13 @@ struct Refused {
   std::string_view name, why, help;
 };
 
-constexpr std::array<Refused, 3> drivers{{
+constexpr std::array<Refused, 3> kDrivers{{
     {"bridge", "whose networks end at their node", "driver: overlay, which is also the default"},
     {"host", "of which each node has only one network", "external: true and name: host on it"},
     {"null", "of which each node has only one network", "leave the network out: a service is always on one"},
 }};
 
-constexpr std::array<Refused, 3> externals{{
+constexpr std::array<Refused, 3> kExternals{{
     {"docker_gwbridge", "the network of each node by itself", "a network of the overlay driver"},
     {"ingress", "the network of the routing mesh, which carries published ports and no service",
      "leave it out: ports reach it by themselves"},
@@ -49,7 +49,7 @@ constexpr std::array<Refused, 3> externals{{
 
 const Refused* refused(const stackfile::StackObject& network) {
   const std::string_view external = network.name ? network.name->text : network.key;
-  const std::span<const Refused> table = network.external ? std::span<const Refused>(externals) : drivers;
+  const std::span<const Refused> table = network.external ? std::span<const Refused>(kExternals) : kDrivers;
   const auto found = std::ranges::find(table, network.external ? external : network.driver, &Refused::name);
   return found == table.end() ? nullptr : &*found;
 }
@@ -59,7 +59,7 @@ const stackfile::StackFileService* user_of(const stackfile::StackFile& stack, co
   const auto found = std::ranges::find_if(stack.services, [&](const stackfile::StackFileService& service) {
     if (service.networks.empty()) return network.key == "default";
     return std::ranges::any_of(service.networks,
-                               [&](const stackfile::PlacementEntry& each) { return each.text == network.key; });
+                               [&](const stackfile::WrittenText& each) { return each.text == network.key; });
   });
   return found == stack.services.end() ? nullptr : &*found;
 }
@@ -96,7 +96,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/command/stack/swarm/deploy_composefile.go; seen on "
         "engines 20.10 and 28",
     .fix = "Leave `driver` out or say overlay; for the node's own network name host, as external.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

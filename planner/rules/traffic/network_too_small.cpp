@@ -48,8 +48,8 @@ image    = "registry.example/api:1"
 replicas = 12
 )"}};
 
-constexpr std::int64_t reported_as_too_many = 10'000'000;  // by replicas-beyond-memory
-constexpr std::string_view consequence = "tasks without an address never start, and that may be all of them";
+constexpr std::int64_t kReportedAsTooMany = 10'000'000;  // by replicas-beyond-memory
+constexpr std::string_view kConsequence = "tasks without an address never start, and that may be all of them";
 
 /// Too small wherever the stack runs. Of an external network only its usual size is known.
 void check_least(const stackfile::Stack& stack, const model::Network& network, bool external_only,
@@ -57,12 +57,12 @@ void check_least(const stackfile::Stack& stack, const model::Network& network, b
   for (const capacity::OverlayNetwork& each : capacity::overlay_networks(stack, network)) {
     const capacity::AddressCount wanted = capacity::least_addresses(each);
     if (wanted.sum() <= each.addresses || (external_only && !each.external)) continue;
-    if (wanted.tasks >= reported_as_too_many) continue;
+    if (wanted.tasks >= kReportedAsTooMany) continue;
     const std::string words = capacity::addresses_words(each.name, each.addresses, wanted);
     findings.push_back(
         {.severity = each.external ? text::Severity::warning : text::Severity::error,
          .message = fmt::format("{}{}; {}", each.external ? "unless it was made with a larger subnet, " : "", words,
-                                consequence),
+                                kConsequence),
          .where = each.services.front()->service.where,
          .place = each.services.front()->name,
          .help = capacity::addresses_cure(each.addresses, wanted)});
@@ -84,7 +84,7 @@ void check_after(const capacity::CapacityAfter& after, const stackfile::Stack& s
     const std::string& name = bottleneck.services.front();
     const std::string words = capacity::bottleneck_words(bottleneck);
     findings.push_back({.message = after.lost.empty()
-                                       ? fmt::format("{}; {}", words, consequence)
+                                       ? fmt::format("{}; {}", words, kConsequence)
                                        : fmt::format("after the loss of {} {}; until the lost nodes are removed "
                                                      "(docker node rm --force) some tasks are not replaced",
                                                      after.lost.front(), words),
@@ -128,7 +128,7 @@ extern const Rule rule{
         "Give the network a larger subnet: `ipam` in the stack file, or `mask` under [network] of the spec, which "
         "counts when the Swarm is made. A network that exists has to be made anew. Or put services that do not call "
         "each other on networks of their own.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check_file,

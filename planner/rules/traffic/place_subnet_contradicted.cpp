@@ -89,7 +89,7 @@ extern const Rule rule{
         "verdict on that place is wrong.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc1122#section-3.3.1.1",
     .fix = "Give each place its own subnet, and each node an address in it.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -114,7 +114,7 @@ stackfile::StackFile running_ports(const FileAndLayout& in) {
       return service.name.ends_with("_" + own.name);
     };
     if (service.placeholder || std::ranges::any_of(in.stack.services, replaces)) continue;
-    running.services.push_back({.name = service.name, .image = stackfile::PlacementEntry{service.image}});
+    running.services.push_back({.name = service.name, .image = stackfile::WrittenText{service.image}});
     for (const model::PortMapping& port : service.ports)
       if (port.published)
         running.services.back().ports.push_back(
@@ -158,7 +158,7 @@ extern const Rule rule{
         "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/service.go checkPortConflicts; "
         "seen on engines 20.10, 26.1 and 28",
     .fix = "Publish one of them on another port, or in host mode; or let a proxy listen for both.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -29,8 +29,8 @@ services:
         target: 80
 )"}};
 
-constexpr double most_port = 65535;
-constexpr std::string_view unheard = "nothing answers", unstarted = "no task of it starts";
+constexpr double kMostPort = 65535;
+constexpr std::string_view kUnheard = "nothing answers", unstarted = "no task of it starts";
 
 struct Nowhere {
   std::string words, end, help;
@@ -38,7 +38,7 @@ struct Nowhere {
 };
 
 bool is_too_large(const yaml::YamlField* port) {
-  return port != nullptr && docker::is_whole_number(port->value) && docker::number_of(port->value) > most_port;
+  return port != nullptr && docker::is_whole_number(port->value) && docker::number_of(port->value) > kMostPort;
 }
 
 /// Checks `published` separately: the manager cannot assign such a port, and the engine cannot open it.
@@ -46,7 +46,7 @@ std::optional<Nowhere> nowhere(const yaml::YamlValue& port) {
   if (port.is_scalar()) {
     const std::optional<docker::ShortPort> read = docker::parse_port(port.text);
     if (!read || !read->target.variable.empty() || read->target.first != 0) return std::nullopt;
-    return Nowhere{fmt::format("the port {} leads to 0", text::shortened(port.text)), std::string(unheard),
+    return Nowhere{fmt::format("the port {} leads to 0", text::shortened(port.text)), std::string(kUnheard),
                    "PUBLISHED:TARGET, each from 1", port.where};
   }
   if (!port.is_mapping()) return std::nullopt;
@@ -58,13 +58,13 @@ std::optional<Nowhere> nowhere(const yaml::YamlValue& port) {
   const std::string what =
       published == nullptr ? "a port" : fmt::format("the port {}", text::shortened(published->value.text));
   if (target == nullptr)
-    return Nowhere{fmt::format("{} has no target", what), std::string(unheard), "target: the port of the container",
+    return Nowhere{fmt::format("{} has no target", what), std::string(kUnheard), "target: the port of the container",
                    port.where};
   if (!is_too_large(target) && docker::number_of(target->value) != 0) return std::nullopt;
   const yaml::YamlField* mode = port.find("mode");
   const bool opened = is_too_large(target) && mode != nullptr && text::lower_case(mode->value.text) == "host";
   return Nowhere{fmt::format("{} leads to {}", what, text::shortened(target->value.text)),
-                 std::string(opened ? unstarted : unheard), "target: 1 to 65535", target->value.where};
+                 std::string(opened ? unstarted : kUnheard), "target: 1 to 65535", target->value.where};
 }
 
 void check_service(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
@@ -100,7 +100,7 @@ extern const Rule rule{
         "Source: https://github.com/docker/cli/blob/master/cli/compose/schema/data/config_schema_v3.13.json; seen on "
         "engines 20.10 and 28",
     .fix = "Give `target` the port that the process listens on, and `published` one of 1 to 65535.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

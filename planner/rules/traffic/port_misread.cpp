@@ -110,7 +110,7 @@ extern const Rule rule{
     .fix =
         "Do not publish what only other services need; they are on one network. For a port that few may reach, a "
         "firewall or a network of its own. Write tcp, udp or sctp, ingress or host.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

@@ -58,7 +58,7 @@ extern const Rule rule{
     .fix =
         "Publish with mode = \"host\": each node that runs a task then listens itself, one task a node. Or publish the "
         "port of a proxy, replicated over the zones, that reaches the parts by the service's name.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -26,7 +26,7 @@ networks:
     name: host
 )"}};
 
-constexpr int most_ports = 500;  // our threshold: 2,001 are reported to time out, and Docker states no limit
+constexpr int kMostPorts = 500;  // our threshold: 2,001 are reported to time out, and Docker states no limit
 
 int count_of(const stackfile::StackPort& port) {
   return port.published == 0 ? 1 : port.published_last - port.published + 1;
@@ -35,7 +35,7 @@ int count_of(const stackfile::StackPort& port) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   int mesh = 0, host = 0;
   for (const stackfile::StackPort& port : in.service.ports) (port.host ? host : mesh) += count_of(port);
-  if (mesh + host <= most_ports) return {};
+  if (mesh + host <= kMostPorts) return {};
   const auto largest = std::ranges::max_element(in.service.ports, {}, count_of);
   const std::string cost =
       mesh > host ? fmt::format("every node sets up {} firewall rules and {} open sockets for them", 3 * mesh, mesh)
@@ -62,7 +62,7 @@ extern const Rule rule{
     .fix =
         "Put the service on the network of the node, the external network named host: the process then opens its ports "
         "itself, one task of it on each node. Or let the application use fewer ports.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

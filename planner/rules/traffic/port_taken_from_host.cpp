@@ -25,7 +25,7 @@ services:
     ports: ["8080:80"]
 )"}};
 
-constexpr int of_managers = 2377;
+constexpr int kOfManagers = 2377;
 
 struct HostPort {
   int port = 0;
@@ -50,10 +50,10 @@ std::vector<HostPort> host_ports(const model::Network& network) {
       {53, "udp", resolver, asked, risk, elsewhere},
       {2375, "tcp", api, lost, risk},
       {2376, "tcp", api, lost, risk},
-      {of_managers, "tcp", "the managers of the Swarm", "they no longer reach each other, and the quorum is lost"},
+      {kOfManagers, "tcp", "the managers of the Swarm", "they no longer reach each other, and the quorum is lost"},
       {7946, "tcp", gossip, apart, text::Severity::error, "", true},
       {7946, "udp", gossip, apart, text::Severity::error, "", true},
-      {network.data_path_port.value_or(docker::default_data_path_port), "udp", "the traffic of overlay networks",
+      {network.data_path_port.value_or(docker::kDefaultDataPathPort), "udp", "the traffic of overlay networks",
        "no packet passes between nodes", text::Severity::error, "", true}};
   if (network.wireguard_port)
     ports.push_back({*network.wireguard_port, "udp", "the tunnels between the nodes", "the nodes lose each other"});
@@ -86,7 +86,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     for (const auto* ports : {&service.ports, &service.default_ports})
       for (const stackfile::StackPort& port : *ports)
         for (const HostPort& taken : all) {
-          if (port.host && !taken.everywhere && !(on_managers && taken.port == of_managers)) continue;
+          if (port.host && !taken.everywhere && !(on_managers && taken.port == kOfManagers)) continue;
           if (taken.port < port.published || port.published_last < taken.port || port.protocol != taken.protocol)
             continue;
           findings.push_back(finding_of(service, port, taken));
@@ -118,7 +118,7 @@ extern const Rule rule{
     .fix =
         "Publish another port. If clients need port 22, move sshd to another one first, on every node, and allow the "
         "finding.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

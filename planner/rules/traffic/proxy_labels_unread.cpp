@@ -30,7 +30,7 @@ services:
         - traefik.http.services.api.loadbalancer.server.port=8080
 )"}};
 
-constexpr std::string_view prefix = "traefik.";
+constexpr std::string_view kPrefix = "traefik.";
 
 bool is_route(std::string_view key) {
   constexpr std::array<std::string_view, 3> routers{"traefik.http.routers.", "traefik.tcp.routers.",
@@ -40,7 +40,7 @@ bool is_route(std::string_view key) {
 
 /// "tcp" of traefik.tcp.routers.api.rule.
 std::string protocol_of(std::string_view route) {
-  return text::lower_case(route.substr(prefix.size(), route.find('.', prefix.size()) - prefix.size()));
+  return text::lower_case(route.substr(kPrefix.size(), route.find('.', kPrefix.size()) - kPrefix.size()));
 }
 
 /// Of version 1: traefik.port.
@@ -66,7 +66,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const stackfile::StackLabel* first = nullptr;
   for (const stackfile::StackLabel& label : service.labels) {
     const std::string key = text::lower_case(label.key);
-    if (!key.starts_with(prefix)) continue;
+    if (!key.starts_with(kPrefix)) continue;
     on_service = true;
     if (key == "traefik.enable") off = text::lower_case(label.value) == "false";
     if (key == "traefik.enable" && text::lower_case(label.value) == "true" && !route)
@@ -114,7 +114,7 @@ extern const Rule rule{
         "Source: https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/, "
         "https://github.com/traefik/traefik/issues/5620",
     .fix = "Write the labels under deploy.labels, with the port on which the service listens.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

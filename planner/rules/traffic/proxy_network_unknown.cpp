@@ -86,7 +86,7 @@ extern const Rule rule{
         "1 healthy task is there.\n"
         "Source: https://doc.traefik.io/traefik/reference/routing-configuration/other-providers/swarm/",
     .fix = "Give the network a `name` and use that in the label, or write the stack's name before it.",
-    .automatic = by_hand::meaning,
+    .automatic = by_hand::kMeaning,
     .bad = bad,
     .good = good,
     .check = check,

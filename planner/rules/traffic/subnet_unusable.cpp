@@ -39,9 +39,9 @@ networks:
     ipam: { config: [{ subnet: 10.200.1.0/24 }] }
 )"}};
 
-constexpr const docker::EngineFact& refuses_host_bits = docker::engine_fact("subnet-with-host-bits-refused");
+constexpr const docker::EngineFact& kRefusesHostBits = docker::engine_fact("subnet-with-host-bits-refused");
 
-constexpr std::string_view stay_new = "tasks on the second one that is made stay in the state New forever";
+constexpr std::string_view kStayNew = "tasks on the second one that is made stay in the state New forever";
 
 struct Subnet {
   std::string network;
@@ -66,7 +66,7 @@ std::string without_host_bits(const std::string& text) {
 bool is_used(const stackfile::StackFile& stack, std::string_view network) {
   return std::ranges::any_of(stack.services, [&](const stackfile::StackFileService& service) {
     if (service.networks.empty()) return network == "default";
-    return std::ranges::find(service.networks, network, &stackfile::PlacementEntry::text) != service.networks.end();
+    return std::ranges::find(service.networks, network, &stackfile::WrittenText::text) != service.networks.end();
   });
 }
 
@@ -113,7 +113,7 @@ void check_ingress(const Subnet& subnet, const FileAndLayout& in, std::vector<te
   const bool known = !network.address_pools.empty();
   std::optional<docker::Cidr> first = docker::parse_cidr(known ? network.address_pools.front() : "10.0.0.0/8");
   if (!first) return;
-  first->prefix = std::max(first->prefix, network.mask.value_or(docker::default_network_mask));
+  first->prefix = std::max(first->prefix, network.mask.value_or(docker::kDefaultNetworkMask));
   if (!docker::overlap(*first, subnet.cidr)) return;
   findings.push_back({.severity = known ? text::Severity::error : text::Severity::warning,
                       .message = fmt::format("networks.{} has the subnet {}, where the ingress network of {} has its "
@@ -129,7 +129,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<Subnet> known;
   const yaml::YamlField* networks = in.stack.root.find("networks");
   if (networks == nullptr) return findings;
-  const docker::Holds strict = docker::holds_on_manager(refuses_host_bits, in.layout.engines);
+  const docker::Holds strict = docker::holds_on_manager(kRefusesHostBits, in.layout.engines);
   for (const yaml::YamlField& network : networks->value.entries)
     if (is_used(in.stack, network.key)) read_network(network, strict, known, findings);
   for (std::size_t i = 0; i < known.size(); ++i) {
@@ -138,7 +138,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       if (!docker::overlap(known[i].cidr, known[j].cidr)) continue;
       findings.push_back(
           {.message = fmt::format("the subnets {} of networks.{} and {} of networks.{} overlap: {}", known[j].text,
-                                  known[j].network, known[i].text, known[i].network, stay_new),
+                                  known[j].network, known[i].text, known[i].network, kStayNew),
            .where = known[i].where,
            .help = "ranges that do not overlap, or leave ipam out: Swarm then chooses free ones"});
       break;
@@ -162,7 +162,7 @@ extern const Rule rule{
         "25.0, an address in a subnet (10.200.0.5/24). On a network with IPv6 subnets only no task starts.\n"
         "Source: https://docs.docker.com/reference/compose-file/networks/#ipam; seen on engines 20.10 and 28",
     .fix = "Leave `ipam` out, so that Swarm chooses free subnets; or give each network a range of its own.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

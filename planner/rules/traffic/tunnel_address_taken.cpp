@@ -82,7 +82,7 @@ extern const Rule rule{
         "tunnels is also a public address, WireGuard sends encrypted packets into the tunnel again.\n"
         "Source: https://www.wireguard.com/#cryptokey-routing",
     .fix = "Give each node its own `address` and its own `public` address, from different networks.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

@@ -26,20 +26,20 @@ b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public
 c = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3", public = "192.0.2.3" }] }
 )"}};
 
-constexpr int least_of_ipv6 = 1280;
+constexpr int kLeastOfIpv6 = 1280;
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
-  if (!facts.cluster.network.wireguard_port || facts.stack.mtu.value_or(least_of_ipv6) >= least_of_ipv6) return {};
+  if (!facts.cluster.network.wireguard_port || facts.stack.mtu.value_or(kLeastOfIpv6) >= kLeastOfIpv6) return {};
   for (const model::Node& node : topology.nodes)
     if (docker::is_ipv6(node.address))
       return {{.message = fmt::format("the tunnels carry packets of {} bytes, and IPv6 needs {}: Linux refuses {}, the "
                                       "address of {}, on such a tunnel",
-                                      *facts.stack.mtu, least_of_ipv6, node.address, node.id),
+                                      *facts.stack.mtu, kLeastOfIpv6, node.address, node.id),
                .where = topology.pools[node.pool].where,
                .place = node.id,
                .help = fmt::format("use IPv4 addresses inside the tunnels, or links with an mtu of at least {}",
-                                   least_of_ipv6 + docker::wireguard_overhead)}};
+                                   kLeastOfIpv6 + docker::kWireguardOverhead)}};
   return {};
 }
 
@@ -54,7 +54,7 @@ extern const Rule rule{
         "smaller MTU. WireGuard takes 80 bytes of each packet, so the links below the tunnels need 1360.\n"
         "Source: https://www.rfc-editor.org/rfc/rfc8200#section-5",
     .fix = "Use IPv4 addresses inside the tunnels, or links with a larger MTU.",
-    .automatic = by_hand::decision,
+    .automatic = by_hand::kDecision,
     .bad = bad,
     .good = good,
     .check = check,

@@ -40,7 +40,7 @@ a = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3", public
 between = ["ams", "fra", "par"]
 )"}};
 
-constexpr std::size_t pairs_named = 3;
+constexpr std::size_t kPairsNamed = 3;
 
 /// Pairs of regions of the Swarm, "ams and par", whose packets pass a third one.
 std::vector<std::string> relayed_pairs(const model::Topology& topology, const links::TunnelWays& ways) {
@@ -62,7 +62,7 @@ std::vector<text::Finding> check(const Facts& facts) {
       {.severity = text::Severity::warning,
        .message = fmt::format("the only tunnel between {} passes a third region, where one node forwards the packets: "
                               "if this node or a link on the way fails, the regions do not reach each other",
-                              text::folded(pairs, pairs_named)),
+                              text::folded(pairs, kPairsNamed)),
        .where = cluster.links.front().where,
        .help = "link every two regions of the Swarm: between = [\"…\", \"…\", \"…\"]"}};
 }
@@ -80,7 +80,7 @@ extern const Rule rule{
         "fixed route.\n"
         "Source: https://www.wireguard.com/#cryptokey-routing",
     .fix = "Link every two regions of the Swarm. Edges need links to their homes only.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,

@@ -24,7 +24,7 @@ b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public
 c = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3" }] }
 )"}};
 
-constexpr std::size_t named_at_most = 4;
+constexpr std::size_t kNamedAtMost = 4;
 
 struct Nodes {
   std::vector<std::string> ids = {};
@@ -52,7 +52,7 @@ std::vector<text::Finding> check(const Facts& facts) {
         {.message = fmt::format(
              "{} {} no address inside the tunnels: wireguard.sh leaves {} out, and no other node "
              "reaches {}",
-             text::folded(without_address.ids, named_at_most), without_address.ids.size() == 1 ? "has" : "have",
+             text::folded(without_address.ids, kNamedAtMost), without_address.ids.size() == 1 ? "has" : "have",
              without_address.ids.size() == 1 ? "it" : "them", without_address.ids.size() == 1 ? "it" : "them"),
          .where = without_address.where,
          .place = without_address.ids.front(),
@@ -61,7 +61,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     findings.push_back(
         {.message = fmt::format("{} have no public address: a tunnel starts from one end, so none joins them to each "
                                 "other",
-                                text::folded(hidden.ids, named_at_most)),
+                                text::folded(hidden.ids, kNamedAtMost)),
          .where = hidden.where,
          .place = hidden.ids.front(),
          .help = "give all of them but one a `public` address at which the others reach them"});
@@ -69,7 +69,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     findings.push_back(
         {.message =
              fmt::format("the tunnels of {} end at IPv6 addresses, those of {} at IPv4 addresses: none joins the two",
-                         text::folded(ipv6.ids, named_at_most), text::folded(ipv4.ids, named_at_most)),
+                         text::folded(ipv6.ids, kNamedAtMost), text::folded(ipv4.ids, kNamedAtMost)),
          .where = ipv6.where,
          .place = ipv6.ids.front(),
          .help = "give all nodes a `public` address of the same family; a node with both lists that one first"});
@@ -89,7 +89,7 @@ extern const Rule rule{
         "packet. A Swarm needs a way between every 2 of its nodes.\n"
         "Source: https://www.wireguard.com/#built-in-roaming",
     .fix = "Give every node an `address`, and all nodes but one a `public` address.",
-    .automatic = by_hand::unknown,
+    .automatic = by_hand::kUnknown,
     .bad = bad,
     .good = good,
     .check = check,

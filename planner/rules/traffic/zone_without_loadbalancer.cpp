@@ -95,7 +95,7 @@ extern const Rule rule{
     .fix =
         "A load balancer in at least one zone of the region, or the address of a managed one as the region's "
         "`endpoint`.",
-    .automatic = by_hand::machines,
+    .automatic = by_hand::kMachines,
     .bad = bad,
     .good = good,
     .check = check,
