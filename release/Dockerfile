@@ -1,5 +1,5 @@
 # Two images, made of the folder that `./dev release` fills:
-#   docker build -f release/Dockerfile build/packages                  the program alone
+#   docker build -f release/Dockerfile build/packages                  the program and its licences
 #   docker build -f release/Dockerfile --target shell build/packages   with BusyBox, for CI that runs scripts in its image
 FROM scratch AS unpacked
 ARG TARGETARCH
@@ -7,9 +7,11 @@ ADD swarmplan-linux-${TARGETARCH:-amd64}.tar.gz /
 FROM busybox AS shell
 ARG TARGETARCH
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/swarmplan /usr/bin/swarmplan
+COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/licences /usr/share/doc/swarmplan/copyright
 WORKDIR /repo
 FROM scratch AS program
 ARG TARGETARCH
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/swarmplan /usr/bin/swarmplan
+COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/licences /usr/share/doc/swarmplan/copyright
 WORKDIR /repo
 ENTRYPOINT ["/usr/bin/swarmplan"]

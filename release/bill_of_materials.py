@@ -22,12 +22,14 @@ def lines_of(command, folder, **options):
 
 
 def linked_archives(build):
-    """Links the program once more, and has the linker name the archive of each object that it takes."""
+    """Links the program once more, and has the linker name the archive of each object that it takes (--trace twice)."""
     link = lines_of(["ninja", "-t", "commands", "swarmplan"], build)[-1]
     with tempfile.NamedTemporaryFile() as other:
-        again = re.sub(r" -o swarmplan\b", f" -Wl,--trace -o {other.name}", link)
+        again = re.sub(r" -o swarmplan\b", f" -Wl,--trace,--trace -o {other.name}", link)
         traced = lines_of(["sh", "-c", again], build)
     archives = {match.group(1) for match in (re.match(r"\((/.*\.a)\)", line) for line in traced) if match}
+    if not archives:
+        sys.exit("the linker named no archive, so the list would be incomplete")
     objects = {line for line in traced if line.startswith("/") and line.endswith(".o")}
     return archives | objects
 

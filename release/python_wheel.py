@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""python_wheel.py PROGRAM ARCHITECTURE OUT: makes a Python wheel that carries the program. It holds no Python.
+"""python_wheel.py PROGRAM ARCHITECTURE OUT LICENCES: makes a Python wheel that carries the program. It holds no Python.
 
 pip uses this file too (pyproject.toml): `pip install .`, and pre-commit with it, builds the program from this checkout.
 SWARMPLAN_PROGRAM names one that is built already.
@@ -22,8 +22,11 @@ def read(name):
         return file.read()
 
 
-def wheel(program, machine, folder):
-    """Writes the wheel into `folder` and returns its name. A static program runs with any C library."""
+def wheel(program, machine, folder, licences="LICENSE"):
+    """Writes the wheel into `folder` and returns its name. A static program runs with any C library.
+
+    `licences`: a file with those of all parts of the program, for a wheel that others get.
+    """
     version = re.search(r"project\(swarmplan VERSION ([0-9.]+)", read("CMakeLists.txt")).group(1)
     platforms = [f"manylinux_2_17_{machine}", f"musllinux_1_1_{machine}"]
     name = f"swarmplan-{version}-py3-none-{'.'.join(platforms)}.whl"
@@ -35,7 +38,7 @@ def wheel(program, machine, folder):
                 "Description-Content-Type: text/markdown\n\n" + read("README.md"))
     tags = "".join(f"Tag: py3-none-{platform}\n" for platform in platforms)
     files = [(f"swarmplan-{version}.data/scripts/swarmplan", binary, 0o755),
-             (f"{info}/LICENSE", read("LICENSE").encode(), 0o644),
+             (f"{info}/LICENSE", read(licences).encode(), 0o644),
              (f"{info}/METADATA", metadata.encode(), 0o644),
              (f"{info}/WHEEL", f"Wheel-Version: 1.0\nGenerator: swarmplan\nRoot-Is-Purelib: false\n{tags}".encode(), 0o644)]
     record = "".join(f"{path},sha256={base64.urlsafe_b64encode(hashlib.sha256(data).digest()).decode().rstrip('=')},"
@@ -61,6 +64,6 @@ def build_wheel(wheel_directory, config_settings=None, metadata_directory=None):
 
 
 if __name__ == "__main__":
-    if len(sys.argv) != 4:
+    if len(sys.argv) != 5:
         sys.exit(__doc__)
-    print(wheel(sys.argv[1], MACHINES[sys.argv[2]], sys.argv[3]))
+    print(wheel(sys.argv[1], MACHINES[sys.argv[2]], sys.argv[3], os.path.abspath(sys.argv[4])))

@@ -165,7 +165,7 @@ def pre_commit(work, sample, packages, environment):
     npm = next(name for name in os.listdir(packages) if name.endswith(".tgz"))
     for number, (_, text) in enumerate(blocks("pre-commit")):
         text = re.sub(r"repo: https://\S*", f"repo: {hooks}", text)
-        text = re.sub(r"swarmplan@[\d.]+", os.path.join(packages, npm), text)
+        text = re.sub(r"https://\S*/swarmplan-[\d.]+\.tgz", os.path.join(packages, npm), text)
         tag = re.search(r"rev: (\S+)", text)
         if tag:
             run(f"git tag -f {tag.group(1)}", hooks, environment)
