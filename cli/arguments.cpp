@@ -122,7 +122,8 @@ struct Tree {
   std::vector<CLI::App*> apps;
   std::string colour = "auto";
 
-  Tree() {
+  /// `only`: the one command that gets its options, which is most of the time of a start; nullopt: all do.
+  explicit Tree(std::optional<std::string_view> only = std::nullopt) {
     app.footer(footer());
     app.set_version_flag("-V,--version", "swarmplan " SWARMPLAN_VERSION);
     add_options(app, {{"--color",
@@ -135,10 +136,12 @@ struct Tree {
     for (const CommandEntry& command : command_table()) {
       CLI::App* added = app.add_subcommand(std::string(command.name), std::string(command.summary));
       added->fallthrough();
-      added->footer(examples_of(command));
-      Options options;
-      command.add(options, arguments[apps.size()]);
-      add_options(*added, options);
+      if (!only || *only == command.name) {
+        added->footer(examples_of(command));
+        Options options;
+        command.add(options, arguments[apps.size()]);
+        add_options(*added, options);
+      }
       apps.push_back(added);
     }
   }
@@ -288,7 +291,9 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   }
   rewrite_help(arguments);
   if (const std::optional<Parsed> mistyped = check_command(arguments)) return *mistyped;
-  const auto tree = std::make_unique<Tree>();
+  const std::size_t at = command_at(arguments);
+  const std::string command = at == arguments.size() ? "" : arguments[at];
+  const auto tree = std::make_unique<Tree>(command);
   std::vector<std::string> reversed(arguments.rbegin(), arguments.rend());
   Parsed parsed;
   try {
@@ -297,8 +302,7 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
     return unexpected(tree->app, arguments, error.what());
   } catch (const CLI::ParseError& error) {
     std::ostringstream out, err;
-    const std::size_t at = command_at(arguments);
-    if (tree->app.exit(error, out, err) != 0) return wrong(error.what(), at == arguments.size() ? "" : arguments[at]);
+    if (tree->app.exit(error, out, err) != 0) return wrong(error.what(), command);
     parsed.out = out.str();
     parsed.colour = colour_asked(arguments);
     return parsed;
@@ -308,7 +312,7 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
     if (tree->apps[i]->parsed()) parsed.arguments = tree->arguments[i];
   if (parsed.arguments)
     if (const std::string missing = missing_input(*parsed.arguments); !missing.empty())
-      return wrong(missing + " is required", arguments[command_at(arguments)]);
+      return wrong(missing + " is required", command);
   if (!parsed.arguments) parsed.out = help_of(tree->app);
   return parsed;
 }

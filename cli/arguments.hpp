@@ -28,7 +28,7 @@ struct PlanArguments {
   bool diff = false;   // print what changes in place of the report
   bool check = false;  // write nothing
   VariableArguments variables;
-  std::string root;  // a folder: files that the spec names must be in it; empty: anywhere
+  std::string root;  // a folder: files that the spec names, and what links lead to, must be in it; empty: anywhere
   FailOn fail_on = FailOn::never;
 };
 
@@ -81,6 +81,7 @@ struct SimulateArguments {
   std::optional<int> seeds;
   std::string max;  // a level; empty: not requested
   std::string format = "text";
+  std::string root;  // as in PlanArguments
 };
 
 /// Each list entry is a separate drill.
@@ -94,6 +95,7 @@ struct RehearseArguments {
   bool network = false;  // which region answers the clients of each edge
   bool distance = false;
   std::string format = "text";
+  std::string root;  // as in PlanArguments
 };
 
 struct DnsArguments {
@@ -103,6 +105,7 @@ struct DnsArguments {
   std::string database;  // file with the countries of addresses; empty: none
   std::vector<std::string> down;
   std::string format = "text";
+  std::string root;  // as in PlanArguments
 };
 
 struct ExplainArguments {
@@ -131,6 +134,7 @@ struct ImportArguments {
   std::string dump;
   LiveArguments swarm;
   planner::model::PlaceLabels places;
+  std::string root;  // as in PlanArguments
 };
 
 struct DriftArguments {
@@ -138,12 +142,14 @@ struct DriftArguments {
   std::string dump;
   LiveArguments swarm;
   std::string format = "text";
+  std::string root;  // as in PlanArguments
 };
 
 struct RebalanceArguments {
   std::string dump;
   LiveArguments swarm;
   std::string format = "text";
+  std::string root;  // as in PlanArguments
 };
 
 struct DiagramArguments {
@@ -151,6 +157,7 @@ struct DiagramArguments {
   planner::model::PlaceLabels places;  // of a dump
   std::vector<std::string> fail;
   std::string format = "mermaid";
+  std::string root;  // as in PlanArguments
 };
 
 struct InitArguments {
@@ -161,6 +168,7 @@ struct FmtArguments {
   std::string spec;
   bool write = false;
   bool check = false;
+  std::string root;  // as in PlanArguments
 };
 
 struct SchemaArguments {

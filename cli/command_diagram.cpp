@@ -15,7 +15,7 @@ int command(const DiagramArguments& arguments, Streams& streams) {
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   planner::text::Sources read;
   const planner::pipeline::DrawnDiagram drawn = planner::pipeline::draw_diagram(
-      text, file, arguments.fail, arguments.format, input_files(read, {}, arguments.places));
+      text, file, arguments.fail, arguments.format, input_files(read, {}, arguments.places, bounds_of(arguments.root)));
   read[file] = text;
   if (!drawn.valid) return report_invalid(drawn.findings, read, streams);
   if (!drawn.errors.empty()) return report_wrong_question(drawn.errors, streams);

@@ -15,9 +15,9 @@ int command(const DriftArguments& arguments, Streams& streams) {
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   const LayoutText swarm = read_layout(arguments.dump, arguments.swarm, streams.in);
   planner::text::Sources read;
-  const planner::pipeline::DriftAnswer answer =
-      planner::pipeline::find_drift({spec, text}, {swarm.name, swarm.text}, arguments.format, input_files(read, {}),
-                                    streams.columns_out.value_or(planner::text::kPageWidth));
+  const planner::pipeline::DriftAnswer answer = planner::pipeline::find_drift(
+      {spec, text}, {swarm.name, swarm.text}, arguments.format, input_files(read, {}, {}, bounds_of(arguments.root)),
+      streams.columns_out.value_or(planner::text::kPageWidth));
   read[spec] = text;
   read[swarm.name] = swarm.text;
   if (!answer.findings.empty()) return report_invalid(answer.findings, read, streams);

@@ -4,13 +4,14 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"
-#include "cli/output_files.hpp"
+#include "cli/one_file.hpp"
 #include "planner/pipeline/format.hpp"
 
 namespace cli {
 
 int command(const FmtArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
+  if (arguments.write && !arguments.check && arguments.spec != "-") undo_interrupted_write(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   const planner::pipeline::Formatted formatted = planner::pipeline::format(text, file);
   if (!formatted.findings.empty()) return report_invalid(formatted.findings, {{file, text}}, streams);
@@ -22,7 +23,7 @@ int command(const FmtArguments& arguments, Streams& streams) {
   if (!arguments.write || arguments.spec == "-")
     print(streams, formatted.text, Look::source);
   else if (formatted.text != text)
-    write_file(arguments.spec, formatted.text, false, true);
+    rewrite_file(arguments.spec, text, formatted.text);
   return 0;
 }
 

@@ -11,7 +11,7 @@ int command(const ImportArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.dump, arguments.swarm, streams.in);
   planner::text::Sources read;
   const planner::pipeline::Imported imported =
-      planner::pipeline::import_swarm(text, file, input_files(read, {}, arguments.places));
+      planner::pipeline::import_swarm(text, file, input_files(read, {}, arguments.places, bounds_of(arguments.root)));
   if (!imported.findings.empty()) return report_invalid(imported.findings, {{file, text}}, streams);
   print(streams, imported.spec, Look::source);
   return 0;

@@ -3,7 +3,7 @@
 
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/output_files.hpp"
+#include "cli/one_file.hpp"
 #include "planner/pipeline/starter.hpp"
 
 namespace cli {

@@ -10,8 +10,9 @@ namespace cli {
 int command(const RebalanceArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.dump, arguments.swarm, streams.in);
   planner::text::Sources read;
-  const planner::pipeline::RebalanceAnswer answer = planner::pipeline::rebalance(
-      text, file, arguments.format, input_files(read, {}), streams.columns_out.value_or(planner::text::kPageWidth));
+  const planner::pipeline::RebalanceAnswer answer =
+      planner::pipeline::rebalance(text, file, arguments.format, input_files(read, {}, {}, bounds_of(arguments.root)),
+                                   streams.columns_out.value_or(planner::text::kPageWidth));
   if (!answer.findings.empty()) return report_invalid(answer.findings, {{file, text}}, streams);
   print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);
   return 0;

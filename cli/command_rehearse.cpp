@@ -18,6 +18,7 @@ int command(const RehearseArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   planner::text::Sources read;
+  const planner::model::InputFiles inputs = input_files(read, {}, {}, bounds_of(arguments.root));
   const planner::pipeline::RehearsalQuestion question{
       arguments.fail, arguments.stop,     arguments.drain,   arguments.cut,  arguments.all,   arguments.scale,
       this_machine(), arguments.distance, arguments.one_way, arguments.slow, arguments.lossy, arguments.flap};
@@ -26,14 +27,13 @@ int command(const RehearseArguments& arguments, Streams& streams) {
   if (arguments.network) {
     if (!arguments.image_tar.empty() || arguments.keep)
       throw Error(2, "--network runs its own web servers, and ends with the drills: remove --image-tar and --keep");
-    const auto planned = planner::pipeline::plan_network_rehearsal(text, file, question, input_files(read));
+    const auto planned = planner::pipeline::plan_network_rehearsal(text, file, question, inputs);
     read[file] = text;
     if (!planned.valid) return report_invalid(planned.findings, read, streams);
     if (!planned.errors.empty()) return report_wrong_question(planned.errors, streams);
     return run_network_and_report(planned.plan, arguments.engine, arguments.format, streams);
   }
-  const planner::pipeline::PlannedRehearsal planned =
-      planner::pipeline::plan_rehearsal(text, file, question, input_files(read));
+  const planner::pipeline::PlannedRehearsal planned = planner::pipeline::plan_rehearsal(text, file, question, inputs);
   read[file] = text;
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
   if (!planned.errors.empty()) return report_wrong_question(planned.errors, streams);

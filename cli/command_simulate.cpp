@@ -15,7 +15,8 @@ int command(const SimulateArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   const planner::pipeline::WhatIfAnswer answer = planner::pipeline::simulate(
       text, file, {arguments.fail, arguments.drain, arguments.cut, arguments.max, arguments.seeds}, arguments.format,
-      input_files(read, {}, arguments.places), streams.columns_out.value_or(planner::text::kPageWidth));
+      input_files(read, {}, arguments.places, bounds_of(arguments.root)),
+      streams.columns_out.value_or(planner::text::kPageWidth));
   read[file] = text;
   if (!answer.valid) return report_invalid(answer.findings, read, streams);
   if (!answer.errors.empty()) return report_wrong_question(answer.errors, streams);

@@ -83,10 +83,10 @@ void add_variables(Options& options, VariableArguments& variables) {
        "Read values for variables in compose files from the environment; takes precedence over --env-file"});
 }
 
-void add_root(Options& options, std::string& root, const std::string& preset) {
+void add_root(Options& options, std::string& root, const std::string& preset = "anywhere") {
   options.push_back({"--root", &root, "DIR",
-                     "Read no compose or env file outside of DIR, whatever a file names; for files from somebody else. "
-                     "Default: " +
+                     "Follow no symbolic link out of DIR, and read no file outside of it that another file names; for "
+                     "files from somebody else. Default: " +
                          preset});
 }
 
@@ -101,7 +101,7 @@ void add_plan(Options& options, Arguments& arguments) {
   options.push_back(
       {"--check", &plan.check, "", "Write nothing; exit with 1 if a file in the directory is not up to date"});
   add_variables(options, plan.variables);
-  add_root(options, plan.root, "anywhere");
+  add_root(options, plan.root);
   add_fail_on(options, plan.fail_on);
 }
 
@@ -111,7 +111,7 @@ void add_report(Options& options, Arguments& arguments) {
   add_places(options, report.places);
   options.push_back(choice("--format", report.format, kFormat, {"text", "json", "markdown"}));
   options.push_back({"--within", &report.within, "K", "List only cut sets of at most K losses"});
-  add_root(options, report.root, "anywhere");
+  add_root(options, report.root);
   add_fail_on(options, report.fail_on);
 }
 
@@ -203,6 +203,7 @@ void add_simulate(Options& options, Arguments& arguments) {
   options.push_back(
       {"--seeds", &simulate.seeds, "N", "Number of random scheduling runs; default 1000, fewer for a large layout"});
   options.push_back(choice("--format", simulate.format, kFormat, {"text", "json", "markdown"}));
+  add_root(options, simulate.root);
 }
 
 void add_rehearse(Options& options, Arguments& arguments) {
@@ -236,6 +237,7 @@ void add_rehearse(Options& options, Arguments& arguments) {
       {"--image-tar", &rehearse.image_tar, "FILE", "Run the root file system in FILE in place of every image"});
   options.push_back({"--keep", &rehearse.keep, "", "Keep the Swarm running after the drills until you press Ctrl-C"});
   options.push_back(choice("--format", rehearse.format, kFormat, {"text", "json", "junit"}));
+  add_root(options, rehearse.root);
 }
 
 void add_explain(Options& options, Arguments& arguments) {
@@ -257,19 +259,21 @@ void add_stack(Options& options, Arguments& arguments) {
   options.push_back({"--explain", &print.explain, "",
                      "Print the changes to the compose files, with line numbers, in place of the stack"});
   add_variables(options, print.variables);
-  add_root(options, print.root, "anywhere");
+  add_root(options, print.root);
 }
 
 void add_labels(Options& options, Arguments& arguments) {
   PrintArguments& print = std::get<PrintArguments>(arguments);
   add_spec(options, print.spec);
   options.push_back(choice("--format", print.format, kFormat, {"sh", "json"}));
+  add_root(options, print.root);
 }
 
 void add_bootstrap(Options& options, Arguments& arguments) {
   PrintArguments& print = std::get<PrintArguments>(arguments);
   add_spec(options, print.spec);
   options.push_back(choice("--format", print.format, kFormat, {"sh"}));
+  add_root(options, print.root);
 }
 
 void add_diagram(Options& options, Arguments& arguments) {
@@ -282,6 +286,7 @@ void add_diagram(Options& options, Arguments& arguments) {
   options.push_back(choice("--format", diagram.format,
                            "Output format: svg for a browser, mermaid for Markdown, dot for Graphviz",
                            {"svg", "mermaid", "dot"}));
+  add_root(options, diagram.root);
 }
 
 void add_snapshot(Options& options, Arguments& arguments) {
@@ -306,6 +311,7 @@ void add_import(Options& options, Arguments& arguments) {
   ImportArguments& import = std::get<ImportArguments>(arguments);
   add_dump(options, import.dump, import.swarm);
   add_places(options, import.places);
+  add_root(options, import.root);
 }
 
 void add_drift(Options& options, Arguments& arguments) {
@@ -315,6 +321,7 @@ void add_drift(Options& options, Arguments& arguments) {
   options.push_back(choice("--format", drift.format,
                            "Output format; sh is a script that mends the Swarm, with --dry-run",
                            {"text", "json", "sh"}));
+  add_root(options, drift.root);
 }
 
 void add_rebalance(Options& options, Arguments& arguments) {
@@ -322,6 +329,7 @@ void add_rebalance(Options& options, Arguments& arguments) {
   add_dump(options, rebalance.dump, rebalance.swarm);
   options.push_back(
       choice("--format", rebalance.format, "Output format; sh prints the commands alone", {"text", "sh"}));
+  add_root(options, rebalance.root);
 }
 
 void add_init(Options& options, Arguments& arguments) {
@@ -334,6 +342,7 @@ void add_fmt(Options& options, Arguments& arguments) {
   add_spec(options, format.spec);
   options.push_back({"--write", &format.write, "", "Rewrite the file in place"});
   options.push_back({"--check", &format.check, "", "Print nothing; exit with 1 if the file is not in canonical form"});
+  add_root(options, format.root);
 }
 
 void add_schema(Options& options, Arguments& arguments) {
@@ -371,6 +380,7 @@ void add_dns(Options& options, Arguments& arguments) {
       {"--down", &dns.down, "REF",
        "The load balancers of REF are down: a place, a host name, a declared domain, or PLACE:ROLE; repeatable"});
   options.push_back(choice("--format", dns.format, kFormat, {"text", "json"}));
+  add_root(options, dns.root);
 }
 
 template <class Kind>

@@ -5,6 +5,7 @@
 
 #include "planner/pipeline/explain.hpp"
 #include "planner/pipeline/layout_names.hpp"
+#include "planner/pipeline/lint_settings.hpp"
 
 namespace cli {
 namespace {
@@ -94,6 +95,15 @@ void add_references(const planner::pipeline::LayoutNames& names, const Value& va
   for (const std::string& host : names.hosts) collector.add(value.before + host, "node");
 }
 
+/// The options of lint also take groups of rules; the argument of explain does not.
+void add_rules(const OptionDescription& option, const Value& value, const char* after, Collector& collector) {
+  if (!option.positional)
+    for (const std::string_view group : planner::pipeline::names_of_groups())
+      collector.add(value.before + std::string(group) + after, "a group of rules");
+  for (const planner::pipeline::NamedRule& rule : planner::pipeline::named_rules())
+    collector.add(value.before + std::string(rule.name) + after, rule.summary);
+}
+
 void add_value(const OptionDescription& option, const Value& value, const Typed& typed, const ReadFile& read,
                Collector& collector) {
   const std::string& takes = option.value;
@@ -101,13 +111,11 @@ void add_value(const OptionDescription& option, const Value& value, const Typed&
   if (!option.choices.empty() && !names_file) {
     for (const std::string& choice : option.choices) collector.add(value.before + choice);
   } else if (takes == "RULE") {
-    for (const planner::pipeline::NamedRule& rule : planner::pipeline::named_rules())
-      collector.add(value.before + std::string(rule.name), rule.summary);
+    add_rules(option, value, "", collector);
   } else if (takes == "RULE=LEVEL" && value.typed.find('=') != std::string::npos) {
     for (const char* level : {"error", "warning", "info"}) collector.add(last_part(value, "=").before + level);
   } else if (takes == "RULE=LEVEL") {
-    for (const planner::pipeline::NamedRule& rule : planner::pipeline::named_rules())
-      collector.add(value.before + std::string(rule.name) + "=", rule.summary);
+    add_rules(option, value, "=", collector);
   } else if (takes.starts_with("REF")) {
     add_references(names_on(typed, read), last_part(value, ","), collector);
   } else if (takes.starts_with("A:B")) {

@@ -83,6 +83,8 @@ struct stat put(const std::string& path, std::string_view content, const Use& us
   return info;
 }
 
+bool option_unknown() { return errno == EINVAL || errno == ENOSYS || errno == EOPNOTSUPP; }
+
 void sync_folder(const std::string& path) {
   const OpenFile folder(open(path.c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
   if (folder.number < 0) fail(path, "cannot be read");

@@ -32,6 +32,9 @@ struct stat put(const std::string& path, std::string_view content, const Use& us
 /// Returns false, with the reason in errno, if not everything could be written.
 bool write_all(int file, std::string_view content);
 
+/// After a failed renameat2: network file systems may know rename, but neither of its options.
+bool option_unknown();
+
 /// Waits until the disk has the names in a folder. File systems that cannot do it are left alone.
 void sync_folder(const std::string& path);
 

@@ -2,7 +2,9 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <linux/magic.h>
 #include <sys/stat.h>
+#include <sys/statfs.h>
 #include <sys/sysmacros.h>
 #include <unistd.h>
 
@@ -58,6 +60,8 @@ std::string read_all(const std::string& name, const OpenFile& file, std::size_t 
 /// The descriptor of this process that a path names: a shell writes /dev/fd/63 for <(docker node inspect …).
 std::optional<int> own_descriptor(std::string_view name) {
   if (name == "/dev/stdin") return STDIN_FILENO;
+  if (name == "/dev/stdout") return STDOUT_FILENO;
+  if (name == "/dev/stderr") return STDERR_FILENO;
   for (const std::string_view folder : {"/dev/fd/", "/proc/self/fd/"}) {
     if (!name.starts_with(folder)) continue;
     int number = -1;
@@ -77,6 +81,16 @@ std::string_view unreadable_kind(const struct stat& info) {
                                   : "a device";
 }
 
+/// /proc/self/environ has the passwords of a CI job, wherever /proc is mounted.
+bool is_of_kernel(const std::string& name) {
+  struct statfs system {};
+  if (statfs(name.c_str(), &system) == 0 && (system.f_type == PROC_SUPER_MAGIC || system.f_type == SYSFS_MAGIC))
+    return true;
+  std::error_code failed;
+  const std::string real = std::filesystem::canonical(name, failed).string();
+  return real.starts_with("/proc/") || real.starts_with("/sys/");  // other file systems are mounted below them
+}
+
 /// "; did you mean cluster.toml?", for a file of the same folder.
 std::string file_meant(const std::string& name) {
   constexpr std::size_t kMostFiles = 10'000;
@@ -93,6 +107,8 @@ std::string file_meant(const std::string& name) {
 }
 
 }  // namespace
+
+bool is_own_stream(const std::string& name) { return own_descriptor(name).has_value(); }
 
 std::string read_input(const std::string& name, std::istream& in, std::size_t limit) {
   if (name == "-") return read_stream(in, limit);
@@ -113,9 +129,11 @@ std::string read_file(const std::string& name, std::size_t limit) {
   if (const std::string_view kind = unreadable_kind(info); !kind.empty())
     throw Error(2, fmt::format("{}: is {}, not a file{}", name, kind,
                                S_ISFIFO(info.st_mode) ? "; - reads standard input, also from a pipe" : ""));
+  if (is_of_kernel(name))
+    throw Error(2, fmt::format("{}: is a file of /proc or /sys, which swarmplan never reads", name));
   const auto size = static_cast<std::size_t>(info.st_size);
   if (size > limit) throw Error(2, fmt::format("{}: has {} MiB; the limit is {}", name, size >> 20, limit >> 20));
-  // Does not wait, whatever is in its place by now, nor for the next line of a log of the kernel.
+  // Does not wait, whatever is in its place by now.
   return read_all(name, OpenFile(open(name.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY)), size, limit);
 }
 

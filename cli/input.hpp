@@ -1,10 +1,14 @@
 #pragma once
 // Reads a file, or standard input for "-". Nothing that never ends is opened: named pipes, devices, sockets.
+// Nor are the files of /proc and /sys.
 #include <cstddef>
 #include <iosfwd>
 #include <string>
 
 namespace cli {
+
+/// Whether the name stands for something that a shell opened for this process: /dev/stdout, /dev/fd/63.
+bool is_own_stream(const std::string& name);
 
 /// For a name that the user gives. Pipes that a shell opened for this process are read: /dev/stdin, /dev/fd/63. Throws
 /// Error with exit code 2 for a missing or unreadable file, for what is no file, or for more than `limit` bytes.

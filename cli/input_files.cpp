@@ -10,6 +10,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "planner/pipeline/given_variables.hpp"
+#include "planner/text/visible_text.hpp"
 
 extern char** environ;
 
@@ -25,11 +26,21 @@ bool may_be_quoted(std::string_view text) {
   return false;
 }
 
-/// Empty where it cannot be found out.
-std::filesystem::path real_path(const std::string& path) {
+/// Absolute, and without symbolic links, also those that lead to nothing. Empty where it cannot be found out.
+std::filesystem::path real_path(std::filesystem::path path) {
+  constexpr int kMostLinks = 40;  // as in Linux
   std::error_code failed;
-  std::filesystem::path real = std::filesystem::weakly_canonical(path, failed);
-  return failed ? std::filesystem::path() : real;
+  for (int links = 0; links < kMostLinks; ++links) {
+    std::filesystem::path real = std::filesystem::weakly_canonical(std::filesystem::absolute(path, failed), failed);
+    if (failed) break;
+    if (std::filesystem::exists(real, failed)) return real;
+    path.clear();
+    for (const std::filesystem::path& part : real)
+      path /=
+          std::filesystem::is_symlink(path / part, failed) ? std::filesystem::read_symlink(path / part, failed) : part;
+    if (path == real) return real;
+  }
+  return {};
 }
 
 bool is_inside(const std::filesystem::path& real, const Bounds& bounds) {
@@ -45,7 +56,7 @@ planner::model::FileReading reading_of(const std::string& path, Read read) {
     return {read(), {}};
   } catch (const Error& error) {
     std::string why = error.what();
-    for (const std::string& said : {path + ": ", std::string("cannot be read: ")})
+    for (const std::string& said : {planner::text::visible_text(path) + ": ", std::string("cannot be read: ")})
       if (why.starts_with(said)) why.erase(0, said.size());
     return {std::nullopt, std::move(why)};
   }
@@ -65,7 +76,10 @@ struct Shelf {
   }
 };
 
-std::optional<std::uintmax_t> size_of(const std::string& path) {
+/// Every path outside of the bounds gets the same answer, one that no rule objects to: no size would mean no file.
+std::optional<std::uintmax_t> size_of(const std::string& path, const Bounds& bounds) {
+  constexpr std::uintmax_t kHarmlessSize = 1;
+  if (!is_inside(real_path(path), bounds)) return kHarmlessSize;
   std::error_code failed;
   if (!std::filesystem::is_regular_file(path, failed)) return std::nullopt;
   const std::uintmax_t size = std::filesystem::file_size(path, failed);
@@ -107,12 +121,12 @@ void refuse_link_out(const std::string& path, const std::string& root) {
   if (path.empty()) return;
   std::error_code failed;
   const std::filesystem::path written = std::filesystem::absolute(path, failed).lexically_normal(),
-                              real = real_path(written);
-  if (real == written || real.empty()) return;
-  const std::filesystem::path repository = repository_of(written.parent_path());
-  if (repository.empty()) return;
-  Bounds bounds{bounds_of(root).folders, "the repository"};
-  bounds.folders.push_back(real_path(repository));
+                              real = real_path(path);
+  if (real.empty() || real / "" == written / "" || is_own_stream(path)) return;
+  Bounds bounds = bounds_of(root);
+  if (const std::filesystem::path repository = repository_of(written.parent_path());
+      root.empty() && !repository.empty())
+    bounds = {{real_path(repository)}, "the repository"};
   if (!is_inside(real, bounds))
     throw Error(2, fmt::format("{}: is reached by a symbolic link, and {}", path, outside(bounds)));
 }
@@ -133,7 +147,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
     if (file.text && may_be_quoted(*file.text)) read[path] = *file.text;
     return file;
   };
-  result.size = size_of;
+  result.size = [bounds](const std::string& path) { return size_of(path, bounds); };
   if (arguments.env_files.empty() && !arguments.from_environment) return result;
   planner::model::Variables& variables = result.variables.emplace();
   const planner::model::Variables own = arguments.from_environment ? environment() : planner::model::Variables();

@@ -24,8 +24,8 @@ Bounds bounds_of(const std::string& root);
 /// The nearest folder with .git, from this absolute path upwards; empty if there is none.
 std::filesystem::path repository_of(std::filesystem::path path);
 
-/// A symbolic link may come with a repository. Throws Error with exit code 2 if the path is in one and leads out of it,
-/// unless it leads into `root`, which may be empty.
+/// A symbolic link may come with a repository. Throws Error with exit code 2 if one takes the path out of `root`; where
+/// that is empty, out of the repository that the path is in.
 void refuse_link_out(const std::string& path, const std::string& root);
 
 /// Texts by the real paths of their files.

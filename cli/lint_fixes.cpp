@@ -8,7 +8,7 @@
 #include <ostream>
 
 #include "cli/console/colours.hpp"
-#include "cli/output_files.hpp"
+#include "cli/one_file.hpp"
 #include "planner/pipeline/file_kind.hpp"
 #include "planner/text/line_changes.hpp"
 #include "planner/text/visible_text.hpp"
@@ -71,13 +71,14 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::pipeline::Linte
   const FindingsByFile after = by_file(linted.findings);
   for (const auto& [file, text] : texts) {
     if (text == sources.find(file)->second) continue;
-    fixes.files.push_back({file, text, std::max(count_in(before, file) - count_in(after, file), 1)});
+    fixes.files.push_back(
+        {file, sources.find(file)->second, text, std::max(count_in(before, file) - count_in(after, file), 1)});
   }
   return fixes;
 }
 
 void write_fixes(const Fixes& fixes, bool quiet, Streams& streams) {
-  for (const Fix& fix : fixes.files) write_file(fix.file, fix.text, false, true);
+  for (const Fix& fix : fixes.files) rewrite_file(fix.file, fix.before, fix.text);
   if (quiet) return;
   for (const Fix& fix : fixes.files)
     tell(streams, "wrote {}: {} fixed\n", fix.file, planner::text::counted(fix.findings, "finding"));

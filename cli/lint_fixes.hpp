@@ -13,8 +13,9 @@ namespace cli {
 
 struct Fix {
   std::string file;
-  std::string text;  // the new one
-  int findings = 0;  // fewer than before
+  std::string before;  // its text when it was read
+  std::string text;    // the new one
+  int findings = 0;    // fewer than before
 };
 
 struct Fixes {

@@ -5,12 +5,16 @@
 #include <algorithm>
 #include <filesystem>
 #include <iterator>
+#include <memory>
 #include <sstream>
 #include <system_error>
 
+#include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
+#include "planner/pipeline/file_kind.hpp"
+#include "planner/pipeline/found_files.hpp"
 
 namespace cli {
 namespace {
@@ -34,36 +38,73 @@ std::string find_settings() {
   return fs::is_regular_file(here / kSettingsFile, failed) ? kSettingsFile : "";
 }
 
-/// A pattern that only this name matches.
-std::string pattern_of(const std::string& name) {
-  std::string pattern = "/";
-  for (const char c : name) {
-    if (std::string_view("*?[\\").find(c) != std::string_view::npos) pattern += '\\';
-    pattern += c;
-  }
-  return pattern;
+/// With a slash at its end.
+std::string folder_around(const std::string& file) {
+  const std::string path = absolute_path(file);
+  return path.substr(0, path.rfind('/') + 1);
 }
 
 struct SettingsFiles {
+  bool no_config;
   LintSettings settings{};
 
-  void read(const std::string& file, const std::string& text, bool alone) {
-    planner::pipeline::SettingsReading reading = planner::pipeline::read_lint_settings(text, file);
+  /// Returns whether the settings are without a mistake.
+  bool add(const std::string& file, const std::string& text, planner::pipeline::SettingsReading reading,
+           const decltype(RuleChoice::reaches)& reaches) {
     if (!reading.findings.empty()) settings.sources[file] = text;
-    std::ranges::move(reading.findings, std::back_inserter(settings.findings));
+    settings.findings.insert(settings.findings.end(), reading.findings.begin(), reading.findings.end());
+    if (no_config) return reading.findings.empty();
     for (RuleChoice& choice : reading.choices) {
-      const fs::path path = absolute_path(file);
-      choice.folder = path.parent_path().string() + (path.parent_path() == "/" ? "" : "/");
-      if (!alone && choice.files.empty()) choice.files = {pattern_of(path.filename().string())};
+      choice.folder = folder_around(file);
+      choice.reaches = reaches;
       settings.choices.push_back(std::move(choice));
+    }
+    return reading.findings.empty();
+  }
+  bool is_config(const std::string& file) const { return absolute_path(file) == absolute_path(settings.config); }
+
+  void read_config(const std::string& file) {
+    std::istringstream nothing;
+    const std::string text = read_input(file, nothing, planner::text::kLargestInput);
+    settings.config = file;
+    settings.config_invalid = !add(file, text, planner::pipeline::read_lint_settings(text, file), {});
+  }
+  /// A named file with nothing but settings holds for its folder and below. Returns whether it is without a mistake.
+  bool read_alone(const std::string& file, const std::string& text) {
+    if (is_config(file)) return !settings.config_invalid;
+    return add(file, text, planner::pipeline::read_lint_settings(text, file),
+               [folder = folder_around(file)](std::string_view path) { return path.starts_with(folder); });
+  }
+  /// The settings of a spec hold for the files that are judged with it.
+  void read_specs(const std::vector<std::string>& specs, const planner::text::Sources& sources) {
+    const auto paths = std::make_shared<std::vector<std::string>>();
+    for (const std::string& spec : specs) paths->push_back(absolute_path(spec));
+    for (const std::string& spec : specs) {
+      const std::string& text = sources.find(spec)->second;
+      if (!spec.ends_with(".toml") || text.find("lint") == std::string::npos || is_config(spec)) continue;
+      planner::pipeline::SettingsReading reading = planner::pipeline::read_lint_settings(text, spec);
+      if (reading.choices.empty()) continue;  // it has none, or it cannot be read and is reported as such
+      std::vector<std::string> compose;
+      for (const std::string& file : reading.compose)
+        compose.push_back(absolute_path((fs::path(spec).parent_path() / file).string()));
+      add(spec, text, std::move(reading), [paths, compose, own = absolute_path(spec)](std::string_view path) {
+        return planner::pipeline::spec_of(path, *paths) == own || std::ranges::find(compose, path) != compose.end();
+      });
     }
   }
 };
 
-/// A spec that cannot be read is reported as such, and its settings do not count.
-bool has_settings(const std::string& file, const std::string& text) {
-  return file.ends_with(".toml") && text.find("[lint") != std::string::npos &&
-         !planner::pipeline::read_lint_settings(text, file).choices.empty();
+/// Other programs have a section [lint] too, so a file that was only found counts if it is a spec.
+std::vector<std::string> specs_among(const planner::pipeline::LintInput& input, const planner::text::Sources& sources) {
+  std::vector<std::string> specs;
+  for (const std::string& name : input.order)
+    if (planner::pipeline::kind_of(name, sources.find(name)->second) == planner::pipeline::FileKind::spec)
+      specs.push_back(name);
+  for (const std::string& name : input.found)
+    if (name.ends_with(".toml") &&
+        planner::pipeline::recognize_text(name, sources.find(name)->second).kind == planner::pipeline::FoundKind::spec)
+      specs.push_back(name);
+  return specs;
 }
 
 void check_names(const std::vector<std::string>& names, std::string_view option) {
@@ -96,21 +137,25 @@ std::string absolute_path(const std::string& file) {
   return fs::exists(file, failed) ? fs::weakly_canonical(file, failed).string() : file;
 }
 
-LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& judged) {
+LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
+                           planner::pipeline::LintInput& input, Streams& streams) {
   const std::vector<std::string> select = without_blanks(arguments.select), ignore = without_blanks(arguments.ignore);
   check_names(select, "--select");
   check_names(ignore, "--ignore");
-  SettingsFiles reader;
+  SettingsFiles reader{arguments.no_config};
   if (!arguments.no_config) {
-    std::istringstream nothing;
     const std::string file = arguments.config.empty() ? find_settings() : arguments.config;
     refuse_link_out(file, arguments.root);
-    if (!file.empty()) reader.read(file, read_input(file, nothing, planner::text::kLargestInput), true);
-    std::vector<std::string> specs;
-    for (const auto& [name, text] : judged)
-      if (has_settings(name, text) && absolute_path(name) != absolute_path(file)) specs.push_back(name);
-    for (const std::string& spec : specs) reader.read(spec, judged.find(spec)->second, specs.size() == 1);
+    if (!file.empty()) reader.read_config(file);
   }
+  std::erase_if(input.order, [&](const std::string& name) {
+    const std::string& text = sources.find(name)->second;
+    if (!name.ends_with(".toml") || !planner::pipeline::has_settings_alone(text, name)) return false;
+    if (reader.read_alone(name, text) && !arguments.quiet)
+      tell(streams, "{}: settings of lint, without a mistake\n", name);
+    return true;
+  });
+  if (!arguments.no_config) reader.read_specs(specs_among(input, sources), sources);
   RuleChoice given{.select = select, .ignore = ignore};
   for (const std::string& setting : without_blanks(arguments.severity)) given.severity.push_back(severity_of(setting));
   if (!select.empty() || !ignore.empty() || !given.severity.empty())

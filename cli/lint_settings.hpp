@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
+#include "cli/console/streams.hpp"
+#include "planner/pipeline/lint.hpp"
 #include "planner/pipeline/lint_settings.hpp"
 #include "planner/text/sources.hpp"
 
@@ -13,10 +15,15 @@ struct LintSettings {
   std::vector<planner::pipeline::RuleChoice> choices;  // later ones win
   std::vector<planner::text::Finding> findings;        // errors in them
   planner::text::Sources sources;                      // the files with errors
+  std::string config;  // swarmplan.toml, or the file of --config; empty if none was read
+  bool config_invalid = false;
 };
 
-/// Throws Error with exit code 2 for an unknown rule on the command line and for an unreadable file.
-LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& judged);
+/// Reads the config file and the section [lint] of the specs in `input`. Takes files with nothing but settings out of
+/// `input.order`, since there is nothing to judge in them. Throws Error with exit code 2 for an unknown rule on the
+/// command line and for an unreadable file.
+LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
+                           planner::pipeline::LintInput& input, Streams& streams);
 
 /// The name of a file in the settings: absolute, as RuleChoice::folder is. Others stay as they are.
 std::string absolute_path(const std::string& file);

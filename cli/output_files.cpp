@@ -1,15 +1,11 @@
 // What a plan may write over, and what it leaves alone.
 #include "cli/output_files.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
-#include <sys/file.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstdlib>
 #include <filesystem>
 #include <optional>
 #include <string_view>
@@ -61,11 +57,8 @@ void refuse_strangers(const fs::path& directory, std::span<const planner::model:
     const std::optional<std::string> content = content_of(path);
     if (content && *content == artifact.content) continue;
     const auto known = manifest.files.find(artifact.path);
-    const bool foreign =
-        known == manifest.files.end() || (planner::pipeline::has_plan_head(artifact.path, artifact.content) &&
-                                          !planner::pipeline::has_plan_head(artifact.path, content.value_or("")));
     const bool listed = content && known != manifest.files.end() && known->second == planner::text::sha1_of(*content);
-    if (listed && !foreign) continue;
+    if (listed && planner::pipeline::has_plan_head(artifact.path, *content)) continue;
     throw Error(3,
                 fmt::format("{}: {}; move it away, choose another folder with -o, or use --force. Nothing was written",
                             path.string(),
@@ -115,36 +108,6 @@ Written compare(const fs::path& directory, std::span<const planner::model::Artif
   return written;
 }
 
-/// A file that removes itself.
-struct Temporary {
-  std::string path;
-  ~Temporary() {
-    if (!path.empty()) unlink(path.c_str());
-  }
-};
-
-std::string own_copy_of(const std::string& path) { return fmt::format("{}.swarmplan-{}", path, getpid()); }
-
-/// For a pipe, a terminal or a device, which is no file to replace.
-void write_into(const std::string& path, const std::string& content) {
-  OpenFile file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
-  if (file.number < 0 || !write_all(file.number, content) || !file.close()) fail(path, "cannot be written");
-}
-
-/// Replaces the content, not the file: for a file that has other names too, or an owner that a new file could not have.
-void overwrite(const std::string& path, const std::string& content, Temporary& copy) {
-  std::string lasting = own_copy_of(path);  // no later run may replace the only whole text
-  if (rename(copy.path.c_str(), lasting.c_str()) != 0) fail(path, "cannot be written");
-  copy.path = std::move(lasting);
-  OpenFile file(open(path.c_str(), O_WRONLY | O_CLOEXEC));
-  if (file.number < 0) fail(path, "cannot be written");
-  if (write_all(file.number, content) && ftruncate(file.number, static_cast<off_t>(content.size())) == 0 &&
-      fsync(file.number) == 0)
-    return;
-  const std::string kept = std::exchange(copy.path, "");
-  fail(path, fmt::format("cannot be written completely; the whole text is in {}", kept));
-}
-
 }  // namespace
 
 std::vector<std::string> files_of_plan(const std::string& directory) {
@@ -183,29 +146,6 @@ Written write_artifacts(const std::string& directory, std::span<const planner::m
   if (content_of(target / kManifestFile) != listed) transaction.write(std::string(kManifestFile), listed, {});
   transaction.commit();
   return written;
-}
-
-void write_file(const std::string& path, const std::string& content, bool executable, bool replace) {
-  if (!replace && look_at(path)) throw Error(3, fmt::format("{}: exists already and was not changed", path));
-  struct stat info {};
-  if (stat(path.c_str(), &info) == 0 && !S_ISREG(info.st_mode)) return write_into(path, content);
-  std::error_code failed;
-  const fs::path real =
-      replace ? fs::canonical(path, failed) : fs::path(path);  // a link stays, what it points to changes
-  const std::string target = failed ? path : real.string();
-  const std::optional<struct stat> old = replace ? look_at(target) : std::nullopt;
-  // Whoever has the folder's lock uses one name, and so replaces what a killed run left.
-  const OpenFile folder(open((fs::path(target).parent_path() / ".").c_str(), O_RDONLY | O_DIRECTORY | O_CLOEXEC));
-  const bool alone = folder.number >= 0 && flock(folder.number, LOCK_EX | LOCK_NB) == 0;
-  Temporary temporary{alone ? target + ".swarmplan-new" : own_copy_of(target)};
-  unlink(temporary.path.c_str());
-  const struct stat fresh = put(temporary.path, content, {.executable = executable}, old, path);
-  if (old && (old->st_nlink > 1 || ((old->st_uid != fresh.st_uid || old->st_gid != fresh.st_gid) &&
-                                    chown(temporary.path.c_str(), old->st_uid, old->st_gid) != 0)))
-    return overwrite(target, content, temporary);
-  const int placed =
-      replace ? rename(temporary.path.c_str(), target.c_str()) : link(temporary.path.c_str(), path.c_str());
-  if (placed != 0) fail(path, "cannot be written");
 }
 
 }  // namespace cli

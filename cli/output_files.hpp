@@ -37,8 +37,4 @@ Written write_artifacts(const std::string& directory, std::span<const planner::m
 /// The files in the folder that `write_artifacts` wrote and nobody has edited since, relative to it.
 std::vector<std::string> files_of_plan(const std::string& directory);
 
-/// Writes one file completely or not at all. A file that is replaced keeps its permissions, owner and links. Throws
-/// Error with exit code 3, also for an existing file without `replace`.
-void write_file(const std::string& path, const std::string& content, bool executable, bool replace);
-
 }  // namespace cli

@@ -11,6 +11,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/give_up_rights.hpp"
+#include "cli/input_files.hpp"
 #include "planner/text/text_layout.hpp"
 
 namespace cli {
@@ -47,6 +48,23 @@ bool runs_programs(const Arguments& arguments) {
       arguments);
 }
 
+/// With --root no path on the command line may lead out of it by a symbolic link.
+template <class Command>
+void refuse_links_out(const Command& command) {
+  if constexpr (requires { command.root; }) {
+    if (command.root.empty()) return;
+    const auto check = [&](const std::string& path) { refuse_link_out(path, command.root); };
+    if constexpr (requires { command.spec; }) check(command.spec);
+    if constexpr (requires { command.dump; }) check(command.dump);
+    if constexpr (requires { command.swarm; }) std::ranges::for_each(command.swarm.parts, check);
+    if constexpr (requires { command.places; }) check(command.places.file);
+    if constexpr (requires { command.variables; }) std::ranges::for_each(command.variables.env_files, check);
+    if constexpr (requires { command.database; }) check(command.database);
+    if constexpr (requires { command.image_tar; }) check(command.image_tar);
+    if constexpr (requires { command.directory; }) check(command.directory);
+  }
+}
+
 int dispatch(const Parsed& parsed, Streams& streams) {
   if (parsed.colour != Colour::automatic) streams.colour_out = streams.colour_err = parsed.colour == Colour::always;
   if (!parsed.arguments) {
@@ -55,6 +73,7 @@ int dispatch(const Parsed& parsed, Streams& streams) {
     return parsed.exit_code;
   }
   if (streams.may_give_up_rights && !runs_programs(*parsed.arguments)) give_up_rights();
+  std::visit([](const auto& arguments) { refuse_links_out(arguments); }, *parsed.arguments);
   return std::visit([&](const auto& arguments) { return command(arguments, streams); }, *parsed.arguments);
 }
 

@@ -31,9 +31,6 @@ bool same_file(const struct stat& one, const struct stat& other) {
          one.st_mtim.tv_nsec == other.st_mtim.tv_nsec;
 }
 
-/// Network file systems may know rename, but neither of its options.
-bool option_unknown() { return errno == EINVAL || errno == ENOSYS || errno == EOPNOTSUPP; }
-
 /// The missing folders of the path, outermost first.
 std::vector<std::string> missing_folders(const fs::path& path) {
   std::vector<std::string> missing;
@@ -126,16 +123,18 @@ void Transaction::read_list(std::string_view list) {
   }
 }
 
-/// The new file of an interrupted run. In a copy of the folder it is another file, with the same content.
+/// The new file of an interrupted run; in a copy of the folder it has another inode and time. Anybody can write a list,
+/// so the content must show that it is ours. Where it does not, the result is like no file.
 struct stat Transaction::found_again(const Step& step, const struct stat& listed, std::string_view hash) {
-  const std::array<const std::string*, 2> paths{&step.place, &step.staged};
-  for (const std::string* path : paths)
-    if (const std::optional<struct stat> info = look_at(*path); info && same_file(*info, listed)) return listed;
-  for (const std::string* path : paths)
-    if (const std::optional<std::string> content = content_of(*path);
-        content && planner::text::sha1_of(*content) == hash && planner::pipeline::has_plan_head(step.name, *content))
-      return look_at(*path).value_or(listed);
-  return listed;
+  struct stat found {};
+  for (const std::string* path : {&step.place, &step.staged}) {
+    const std::optional<std::string> content = content_of(*path);
+    if (!content || planner::text::sha1_of(*content) != hash) continue;
+    if (step.name != kManifestFile && !planner::pipeline::has_plan_head(step.name, *content)) continue;
+    const struct stat info = look_at(*path).value_or(found);
+    if (found.st_ino == 0 || same_file(info, listed)) found = info;
+  }
+  return found;
 }
 
 void Transaction::recover() {

@@ -3,9 +3,9 @@
 //
 // New files are written into `.swarmplan-journal` inside the folder. Then a list of them is written there, and each
 // changes places with the old file of its name. Removing the list completes the change. A process that ends before
-// leaves the list, and the next transaction puts the old files back. The list identifies every new file by its inode
-// and time, and in a copied folder by its content, so that a file that somebody edited since stays. It may only name
-// files that plans have: a journal that came with a repository touches no others.
+// leaves the list, and the next transaction puts the old files back. The list identifies every new file by its
+// content, so that a file that somebody edited since stays. It may only name files that plans have, and they must look
+// like those: a journal that came with a repository touches no others.
 #include <sys/stat.h>
 
 #include <filesystem>

@@ -178,8 +178,8 @@ add_oracle_test(NAME lint_published_schemas
   ${CMAKE_SOURCE_DIR}/examples ${CMAKE_SOURCE_DIR}/build/published_schemas)
 
 # Compose files before the client, lint and conversion: what two take, the third takes.
-add_test(NAME same_reading COMMAND /usr/bin/python3 -B ${CMAKE_SOURCE_DIR}/tests/compose/same_reading.py
-  $<TARGET_FILE:swarmplan> 100)
+add_oracle_test(NAME same_reading CLIENT
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compose/same_reading.py $<TARGET_FILE:swarmplan> 100)
 
 # Stacks made of compose files before it.
 add_oracle_test(NAME compose_on_client CLIENT COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compose/on_client.py
@@ -224,6 +224,8 @@ add_oracle_test(NAME completion_in_shells
 if(SWARMPLAN_STATIC)
   add_oracle_test(NAME packages COMMAND ${CMAKE_SOURCE_DIR}/tests/release/packages ${CMAKE_BINARY_DIR})
   set_tests_properties(packages PROPERTIES LABELS golden)
+  add_test(NAME memory_limits COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/cli/memory_limits.py $<TARGET_FILE:swarmplan>)
+  set_tests_properties(memory_limits PROPERTIES LABELS golden)
   add_oracle_test(NAME images_on_engine ENGINE
     COMMAND ${CMAKE_SOURCE_DIR}/tests/release/images_on_engine $<TARGET_FILE:swarmplan>)
 endif()

@@ -119,8 +119,22 @@ TEST_CASE("a lost setting that a process needs is reported, a key without effect
   CHECK(reported("    ports: [\"127.0.0.1:80:80\"]\n") == Lines{"4 need-not-kept"});
   CHECK(reported("    networks: { front: { ipv4_address: 10.1.0.2 } }\nnetworks: { front: {} }\n") ==
         Lines{"4 need-not-kept"});
+  CHECK(reported("    deploy: { placement: { preferences: [{ spread: engine.labels.zone }] } }\n") ==
+        Lines{"4 need-not-kept"});
+  CHECK(std::ranges::count(reported("    volumes: [\"/srv:/data:z\"]\n"), "4 need-not-kept") == 1);
+  CHECK(std::ranges::count(reported("    volumes: [\"/srv:/data:cached\"]\n"), "4 need-not-kept") == 0);
   CHECK(reported("    privileged: false\n    devices: []\n    expose: [80]\n    depends_on: [web]\n").empty());
   CHECK(reported("    build: .\n") == Lines{"4 need-not-kept"});  // its image names no registry
+}
+
+TEST_CASE("a service with the Docker socket is reported when the plan holds it to workers") {
+  const std::string socket = "    volumes: [\"/var/run/docker.sock:/var/run/docker.sock\"]\n";
+  const std::string asks = socket + "    command: [--providers.swarm=true]\n";
+  CHECK(std::ranges::count(reported(socket), "4 docker-socket-unpinned") == 1);
+  CHECK(std::ranges::count(reported(asks), "2 swarm-asked-on-worker") == 1);
+  for (const std::string& line :
+       reported(asks + "    deploy: { placement: { constraints: [node.role == manager] } }\n"))
+    CHECK_FALSE((line.ends_with("swarm-asked-on-worker") || line.ends_with("docker-socket-unpinned")));
 }
 
 TEST_CASE("placeholder services and plans without a Swarm are not judged") {

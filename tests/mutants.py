@@ -41,7 +41,7 @@ TOKEN = re.compile(
     r'|(?P<word>[A-Za-z_]\w*)'
     r'|(?P<sign><=>|<<=|>>=|->\*|\.\.\.|->|::|\+\+|--|<=|>=|==|!=|&&|\|\||\+=|-=|\*=|/=|%=|&=|\|=|\^=|<<|.)', re.S | re.M)
 
-# Where a sign stands between blanks it is an operator of two sides, and no part of a type.
+# Where a sign is between blanks it is an operator of two sides, and no part of a type.
 BETWEEN = {"==": ["!="], "!=": ["=="], "<": ["<=", ">="], ">": [">=", "<="], "<=": ["<", ">"], ">=": [">", "<"],
            "&&": ["||"], "||": ["&&"], "+": ["-"], "-": ["+"], "*": ["+"], "/": ["*"], "%": ["*"], "&": ["|"],
            "|": ["&"], "+=": ["-="], "-=": ["+="], "|=": ["&="], "&=": ["|="]}

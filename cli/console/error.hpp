@@ -3,11 +3,16 @@
 #include <stdexcept>
 #include <string>
 
+#include "cli/console/message.hpp"
+
 namespace cli::inline console {
 
 struct Error : std::runtime_error {
   int exit_code;  // 2: unreadable input; 3: a problem of the machine
-  Error(int code, const std::string& message) : std::runtime_error(message), exit_code(code) {}
+  /// One line, whatever the names in it hold.
+  Error(int code, const std::string& message) : Error(code, Message("{}", message)) {}
+  /// May have several lines: those of its literal, and those of another program.
+  Error(int code, const Message& message) : std::runtime_error(message.text()), exit_code(code) {}
 };
 
 }  // namespace cli::inline console

@@ -155,9 +155,9 @@ Outcome run_program(const Command& command) { return run_all({command}, 1).front
 
 void expect_success(const Outcome& outcome, const std::string& what) {
   if (outcome.ok()) return;
-  throw Error(3, fmt::format("{} {}:\n{}{}", what,
-                             outcome.timed_out ? "did not end" : fmt::format("ended with {}", outcome.code),
-                             outcome.out, outcome.err));
+  throw Error(
+      3, Message("{} {}:\n{}{}", what, outcome.timed_out ? "did not end" : fmt::format("ended with {}", outcome.code),
+                 Lines{outcome.out}, Lines{outcome.err}));
 }
 
 double now() {

@@ -63,6 +63,7 @@ void Finder::add(const model::Pool& pool, const RoomRun& run) {
   }
   room.may_grow = room.may_grow || pool.scaling;
   room.nodes += run.count;
+  room.on_manager = room.on_manager || (pool.role == model::Role::manager && run.count > 0);
   room.up += pool.down ? 0 : run.count;
   room.most_cpus = std::max(room.most_cpus, pool.cpus.value_or(std::numeric_limits<double>::infinity()));
   if (!room.runs.empty() && room.runs.back().pool == run.pool && !pool.scaling &&

@@ -22,6 +22,7 @@ struct StackRoom {
   bool known = true;                   // false if a constraint has a variable or is malformed
   bool may_grow = false;               // an autoscaling pool also meets the constraints
   std::int64_t nodes = 0;              // active nodes that meet all constraints
+  bool on_manager = false;             // one of them is a manager
   std::int64_t up = 0;                 // those of them that are up; of a spec all
   std::int64_t drained = 0;            // drained or paused nodes that meet them
   bool paused = false;                 // some of these are paused

@@ -153,10 +153,16 @@ double loss_in(const StateTable& table, int fatal) { return loss_in(table, fatal
 
 double loss_in(const StateTable& table, int fatal, int moved, double new_p) {
   const Managers counted = ~(moved < 0 ? Managers{0} : Managers{1} << moved);
-  std::array<double, kManagersAtMost + 1> by_size{};
-  const std::uint8_t* const size = table.size.data();
-  double* const sums = by_size.data();
-  for (std::size_t state = 0; const double p : table.p) sums[size[state++ & counted]] += p;
+  // States that differ only in their low bits are a row. Adding rows is quicker than adding state by state.
+  const std::size_t width = std::min<std::size_t>(table.p.size(), 256);
+  std::vector<double> rows((at(table.managers) + 1) * width, 0);  // by the size of the high bits
+  for (std::size_t high = 0; high < table.p.size(); high += width) {
+    double* const row = &rows[table.size[high & counted] * width];
+    const double* const p = &table.p[high];
+    for (std::size_t low = 0; low < width; ++low) row[low] += p[low];
+  }
+  std::array<double, 2 * kManagersAtMost + 1> by_size{};
+  for (std::size_t i = 0; i < rows.size(); ++i) by_size[i / width + table.size[i % width & counted]] += rows[i];
   double loss = new_p * by_size[at(fatal - 1)];
   for (int lost = fatal; lost <= table.managers; ++lost) loss += by_size[at(lost)];
   return loss;

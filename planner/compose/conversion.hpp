@@ -10,6 +10,7 @@
 #include "planner/model/input_files.hpp"
 #include "planner/text/finding.hpp"
 #include "planner/text/path.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::compose {
 
@@ -24,8 +25,17 @@ struct Conversion {
   std::vector<model::ComposeChange> changes{};
   std::vector<text::Finding> errors{};
   std::vector<model::EnvPassword> env_passwords{};
+  bool has_env_values = false;                     // see model::Cluster
   std::int64_t ports = 0;                          // number of ports converted so far
   std::set<std::string, std::less<>> variables{};  // variables that the files use
+  std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
+
+  /// Counts what the conversion makes. Returns false from the first time that the sum exceeds the limit, and reports
+  /// too-large once.
+  bool has_room(text::SourceRange where, std::size_t more);
+  bool is_full() const { return bytes > text::kMostComposeBytes; }
+  /// As `read`, but reports a file that is too large, and gives an empty text for it.
+  model::FileReading read_env(const std::string& shown);
 
   /// Reads a file by its path as messages show it.
   model::FileReading read(const std::string& shown) const {

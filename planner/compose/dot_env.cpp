@@ -25,7 +25,7 @@ model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) 
   model::DotEnv result{conversion.dot_env(), {}};
   std::set<std::string, std::less<>> used = conversion.variables;
   add_bare_names(root, used);
-  const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read(result.file);
+  const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
   if (!reading.text) return {};
   const auto& given = conversion.inputs.variables;
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)

@@ -8,6 +8,7 @@
 #include "planner/docker/password_name.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
+#include "planner/yaml/yaml_size.hpp"
 
 namespace planner::compose {
 namespace {
@@ -30,9 +31,11 @@ void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const 
   for (const std::string& name : names) {
     const auto given = conversion.inputs.variables->find(name);
     if (given == conversion.inputs.variables->end()) continue;
+    conversion.has_env_values = true;
     for (const std::string& called : {name, path, value.text.substr(0, value.text.find('='))}) {
       if (!docker::holds_password(called, docker::escape_dollars(given->second))) continue;
-      conversion.env_passwords.push_back({service, name, "", conversion.file_of(value.where), value.where});
+      if (conversion.has_room(value.where, yaml::kBytesOfValue + service.size()))
+        conversion.env_passwords.push_back({service, name, "", conversion.file_of(value.where), value.where});
       break;
     }
   }
@@ -52,6 +55,7 @@ void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Templ
   if (evaluated.text.size() > docker::kLongestValue)
     return conversion.error(
         value, path, fmt::format("it would be longer than {} bytes, the limit for a process", docker::kLongestValue));
+  if (!conversion.has_room(value.where, evaluated.text.size())) return;
   value.text = docker::escape_dollars(evaluated.text);
   value.is_text = true;
 }
@@ -64,7 +68,7 @@ void keep(Conversion& conversion, yaml::YamlValue& value, const docker::Template
   if (value.text.find(":?") != std::string::npos && value.text.find('-') != std::string::npos &&
       deploy.text.size() == value.text.size() && deploy.text != value.text)
     conversion.rewritten(value, path, "written without -, after which docker stack deploy would read a default");
-  value.text = std::move(deploy.text);
+  if (conversion.has_room(value.where, deploy.text.size())) value.text = std::move(deploy.text);
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "planner/compose/steps.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
+#include "planner/yaml/yaml_size.hpp"
 
 namespace planner::compose {
 namespace {
@@ -76,8 +77,12 @@ void lengthen_service(Conversion& conversion, yaml::YamlValue& service, const st
 
 void lengthen(Conversion& conversion, yaml::YamlValue& root) {
   if (yaml::YamlValue* services = yaml::value_in(root, "services"))
-    for (yaml::YamlField& service : services->entries)
-      if (service.value.is_mapping()) lengthen_service(conversion, service.value, "services." + service.key);
+    for (yaml::YamlField& service : services->entries) {
+      if (!service.value.is_mapping()) continue;
+      const std::size_t before = yaml::size_of(service.value);
+      lengthen_service(conversion, service.value, "services." + service.key);
+      if (!conversion.has_room(service.where, std::max(before, yaml::size_of(service.value)) - before)) return;
+    }
   for (const std::string_view part : {"networks", "volumes", "secrets", "configs"})
     if (yaml::YamlValue* section = yaml::value_in(root, part))
       for (yaml::YamlField& each : section->entries)

@@ -25,6 +25,8 @@ void add_option(Conversion& conversion, yaml::YamlValue& map, const std::string&
     yaml::set(yaml::mapping_in(map, "volume"), "nocopy", yaml::new_plain("true", at));
   } else if (docker::is_propagation(option)) {
     yaml::set(yaml::mapping_in(map, "bind"), "propagation", yaml::new_text(option, at));
+  } else if (option == "z" || option == "Z") {
+    conversion.left_out(at, path + ".bind.selinux", fmt::format("docker stack deploy ignores the option {}", option));
   } else if (option != "rw" && !option.empty()) {
     conversion.left_out(at, path, fmt::format("the option {}: docker stack deploy ignores it", option));
   }

@@ -21,12 +21,12 @@ std::vector<std::string> names_in(std::string_view text) {
 
 }  // namespace
 
-Profiles find_profiles(const Conversion& conversion) {
+Profiles find_profiles(Conversion& conversion) {
   if (const auto& given = conversion.inputs.variables)
     if (const auto found = given->find(kProfilesVariable); found != given->end())
       return {.names = names_in(found->second), .given = true};
   Profiles profiles{.file = conversion.dot_env()};
-  const model::FileReading reading = conversion.read(profiles.file);
+  const model::FileReading reading = conversion.read_env(profiles.file);
   if (!reading.text) return profiles;
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
     if (line.name == kProfilesVariable && line.value) profiles.names = names_in(*line.value);

@@ -14,7 +14,7 @@ struct Profiles {
   std::string file{};                // the .env file next to the compose files
 };
 
-Profiles find_profiles(const Conversion& conversion);
+Profiles find_profiles(Conversion& conversion);
 
 bool is_chosen(const Profiles& profiles, std::string_view profile);
 

@@ -17,6 +17,7 @@
 #include "planner/docker/format_version.hpp"
 #include "planner/text/nearest.hpp"
 #include "planner/yaml/yaml_edit.hpp"
+#include "planner/yaml/yaml_size.hpp"
 #include "planner/yaml/yaml_tree.hpp"
 
 namespace planner::compose {
@@ -66,6 +67,7 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
     return std::nullopt;
   }
   yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
+  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;  // for its comments
   // A spec that comes from somebody else may name any file: no message repeats a key of one of another kind.
   if (yaml.root && yaml.root->is_mapping() &&
       std::ranges::none_of(kSections, [&](std::string_view key) { return yaml.root->find(key) != nullptr; })) {
@@ -118,8 +120,10 @@ std::optional<yaml::YamlValue> read_files(Conversion& conversion, const model::C
     if (!root || !is_usable(conversion, *root, conversion.source.files[i + 1])) continue;
     drop_version(conversion, *root);
     drop_extensions(conversion, *root);
+    if (!conversion.has_room(root->where, yaml::size_of(*root))) break;
     interpolate(conversion, *root);
     lengthen(conversion, *root);
+    if (conversion.is_full()) break;
     settle_types(conversion, *root);
     if (!whole) whole = yaml::new_mapping(*root);
     merge_compose(*whole, std::move(*root));
@@ -285,8 +289,10 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
   choose_by_profile(conversion, services, cluster);
   check_images(conversion, services, cluster);
   read_env_files(conversion, root);
+  if (conversion.is_full()) return;
   cluster.dot_env = find_dot_env(conversion, root);
   cluster.env_passwords = std::move(conversion.env_passwords);
+  cluster.has_env_values = conversion.has_env_values;
   rewrite_services(conversion, root);
   drop_ignored_keys(conversion, root);
   check_defined(conversion, root);

@@ -14,6 +14,7 @@
 #include "planner/docker/password_name.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
+#include "planner/yaml/yaml_size.hpp"
 
 namespace planner::compose {
 namespace {
@@ -75,8 +76,11 @@ void EnvFiles::put(std::string name, yaml::YamlValue value) {
 void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
   yaml::YamlValue value = yaml::new_text("", at);
   value.kind = yaml::YamlValue::Kind::null;
-  if (const docker::Template* given = conversion_.inputs.variables ? find(first_, name) : nullptr)
+  if (const docker::Template* given = conversion_.inputs.variables ? find(first_, name) : nullptr) {
     value = yaml::new_text(docker::escape_dollars(docker::evaluate(*given, {}).text), at);
+    conversion_.has_env_values = true;
+  }
+  conversion_.has_room(at.where, name.size() + yaml::size_of(value));
   if (!value.is_null() || !entries_.contains(name)) put(name, std::move(value));
 }
 
@@ -94,10 +98,14 @@ void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, cons
                              "set values now with --env-file FILE or --interpolate, or write the value in full");
   yaml::YamlValue value = yaml::new_text("", at);
   settle_template(conversion_, value, *bound, here);
+  if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
   if (std::optional<docker::Template> settled = docker::parse_template(value.text))
     earlier_[line.name] = std::move(*settled);
-  if (docker::holds_password(line.name, value.text) && !is_overridden(line.name))
+  if (docker::holds_password(line.name, value.text) && !is_overridden(line.name) &&
+      conversion_.has_room(at.where, here.size()))
     conversion_.env_passwords.push_back({service_, line.name, name, conversion_.file_of(at.where), at.where});
+  if (!value.text.empty() && !is_overridden(line.name) && conversion_.has_room(at.where, here.size()))
+    conversion_.has_env_values = true;
   put(line.name, std::move(value));
 }
 
@@ -110,6 +118,7 @@ void EnvFiles::add_lines(const yaml::YamlValue& at, const std::string& name, con
                              fmt::format("with {} it has more than {} entries, the limit", name, kMostEntries));
   bool otherwise = false;
   for (const docker::EnvLine& line : file.lines) {
+    if (conversion_.is_full()) return;
     otherwise = otherwise || line.reads_otherwise;
     add_line(at, name, line);
   }
@@ -137,10 +146,12 @@ void EnvFiles::add(const yaml::YamlValue& file) {
                              "remove format, or write raw to take every line literally");
   const std::string shown =
       text::path_from(conversion_.spec_folder, text::path_from(conversion_.project_folder, docker::literal_of(name)));
-  const model::FileReading reading = conversion_.read(shown);
-  if (reading.text)
+  const model::FileReading reading = conversion_.read_env(shown);
+  if (reading.text)  // only Compose's reader refuses NUL bytes
     add_lines(file, name,
-              format == "raw" ? docker::read_raw_env_file(*reading.text) : docker::read_env_file(*reading.text));
+              format == "raw" && reading.text->find('\0') == std::string::npos
+                  ? docker::read_raw_env_file(*reading.text)
+                  : docker::read_env_file(*reading.text));
   else if (docker::docker_boolean(text_of("required")) != false)
     conversion_.error(file, path_, fmt::format("{} cannot be read: {}", shown, reading.why),
                       "create it, or remove it here");
@@ -153,7 +164,10 @@ void read_env_files(Conversion& conversion, yaml::YamlValue& root) {
     std::optional<yaml::YamlValue> files = yaml::take(service.value, "env_file");
     if (!files || files->is_null()) continue;
     EnvFiles reader(conversion, service);
-    for (const yaml::YamlValue& file : files->items) reader.add(file);
+    for (const yaml::YamlValue& file : files->items) {
+      reader.add(file);
+      if (conversion.is_full()) return;
+    }
     if (std::optional<yaml::YamlValue> own = yaml::take(service.value, "environment"))
       for (yaml::YamlField& entry : own->entries) reader.put(std::move(entry.key), std::move(entry.value));
     yaml::set(service.value, "environment", std::move(reader.environment));

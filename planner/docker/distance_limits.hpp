@@ -13,6 +13,10 @@ constexpr double kFullQueueRttMs = 500;
 // What the engines themselves add to a change on a busy machine, with their state in memory.
 constexpr double kOwnWorkMs = 50;
 
+// While a service rolls, Swarm's own changes use the same queue. The median of a user's change stayed below this many
+// changes in a row.
+constexpr double kChangesAheadWhileRolling = 3;
+
 // Calls that a manager passes on to the leader for `docker service update --detach NAME`.
 constexpr double kServiceUpdateCalls = 4;
 

@@ -184,7 +184,13 @@ std::string_view without_mark(std::string_view text) {
 
 }  // namespace
 
-EnvFile read_env_file(std::string_view text) { return EnvReader(without_mark(text)).read(); }
+EnvFile read_env_file(std::string_view text) {
+  if (const std::size_t nul = text.find('\0'); nul != std::string_view::npos)
+    return {{},
+            EnvTrouble{1 + static_cast<int>(std::ranges::count(text.substr(0, nul), '\n')),
+                       "has a NUL byte, which no variable can hold"}};
+  return EnvReader(without_mark(text)).read();
+}
 
 EnvFile read_raw_env_file(std::string_view text) {
   EnvFile file;

@@ -14,6 +14,7 @@ struct LintOutput {
   std::span<const text::Finding> findings;
   std::vector<std::string> fingerprints;  // one for each finding; all different, and the same after unrelated edits
   std::string_view version;               // of swarmplan
+  int allowed = 0;                        // findings that comments silence
 };
 
 struct LintFormat {

@@ -8,9 +8,11 @@
 namespace planner::emit {
 
 Markdown emit_lint_markdown(const LintOutput& output) {
-  if (output.findings.empty()) return "swarmplan lint: no findings\n";
-  Markdown text = Markdown("swarmplan lint: {}\n\n| severity | where | finding | fix |\n|---|---|---|---|\n",
-                           text::counted(static_cast<int>(output.findings.size()), "finding"));
+  const int count = static_cast<int>(output.findings.size());
+  Markdown text("swarmplan lint: {}", count == 0 ? std::string("no findings") : text::counted(count, "finding"));
+  if (output.allowed > 0) text += Markdown("; {} allowed by comments", output.allowed);
+  text += "\n";
+  if (count > 0) text += "\n| severity | where | finding | fix |\n|---|---|---|---|\n";
   for (const text::Finding& finding : output.findings)
     text += Markdown("| {} | {}:{} | {} ({}) | {} |\n", text::name_of(finding.severity), finding.file,
                      finding.where.line, finding.message, finding.rule, finding.help);

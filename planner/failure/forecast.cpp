@@ -36,7 +36,7 @@ namespace {
 
 constexpr int kSeeds = 1000;
 constexpr int kFewestSeeds = 10;
-constexpr std::size_t kManyServices = 50;           // a stack with more gets a third of the runs
+constexpr std::size_t kManyServices = 50;           // a stack with more gets a quarter of the runs
 constexpr std::int64_t kStepsOfService = 60;        // to count the tasks of a service at each moment
 constexpr std::int64_t kSteps = 14'000'000;         // nodes and tasks visited; about a quarter of a second
 constexpr std::int64_t kStepsAtMost = 40 * kSteps;  // even if that leaves only two runs
@@ -209,7 +209,7 @@ std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile:
   ZoneTally tally(swarm, stack);
   SeedRuns runs(swarm, tally, simulation.quorum->kept, effort);
   const bool chance = runs.run_seed(1);
-  const int count = chance ? seeds_for(seeds, runs.steps * (stack.services.size() > kManyServices ? 3 : 1), effort) : 1;
+  const int count = chance ? seeds_for(seeds, runs.steps * (stack.services.size() > kManyServices ? 4 : 1), effort) : 1;
   for (int seed = 2; seed <= count; ++seed) runs.run_seed(static_cast<std::uint64_t>(seed));
   Forecast forecast = tally.forecast(count);
   forecast.rescheduled = simulation.quorum->kept;
@@ -239,9 +239,9 @@ std::string command_of(const ForceUpdate& update) { return text::shell_command(w
 std::vector<const ServiceForecast*> services_gone(const model::Cluster& cluster, const Forecast& forecast) {
   std::vector<const ServiceForecast*> gone;
   for (const ServiceForecast& service : forecast.services) {
+    if (service.replicas == 0 || std::min(service.after.running.min, service.after_staggered.running.min) > 0) continue;
     const auto spec = std::ranges::find(cluster.services, service.name, &model::Service::name);
-    if (service.replicas == 0 || (spec != cluster.services.end() && spec->job)) continue;
-    if (std::min(service.after.running.min, service.after_staggered.running.min) == 0) gone.push_back(&service);
+    if (spec == cluster.services.end() || !spec->job) gone.push_back(&service);
   }
   return gone;
 }

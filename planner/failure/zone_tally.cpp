@@ -59,41 +59,44 @@ ZoneTally::ZoneTally(const SwarmLayout& swarm, const stackfile::Stack& stack)
     for (Sums& sums : tally.phases) sums.zones.resize(swarm.zones.size());
 }
 
-std::vector<int> ZoneTally::in_zones(const placement::State& state, placement::ServiceIndex service,
-                                     const Nodes& dead) const {
-  std::vector<int> zones(swarm_.zones.size(), 0);
+void ZoneTally::add_to_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead,
+                             std::vector<int>& zones) const {
   state.services[service].on_node.for_each([&](placement::NodeIndex node, int tasks) {
     if (!dead[node]) zones[at(swarm_.layout.nodes[node].zone)] += tasks;
   });
+}
+
+std::vector<int> ZoneTally::in_zones(const placement::State& state, placement::ServiceIndex service,
+                                     const Nodes& dead) const {
+  std::vector<int> zones(swarm_.zones.size(), 0);
+  add_to_zones(state, service, dead, zones);
   return zones;
 }
 
-const std::vector<bool>& ZoneTally::usable_zones(const placement::State& state, placement::ServiceIndex service,
-                                                 UsableZones& known) const {
+const std::vector<int>& ZoneTally::usable_zones(const placement::State& state, placement::ServiceIndex service,
+                                                UsableZones& known) const {
   const placement::View& view = swarm_.layout.view_of(service);
   const auto [found, fresh] = known.try_emplace(&view);
   if (!fresh) return found->second;
-  found->second.assign(swarm_.zones.size(), false);
-  for (const placement::NodeIndex node : state.nodes.indices())
-    if (takes_tasks(state, view, node)) found->second[at(swarm_.layout.nodes[node].zone)] = true;
+  std::vector<bool> seen(swarm_.zones.size(), false);
+  for (const placement::NodeIndex node : state.nodes.indices()) {
+    const int zone = swarm_.layout.nodes[node].zone;
+    if (seen[at(zone)] || !takes_tasks(state, view, node)) continue;
+    seen[at(zone)] = true;
+    found->second.push_back(zone);
+  }
   return found->second;
 }
 
 /// Returns the difference between the fullest and the emptiest zone that one of these services may use.
 int ZoneTally::difference(const placement::State& state, const std::vector<placement::ServiceIndex>& parts,
                           const std::vector<int>& zones, UsableZones& known) const {
-  std::vector<bool> usable(zones.size(), false);
-  for (const placement::ServiceIndex part : parts) {
-    const std::vector<bool>& own = usable_zones(state, part, known);
-    for (std::size_t zone = 0; zone < zones.size(); ++zone)
-      if (own[zone]) usable[zone] = true;
-  }
   int least = -1, most = 0;
-  for (std::size_t zone = 0; zone < zones.size(); ++zone) {
-    if (!usable[zone]) continue;
-    least = least < 0 ? zones[zone] : std::min(least, zones[zone]);
-    most = std::max(most, zones[zone]);
-  }
+  for (const placement::ServiceIndex part : parts)
+    for (const int zone : usable_zones(state, part, known)) {
+      least = least < 0 ? zones[at(zone)] : std::min(least, zones[at(zone)]);
+      most = std::max(most, zones[at(zone)]);
+    }
   return least < 0 ? 0 : most - least;
 }
 
@@ -140,14 +143,12 @@ void ZoneTally::note_pending(ServiceTally& tally, const placement::State& state)
 void ZoneTally::note(Phase phase, const placement::State& state, std::span<const placement::NodeIndex> dead) {
   const Nodes is_dead = marked(state.nodes.size(), dead);
   UsableZones known;
+  std::vector<int> zones;
   for (ServiceTally& tally : services_) {
-    std::vector<int> zones(swarm_.zones.size(), 0);
-    for (const placement::ServiceIndex part : tally.parts) {
-      const std::vector<int> own = in_zones(state, part, is_dead);
-      for (std::size_t zone = 0; zone < zones.size(); ++zone) zones[zone] += own[zone];
-    }
+    zones.assign(swarm_.zones.size(), 0);
+    for (const placement::ServiceIndex part : tally.parts) add_to_zones(state, part, is_dead, zones);
     Sums& sums = tally.phases[static_cast<std::size_t>(phase)];
-    for (std::size_t zone = 0; zone < zones.size(); ++zone) sums.zones[zone].add(zones[zone]);
+    for (auto sum = sums.zones.begin(); const int tasks : zones) (sum++)->add(tasks);
     sums.running.add(std::accumulate(zones.begin(), zones.end(), 0));
     if (!tally.global && difference(state, tally.parts, zones, known) > 1) ++sums.uneven;
     if (phase == Phase::after || phase == Phase::after_staggered) note_pending(tally, state);

@@ -70,12 +70,14 @@ class ZoneTally {
 
   using Nodes = IndexedVector<placement::NodeIndex, bool>;
 
+  void add_to_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead,
+                    std::vector<int>& zones) const;
   std::vector<int> in_zones(const placement::State& state, placement::ServiceIndex service, const Nodes& dead) const;
   /// At one moment, by view: the zones with a node on which its services may run.
-  using UsableZones = std::map<const placement::View*, std::vector<bool>>;
+  using UsableZones = std::map<const placement::View*, std::vector<int>>;
 
-  const std::vector<bool>& usable_zones(const placement::State& state, placement::ServiceIndex service,
-                                        UsableZones& known) const;
+  const std::vector<int>& usable_zones(const placement::State& state, placement::ServiceIndex service,
+                                       UsableZones& known) const;
   int difference(const placement::State& state, const std::vector<placement::ServiceIndex>& parts,
                  const std::vector<int>& zones, UsableZones& known) const;
   /// At one moment, by view: the branches of its spread with a node on which its services may run.

@@ -41,6 +41,7 @@ Neighbours neighbours_of(const Graph& graph, std::span<const double> weights) {
   for (std::size_t i = 0; i < weights.size();
        ++i) {  // moves each `first` from the end of its neighbours to their start
     const auto [a, b] = graph.edges[i];
+    assert(weights[i] >= 0);
     result.all[--result.first[at(a)]] = {b, weights[i]};
     result.all[--result.first[at(b)]] = {a, weights[i]};
   }
@@ -59,10 +60,10 @@ std::vector<double> distances_from(const Neighbours& neighbours, int from, const
     const auto [distance, vertex] = open.top();
     open.pop();
     if (distance > distances[at(vertex)]) continue;
-    for (std::size_t i = neighbours.first[at(vertex)]; i < neighbours.first[at(vertex) + 1]; ++i) {
-      const auto [next, length] = neighbours.all[i];
-      assert(length >= 0);
-      if (is_closed(next) || distance + length >= distances[at(next)]) continue;
+    const std::size_t first = neighbours.first[at(vertex)], end = neighbours.first[at(vertex) + 1];
+    const double* const known = distances.data();
+    for (const auto [next, length] : std::span(neighbours.all).subspan(first, end - first)) {
+      if (distance + length >= known[next] || is_closed(next)) continue;
       distances[at(next)] = distance + length;
       open.emplace(distances[at(next)], next);
     }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "planner/text/nearest.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::layout {
 namespace {
@@ -59,6 +60,7 @@ std::string expected(const Field& field) {
 }
 
 void decode_one(Decoder& decoder, const Field& field, const Item& item, void* object, const Path& path) {
+  decoder.count_record(item.where);
   if (has_shorthand(field, *item.value)) return decode_shorthand(decoder, field, item, object, path);
   const toml::table* table = item.value->as_table();
   if (!table) {
@@ -96,6 +98,37 @@ void decode_map(Decoder& decoder, const Field& field, const Item& item, void* ob
 }
 
 }  // namespace
+
+void Decoder::error(std::string_view rule, text::SourceRange where, std::string message, std::string help) {
+  error_bytes += message.size() + help.size();
+  if (findings.size() >= text::kMostSpecErrors || error_bytes > text::kMostCopiedBytes)
+    refuse(where, fmt::format("the spec has more than {} errors: the rest is not read", findings.size()),
+           "mend these first");
+  findings.push_back({std::string(rule), text::Severity::error, std::move(message), file, where, {}, std::move(help)});
+}
+
+void Decoder::refuse(text::SourceRange where, std::string message, std::string help) {
+  findings.push_back({"too-large", text::Severity::error, std::move(message), file, where, {}, std::move(help)});
+  throw TooLarge{};
+}
+
+void Decoder::count_record(text::SourceRange where) {
+  if (++records > text::kMostRecords)
+    refuse(where,
+           fmt::format("the spec has more than {} places, pools, named nodes, links and parts of services: that many "
+                       "are not planned",
+                       text::kMostRecords),
+           "write counts (workers = 1000) instead of single nodes");
+}
+
+void Decoder::count_copy(text::SourceRange where, std::size_t bytes) {
+  copied_bytes += bytes;
+  if (copied_bytes > text::kMostCopiedBytes)
+    refuse(where,
+           fmt::format("the labels, defaults and names of the spec take more than {} MB, counted wherever they apply",
+                       text::kMostCopiedBytes / 1'000'000),
+           "write counts (workers = 1000) instead of single nodes, and fewer or shorter labels");
+}
 
 text::SourceRange range_of(const toml::node& node) { return region_range(node.source()); }
 

@@ -1,5 +1,6 @@
 #pragma once
-// Reads TOML tables into structures, as their fields declare. Every mistake becomes a finding; nothing throws.
+// Reads TOML tables into structures, as their fields declare. Every mistake becomes a finding; only a spec that is too
+// large ends the reading.
 #include <toml++/toml.h>
 
 #include <set>
@@ -14,16 +15,25 @@
 
 namespace planner::layout {
 
+/// Thrown by Decoder::refuse. read_spec and read_cluster catch it, and return the findings.
+struct TooLarge {};
+
 struct Decoder {
   std::string file;
   std::vector<text::Finding> findings;
   bool complete = true;                 // false: the text was truncated, so do not report missing keys
   std::set<text::SourceRange> damaged;  // tables with a rejected value: do not report missing keys there
+  std::size_t records = 0, copied_bytes = 0, error_bytes = 0;  // so far
 
-  void error(std::string_view rule, text::SourceRange where, std::string message, std::string help = {}) {
-    findings.push_back(
-        {std::string(rule), text::Severity::error, std::move(message), file, where, {}, std::move(help)});
-  }
+  void error(std::string_view rule, text::SourceRange where, std::string message, std::string help = {});
+
+  /// Reports too-large and ends the reading.
+  [[noreturn]] void refuse(text::SourceRange where, std::string message, std::string help);
+
+  /// Call these before the memory is taken; they refuse what exceeds a limit. A copy is of something that the spec
+  /// writes once, such as a default.
+  void count_record(text::SourceRange where);
+  void count_copy(text::SourceRange where, std::size_t bytes);
 };
 
 /// A key of a table with its position; keys are in order of position.

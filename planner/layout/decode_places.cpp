@@ -145,6 +145,7 @@ bool yields_attribute(const toml::table& table) {
 }
 
 PlaceSpec decode_place(Decoder& decoder, const Item& item, const Path& path) {
+  decoder.count_record(item.where);
   check_name(decoder, item, path);
   PlaceSpec place;
   place.name = item.key;

@@ -230,6 +230,7 @@ bool read_number_table(const Reader& reader, const toml::node& node, NumberTable
         good = false;
         continue;
       }
+      reader.decoder.count_copy(cell.where, row.key.size());
       NumberCell entry{{std::string(row.key), row.where}, {std::string(cell.key), cell.where}, {}};
       entry.value.where = range_of(*cell.value);
       good = read_number({reader.decoder, reader.field, cell_path}, *cell.value, entry.value.value) && good;

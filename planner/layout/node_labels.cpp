@@ -28,7 +28,7 @@ bool takes_workers_tasks(const model::Pool& pool) {
   return is_populated(pool) && pool.role == model::Role::worker && pool.availability == model::Availability::active;
 }
 
-/// Where the nearest workers stand that take tasks: in the place itself, else in the innermost one around it that has
+/// Where the nearest workers are that take tasks: in the place itself, else in the innermost one around it that has
 /// some. None where the Swarm has none.
 std::optional<model::PlaceIndex> nearest_workers(const model::Topology& topology, model::PlaceIndex place) {
   const auto first_of = [&](IndexRange<model::PoolIndex> pools) -> std::optional<model::PlaceIndex> {

@@ -43,6 +43,14 @@ void resolve_cluster(Resolver& resolver, std::string_view file) {
   cluster.engines = engines_of(cluster.topology, stated ? stated->value : "", stated ? stated->where : cluster.where);
 }
 
+void resolve_within_limits(Resolver& resolver, std::string_view file) {
+  try {
+    resolve_cluster(resolver, file);
+  } catch (const TooLarge&) {
+    resolver.cluster = {};  // it is unfinished; the decoder has the finding
+  }
+}
+
 void sort_by_position(std::vector<text::Finding>& findings) {
   std::stable_sort(findings.begin(), findings.end(),
                    [](const text::Finding& a, const text::Finding& b) { return a.where < b.where; });
@@ -58,7 +66,7 @@ Reading read_cluster(std::string_view text, std::string_view file) {
     decoder.error("invalid-place", {}, "the spec holds no place, so there is nothing to plan",
                   "for example: [fra.a] managers = 1, workers = 3 on one line, or run swarmplan init");
   else if (reading.complete)
-    resolve_cluster(resolver, file);
+    resolve_within_limits(resolver, file);
   resolver.cluster.allowances = text::read_allowances(reading.comments);
   sort_by_position(decoder.findings);
   if (!decoder.findings.empty()) return {std::nullopt, std::move(decoder.findings)};

@@ -7,6 +7,7 @@
 #include "planner/layout/decode_places.hpp"
 #include "planner/layout/records.hpp"
 #include "planner/text/nearest.hpp"
+#include "planner/text/size_limits.hpp"
 #include "planner/toml_text/read_toml.hpp"
 
 namespace planner::layout {
@@ -45,36 +46,53 @@ std::size_t tables_in(const toml::table& table) {
   return count;
 }
 
-template <class Fits>
-bool fits_domains(const toml::table& section, text::SourceRange where, const Fits& fits) {
-  std::size_t kinds = 0;
+void check_size(Decoder& decoder, const Item& item, std::size_t size, std::size_t most, std::string_view what,
+                std::string_view cure) {
+  if (size > most)
+    decoder.refuse(item.where, fmt::format("the spec has {} {}, at most {} are planned", size, what, most),
+                   std::string(cure));
+}
+
+void check_domain_sizes(Decoder& decoder, const Item& item) {
+  constexpr std::string_view kCure = "declare only the domains whose loss matters";
+  const toml::table& section = *item.value->as_table();
+  std::size_t kinds = 0, of_kinds = 0;
   for (const auto& [name, value] : section) {
     const toml::table* domains = value.as_table();
     if (domains == nullptr) continue;
     ++kinds;
-    if (!fits(where, domains->size(), kMostDomains, "domains of one kind")) return false;
+    of_kinds += domains->size();
+    check_size(decoder, item, domains->size(), text::kMostDomains, "domains of one kind", kCure);
   }
-  return fits(where, kinds, kMostKinds, "kinds of domains") &&
-         fits(where, section.size() - kinds, kMostDomains, "domains without a kind");
+  const std::size_t plain = section.size() - kinds;
+  check_size(decoder, item, kinds, text::kMostKinds, "kinds of domains", kCure);
+  check_size(decoder, item, plain, text::kMostDomains, "domains without a kind", kCure);
+  check_size(decoder, item, plain + of_kinds, text::kMostDomainsInAll, "domains", kCure);
 }
 
 /// Refuses what is too large before it is decoded, which takes many times the memory.
-bool check_sizes(Decoder& decoder, const toml::table& spec) {
-  const auto fits = [&](text::SourceRange where, std::size_t size, std::size_t most, std::string_view what) {
-    if (size <= most) return true;
-    decoder.error("too-large", where, fmt::format("the spec has {} {}, at most {} are planned", size, what, most));
-    return false;
-  };
+void check_sizes(Decoder& decoder, const toml::table& spec) {
   std::size_t tables = 0;
   for (const Item& item : items_of(spec)) {
     const toml::table* table = item.value->as_table();
     if (table == nullptr) continue;
     if (find_section(item.key) == nullptr) tables += tables_in(*table);
-    if (!fits(item.where, tables, kMostTables, "places and pools")) return false;
-    if (item.key == "services" && !fits(item.where, table->size(), kMostServices, "services")) return false;
-    if (item.key == "domains" && !fits_domains(*table, item.where, fits)) return false;
+    check_size(decoder, item, tables, text::kMostTables, "places and pools", "describe fewer and larger places");
+    if (item.key == "services")
+      check_size(decoder, item, table->size(), text::kMostServices, "services", "split the stack");
+    if (item.key == "domains") check_domain_sizes(decoder, item);
   }
-  return true;
+}
+
+void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
+  for (const Item& item : items_of(table)) {
+    const Path path{nullptr, item.key};
+    if (const Field* field = find_section(item.key))
+      decode_field(decoder, *field, item, &spec, path);
+    else
+      decode_top(decoder, item, spec);
+  }
+  check_case(decoder, spec.places, {});
 }
 
 }  // namespace
@@ -85,19 +103,12 @@ SpecReading read_spec(std::string_view text, std::string_view file) {
   reading.complete = toml.complete;
   reading.comments = std::move(toml.comments);
   Decoder decoder{std::string(file), std::move(toml.findings), toml.complete, {}};
-  if (!check_sizes(decoder, toml.table)) {
+  try {
+    check_sizes(decoder, toml.table);
+    decode_spec(decoder, toml.table, reading.spec);
+  } catch (const TooLarge&) {
     reading.complete = false;
-    reading.findings = std::move(decoder.findings);
-    return reading;
   }
-  for (const Item& item : items_of(toml.table)) {
-    const Path path{nullptr, item.key};
-    if (const Field* field = find_section(item.key))
-      decode_field(decoder, *field, item, &reading.spec, path);
-    else
-      decode_top(decoder, item, reading.spec);
-  }
-  check_case(decoder, reading.spec.places, {});
   reading.findings = std::move(decoder.findings);
   reading.damaged = std::move(decoder.damaged);
   return reading;

@@ -163,7 +163,7 @@ const Field kNetworkFields[] = {
         {.fallback = "5s", .min = 1, .max = 3600}),
     field<&NetworkSpec::heartbeat_rtts>("heartbeat_rtts", Shape::number,
                                         "Warn when fewer of the longest round trips than this fit into a dispatcher "
-                                        "heartbeat. This is swarmplan's threshold; Docker states none.",
+                                        "heartbeat. Real engines needed 5; the default leaves a margin.",
                                         {.fallback = "10", .min = 1, .max = 1e6}),
 };
 const Record kNetworkRecord{"network", "Options of `docker swarm init`, tunnels and firewall.", kNetworkFields};

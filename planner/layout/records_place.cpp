@@ -6,6 +6,7 @@
 #include "planner/layout/records.hpp"
 #include "planner/layout/records_parts.hpp"
 #include "planner/layout/spec.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::layout {
 namespace {
@@ -54,11 +55,11 @@ const Field kDefaultFields[] = {kPattern, kCpus,   kMemory,       kArch,   kOs, 
 
 const Field kPoolFields[] = {
     field<&PoolSpec::count>("count", Shape::integer, "Number of nodes.",
-                            {.fallback = "required unless min is set", .min = 0, .max = kMostNodes}),
+                            {.fallback = "required unless min is set", .min = 0, .max = text::kMostNodes}),
     field<&PoolSpec::min>("min", Shape::integer, "Lower limit of a pool that an autoscaler resizes.",
-                          {.min = 0, .max = kMostNodes}),
+                          {.min = 0, .max = text::kMostNodes}),
     field<&PoolSpec::max>("max", Shape::integer, "Upper limit of a pool that an autoscaler resizes.",
-                          {.min = 0, .max = kMostNodes}),
+                          {.min = 0, .max = text::kMostNodes}),
     field<&PoolSpec::match>("match", Shape::text,
                             "Selects the nodes of an autoscaled pool: a network of node addresses, or "
                             "engine.labels.KEY=VALUE.",

@@ -54,6 +54,8 @@ struct Resolver {
   std::map<std::string, WrongName, std::less<>> wrong_names = {};
   int failed_references = 0;
   std::vector<Located<std::string>> labels_like_levels = {};  // ordinary labels, unless the layout has that level
+  int managers = 0;
+  std::size_t members = 0;  // of all declared domains
 };
 
 /// Attributes that a place inherits from those around it.

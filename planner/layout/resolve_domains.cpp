@@ -6,6 +6,8 @@
 #include "planner/layout/place_names.hpp"
 #include "planner/layout/resolve.hpp"
 #include "planner/text/nearest.hpp"
+#include "planner/text/size_limits.hpp"
+#include "planner/text/wording.hpp"
 
 namespace planner::layout {
 namespace {
@@ -44,6 +46,7 @@ std::vector<Declared> collect(Resolver& resolver) {
                                          entry.key.value));
     for (const TextListEntry& inner : entry.entries) {
       check_name(resolver, inner.key);
+      resolver.decoder.count_copy(inner.key.where, 2 * entry.key.value.size());
       declared.push_back(
           {{entry.key.value + "." + inner.key.value, entry.key.value, {}, {}, {}, inner.key.where}, &inner.items});
     }
@@ -54,27 +57,39 @@ std::vector<Declared> collect(Resolver& resolver) {
   return declared;
 }
 
-void add_pool(model::FailureDomain& domain, const model::Topology& topology, model::PoolIndex index) {
-  const model::Pool& pool = topology.pools[index];
+/// Call it before the members are added.
+void count_members(Resolver& resolver, const model::FailureDomain& domain, std::size_t members) {
+  resolver.members += members;
+  if (resolver.members > text::kMostMembers)
+    resolver.decoder.refuse(domain.where,
+                            fmt::format("with {} the domains have more than {} members: that many are not planned",
+                                        text::shortened(domain.id), text::kMostMembers),
+                            "a node counts in each domain that holds it: declare fewer or smaller domains");
+}
+
+void add_pool(Resolver& resolver, model::FailureDomain& domain, model::PoolIndex index) {
+  const model::Pool& pool = resolver.cluster.topology.pools[index];
+  count_members(resolver, domain, pool.scaling ? 1 : static_cast<std::size_t>(pool.node_count));
   if (pool.scaling) domain.pools.push_back(index);
   for (const model::NodeIndex node : model::nodes_of(pool)) domain.nodes.push_back(node);
 }
 
-void add_place(model::FailureDomain& domain, const model::Topology& topology, model::PlaceIndex index,
+void add_place(Resolver& resolver, model::FailureDomain& domain, model::PlaceIndex index,
                std::optional<model::Role> role) {
+  const model::Topology& topology = resolver.cluster.topology;
   const model::Place& place = topology.places[index];
+  count_members(resolver, domain, 1);
   if (!role) domain.whole_places.push_back(index);
   for (const model::PoolIndex pool : model::pools_of(place))
-    if (!role || topology.pools[pool].role == *role) add_pool(domain, topology, pool);
+    if (!role || topology.pools[pool].role == *role) add_pool(resolver, domain, pool);
 }
 
 void add_members(Resolver& resolver, Declared& declared) {
-  const model::Topology& topology = resolver.cluster.topology;
   const std::string what = "domains." + declared.domain.id;
   for (const Located<std::string>& member : *declared.members) {
     const std::optional<Reference> reference = find_reference(resolver, member, what);
     if (!reference) continue;
-    if (reference->place) add_place(declared.domain, topology, *reference->place, reference->role);
+    if (reference->place) add_place(resolver, declared.domain, *reference->place, reference->role);
     if (reference->node) declared.domain.nodes.push_back(*reference->node);
     if (reference->domain) declared.inner.emplace_back(at(reference->domain->value()), member.where);
   }
@@ -89,7 +104,6 @@ std::string declared_hint(const Resolver& resolver, std::string_view name) {
 }
 
 void add_memberships(Resolver& resolver, std::vector<Declared>& declared) {
-  const model::Topology& topology = resolver.cluster.topology;
   for (const Membership& membership : resolver.memberships) {
     const std::string& name = membership.domain.value;
     auto found = resolver.domains.find(name);
@@ -100,8 +114,8 @@ void add_memberships(Resolver& resolver, std::vector<Declared>& declared) {
       continue;
     }
     model::FailureDomain& domain = declared[at(found->second.value())].domain;
-    if (membership.place) add_place(domain, topology, *membership.place, std::nullopt);
-    if (membership.pool) add_pool(domain, topology, *membership.pool);
+    if (membership.place) add_place(resolver, domain, *membership.place, std::nullopt);
+    if (membership.pool) add_pool(resolver, domain, *membership.pool);
   }
 }
 
@@ -127,9 +141,11 @@ void unite(Resolver& resolver, std::vector<Declared>& declared, std::size_t root
     if (next == here.inner.size()) {
       for (const auto& [inner, where] : here.inner) {
         if (declared[inner].state != Declared::State::done) continue;
-        append(here.domain.nodes, declared[inner].domain.nodes);
-        append(here.domain.pools, declared[inner].domain.pools);
-        append(here.domain.whole_places, declared[inner].domain.whole_places);
+        const model::FailureDomain& part = declared[inner].domain;
+        count_members(resolver, here.domain, part.nodes.size() + part.pools.size() + part.whole_places.size());
+        append(here.domain.nodes, part.nodes);
+        append(here.domain.pools, part.pools);
+        append(here.domain.whole_places, part.whole_places);
       }
       make_set(here.domain.nodes);
       make_set(here.domain.pools);

@@ -8,11 +8,10 @@
 #include <numeric>
 
 #include "planner/layout/resolve.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::layout {
 namespace {
-
-constexpr std::size_t kMostLinks = 100'000;
 
 bool check_form(Resolver& resolver, const LinkSpec& link) {
   Decoder& decoder = resolver.decoder;
@@ -103,9 +102,11 @@ void Pairs::add(const End& from, const End& to, const model::Link& model, bool o
   if (fresh) {
     links.push_back(link);
     joined += regions_of(topology, link.from).size() * regions_of(topology, link.to).size();
-    full = joined > kMostLinks;
+    full = joined > text::kMostLinks;
     if (full)
-      resolver.decoder.error("too-large", model.where, fmt::format("links: more than {} pairs of regions", kMostLinks));
+      resolver.decoder.error("too-large", model.where,
+                             fmt::format("links: more than {} pairs of regions", text::kMostLinks),
+                             "link fewer places, or leave the links out");
     return;
   }
   const Known& before = found->second;

@@ -85,6 +85,7 @@ model::Place make_place(const PlaceSpec& spec, const std::string& id, model::Lev
 void add(Resolver& resolver, const PlaceSpec& spec, const std::string& id, model::Level level,
          std::optional<model::PlaceIndex> parent, const Inherited& outer) {
   model::Topology& topology = resolver.cluster.topology;
+  resolver.decoder.count_copy(spec.where, id.size());
   const Inherited inherited = hand_down(spec, outer);
   check_edge(resolver, spec, id, level);
   check_labels(resolver, spec.labels);

@@ -9,6 +9,7 @@
 #include "planner/layout/host_pattern.hpp"
 #include "planner/layout/place_names.hpp"
 #include "planner/layout/resolve.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::layout {
 namespace {
@@ -60,6 +61,16 @@ void copy_sizes(model::Pool& pool, const PoolSpec& spec, const PoolSpec* default
   std::sort(pool.generic.begin(), pool.generic.end());
 }
 
+/// An entry of a list or map, besides its texts.
+constexpr std::size_t kBytesOfEntry = 64;
+
+std::size_t bytes_of(const model::Pool& pool) {
+  std::size_t bytes = pool.arch.size() + pool.engine.size();
+  for (const auto& [key, value] : pool.labels) bytes += kBytesOfEntry + key.size() + value.size();
+  for (const auto& [kind, amount] : pool.generic) bytes += kBytesOfEntry + kind.size();
+  return bytes;
+}
+
 model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceIndex place, model::Role role,
                       const Inherited& inherited) {
   const PoolSpec* defaults = defaults_of(resolver.spec, role);
@@ -87,6 +98,7 @@ model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceInde
         "conflicting-keys", spec.weight->where,
         fmt::format("weight is the share of clients that DNS sends to a load balancer, and this is a {}",
                     model::name_of(role)));
+  resolver.decoder.count_copy(spec.where, bytes_of(pool));
   pool.first_node = resolver.cluster.topology.nodes.next();
   return pool;
 }
@@ -95,7 +107,10 @@ void join_domains(Resolver& resolver, const PoolSpec& spec, model::Role role) {
   const PoolSpec* defaults = defaults_of(resolver.spec, role);
   const auto pool = resolver.cluster.topology.pools.next();
   const Texts& domains = spec.domains.empty() && defaults ? defaults->domains : spec.domains;
-  for (const Located<std::string>& domain : domains) resolver.memberships.push_back({domain, {}, pool});
+  for (const Located<std::string>& domain : domains) {
+    resolver.decoder.count_copy(spec.where, kBytesOfEntry + domain.value.size());
+    resolver.memberships.push_back({domain, {}, pool});
+  }
 }
 
 const std::string& id_of(const Resolver& resolver, model::PlaceIndex place) {
@@ -146,11 +161,14 @@ std::string pattern_of(const Resolver& resolver, const PoolSpec& spec, model::Pl
 void name_nodes(Resolver& resolver, const PoolSpec& spec, const model::Pool& pool, model::PoolIndex index) {
   model::Topology& topology = resolver.cluster.topology;
   const std::string written = pattern_of(resolver, spec, pool.place, pool.role);
+  const auto fields = static_cast<std::size_t>(std::ranges::count(written, '{'));
+  resolver.decoder.count_copy(pool.where, written.size() + fields * id_of(resolver, pool.place).size());
   const HostPattern pattern = expand_pattern(topology, resolver.cluster.name, written, pool.place, pool.role);
   int& next = resolver.next_index[{pool.place, pool.role, written}];
   bool reported = false;
   for (std::size_t i = 0; i < static_cast<std::size_t>(pool.count); ++i) {
     model::Node node{host_name(pattern, ++next), index, "", ""};
+    resolver.decoder.count_copy(pool.where, node.id.size());
     node.address = address_at(spec.address, i);
     node.public_address = address_at(spec.public_address, i);
     if (node.id.size() > 63 && !reported) {
@@ -164,20 +182,19 @@ void name_nodes(Resolver& resolver, const PoolSpec& spec, const model::Pool& poo
   }
 }
 
-bool room_for(Resolver& resolver, const model::Pool& pool) {
-  if (pool.role == model::Role::manager && pool.count > kMostManagers) {
-    resolver.decoder.error("too-large", pool.where,
-                           fmt::format("{} has {} managers, at most {} are planned; a Swarm works best with 3 to 7",
-                                       id_of(resolver, pool.place), pool.count, kMostManagers));
-    return false;
-  }
-  const bool fitted = resolver.nodes <= kMostNodes;
+void count_nodes(Resolver& resolver, const model::Pool& pool) {
+  if (pool.role == model::Role::manager) resolver.managers += pool.count;
+  if (resolver.managers > text::kMostManagers)
+    resolver.decoder.refuse(pool.where,
+                            fmt::format("{}{} has {} managers, at most {} are planned",
+                                        resolver.managers > pool.count ? "the spec up to " : "",
+                                        id_of(resolver, pool.place), resolver.managers, text::kMostManagers),
+                            "a Swarm works best with 3 to 7");
   resolver.nodes += pool.count;
-  if (resolver.nodes <= kMostNodes) return true;
-  if (fitted)
-    resolver.decoder.error("too-large", pool.where,
-                           fmt::format("the spec has more than {} nodes: that many are not planned", kMostNodes));
-  return false;
+  if (resolver.nodes > text::kMostNodes)
+    resolver.decoder.refuse(pool.where,
+                            fmt::format("the spec has more than {} nodes: that many are not planned", text::kMostNodes),
+                            "check the numbers of nodes");
 }
 
 void check_addresses(Resolver& resolver, const PoolSpec& spec, const model::Pool& pool) {
@@ -211,7 +228,7 @@ void add_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceIndex place,
     return;
   }
   pool.count = static_cast<int>(spec.count ? spec.count->value : spec.min->value);
-  if (!room_for(resolver, pool)) return;
+  count_nodes(resolver, pool);
   if (pool.count == 0 && !scales) return;
   check_edge(resolver, pool, inherited);
   join_domains(resolver, spec, role);
@@ -242,7 +259,7 @@ void add_machine(Resolver& resolver, const PoolSpec& spec, model::PlaceIndex pla
                                                     : model::Role::service;
   model::Pool pool = make_pool(resolver, spec, place, role, inherited);
   pool.count = pool.node_count = 1;
-  if (!room_for(resolver, pool)) return;
+  count_nodes(resolver, pool);
   check_edge(resolver, pool, inherited);
   check_addresses(resolver, spec, pool);
   join_domains(resolver, spec, role);

@@ -9,6 +9,7 @@
 #include "planner/layout/resolve.hpp"
 #include "planner/layout/service_parts.hpp"
 #include "planner/text/ascii.hpp"
+#include "planner/text/size_limits.hpp"
 
 namespace planner::layout {
 namespace {
@@ -137,8 +138,13 @@ void resolve_services(Resolver& resolver) {
   for (const ServiceSpec& spec : resolver.spec.services)
     resolver.cluster.services.push_back(make_service(resolver, spec));
   if (!resolver.spec.stack) return;
-  for (const Located<std::string>& file : resolver.spec.stack->compose)
-    resolver.cluster.compose.push_back({file.value, file.where});
+  const Texts& files = resolver.spec.stack->compose;
+  if (files.size() > text::kMostComposeFiles)
+    resolver.decoder.refuse(
+        files[text::kMostComposeFiles].where,
+        fmt::format("the spec names {} compose files, at most {} are read", files.size(), text::kMostComposeFiles),
+        "merge them with docker compose config");
+  for (const Located<std::string>& file : files) resolver.cluster.compose.push_back({file.value, file.where});
 }
 
 namespace {

@@ -8,14 +8,6 @@
 
 namespace planner::layout {
 
-// More than any Swarm has. Within these limits no command needs over 512 MB.
-constexpr int kMostNodes = 300'000;
-constexpr int kMostManagers = 10'000;
-constexpr std::size_t kMostServices = 10'000;
-constexpr std::size_t kMostKinds = 100;       // of declared domains
-constexpr std::size_t kMostDomains = 10'000;  // declared, of one kind
-constexpr std::size_t kMostTables = 100'000;  // of places and their pools
-
 struct ClusterSpec {
   text::SourceRange where;
   Text name, topology, hostname, engine;

@@ -11,13 +11,24 @@
 #include <algorithm>
 #include <cassert>
 #include <cstddef>
+#include <numeric>
 
 #include "planner/text/index.hpp"
 
 namespace planner::links {
 namespace {
 
-bool is_down(const std::vector<bool>& down, int index) { return !down.empty() && down[at(index)]; }
+constexpr int kForestsFirst = 4;
+
+inline bool is_down(const std::vector<bool>& down, int index) { return !down.empty() && down[at(index)]; }
+
+inline int root_of(int* above, int site) {
+  while (above[site] != site) {
+    above[site] = above[above[site]];
+    site = above[site];
+  }
+  return site;
+}
 
 }  // namespace
 
@@ -29,46 +40,44 @@ Sides::Sides(const Routing& routing)
       managers_(at(routing.sites)) {
   for (std::size_t link = 0; link < routing.links.size(); ++link)
     for (const Join& join : routing.links[link].joins) edges_.push_back({join, static_cast<int>(link)});
-}
-
-int Sides::root_of(int site) {
-  while (above_[at(site)] != site) {
-    above_[at(site)] = above_[at(above_[at(site)])];
-    site = above_[at(site)];
+  // Specs list links place by place. Spanning forests first: `find` then ends early, whatever few places are lost.
+  auto rest = edges_.begin();
+  for (int forest = 0; forest < kForestsFirst; ++forest) {
+    std::iota(above_.begin(), above_.end(), 0);
+    for (auto edge = rest; edge != edges_.end(); ++edge) {
+      const int from = root_of(above_.data(), edge->join.from), to = root_of(above_.data(), edge->join.to);
+      if (from == to) continue;
+      above_[at(from)] = to;
+      std::iter_swap(edge, rest++);
+    }
   }
-  return site;
-}
-
-bool Sides::unite(int a, int b) {
-  a = root_of(a);
-  b = root_of(b);
-  if (a == b) return false;
-  above_[at(std::max(a, b))] = std::min(a, b);
-  return true;
 }
 
 const std::vector<int>& Sides::find(const RoutingLoss& loss) {
   assert(loss.parts.empty() || loss.parts.size() == site_of_part_.size());
   std::ranges::fill(above_, -1);
   forest_.clear();
-  for (std::size_t part = 0; part < site_of_part_.size(); ++part)
-    if (!is_down(loss.parts, static_cast<int>(part))) above_[at(site_of_part_[part])] = site_of_part_[part];
-  auto apart = above_.size() - static_cast<std::size_t>(std::ranges::count(above_, -1));
+  int* const above = above_.data();  // searches spend their time here
+  std::size_t apart = 0;
+  for (int part = 0; const int site : site_of_part_) {
+    if (is_down(loss.parts, part++) || above[site] >= 0) continue;
+    above[site] = site;
+    ++apart;
+  }
   for (const auto& [join, link] : edges_) {
     if (apart <= 1) break;  // mostly after a few links
-    if (is_down(loss.links, link) || above_[at(join.from)] < 0 || above_[at(join.to)] < 0) continue;
+    if (above[join.from] < 0 || above[join.to] < 0) continue;
+    const int from = root_of(above, join.from), to = root_of(above, join.to);
+    if (from == to || is_down(loss.links, link)) continue;
     if (join.from_part >= 0 && is_down(loss.parts, join.from_part)) continue;
     if (join.to_part >= 0 && is_down(loss.parts, join.to_part)) continue;
-    if (!unite(join.from, join.to)) continue;
+    above[std::max(from, to)] = std::min(from, to);
     forest_.push_back(join);
     --apart;
   }
-  int count = 0;
-  for (int site = 0; site < static_cast<int>(side_.size()); ++site) {
-    const bool up = above_[at(site)] >= 0;
-    const int root = up ? root_of(site) : -1;
-    side_[at(site)] = !up ? -1 : root == site ? count++ : side_[at(root)];
-  }
+  int* const side = side_.data();
+  for (int site = 0, count = 0; site < static_cast<int>(side_.size()); ++site)
+    side[site] = above[site] < 0 ? -1 : above[site] == site ? count++ : side[above[site]];
   return side_;
 }
 

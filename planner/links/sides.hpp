@@ -36,9 +36,6 @@ class Sides {
     int link = 0;
   };
 
-  int root_of(int site);
-  bool unite(int a, int b);  // false: they were on one side already
-
   std::vector<int> site_of_part_;
   std::vector<int> part_of_manager_;
   std::vector<Edge> edges_;

@@ -9,6 +9,8 @@
 #include <limits>
 #include <nlohmann/json.hpp>
 
+#include "planner/text/size_limits.hpp"
+
 namespace planner::live {
 namespace {
 
@@ -59,6 +61,7 @@ struct Events {
   std::vector<JsonValue> open{};  // the lists and objects around the current value, outermost first
   std::size_t value_at = 0;       // offset of the current top-level value
   std::optional<JsonError> error{};
+  std::size_t values = 0;  // since the last one that was given to `take`
 
   std::size_t offset() const { return static_cast<std::size_t>(read - text.data()); }
   Span string_span() const {
@@ -67,12 +70,21 @@ struct Events {
   }
 
   bool add(JsonValue value) {
-    if (open.empty() || (open.size() == 1 && open[0].kind == JsonValue::Kind::list))
+    if (++values > text::kMostJsonValues) {
+      error = JsonError{
+          offset() - 1,
+          fmt::format("one object of this JSON has more than {} values: that many are not read", text::kMostJsonValues),
+          true};
+      return false;
+    }
+    if (open.empty() || (open.size() == 1 && open[0].kind == JsonValue::Kind::list)) {
+      values = 0;
       take(std::move(value));
-    else if (open.back().kind == JsonValue::Kind::list)
+    } else if (open.back().kind == JsonValue::Kind::list) {
       open.back().items.push_back(std::move(value));
-    else
+    } else {
       open.back().members.back().value = std::move(value);
+    }
     return true;
   }
   bool start(JsonValue::Kind kind) {

@@ -1,5 +1,5 @@
 #pragma once
-// JSON as values with positions. A dump is read one object at a time, so that its size does not matter.
+// JSON as values with positions. A dump is read one object at a time, so that only the size of each matters.
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -48,6 +48,7 @@ struct JsonValue {
 struct JsonError {
   std::size_t at = 0;  // offset
   std::string message;
+  bool too_large = false;  // else it is no JSON
 };
 
 /// The texts of a list, or of the member `key` of each item.

@@ -8,6 +8,7 @@
 #include "planner/docker/node_match.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/live/certificate.hpp"
+#include "planner/live/dump_size.hpp"
 #include "planner/live/json_values.hpp"
 #include "planner/live/moment.hpp"
 #include "planner/live/read_settings.hpp"
@@ -249,10 +250,22 @@ DumpReading read_dump(std::string_view json, std::string_view file) {
   Dump dump;
   dump.file = file;
   std::string_view other;
+  DumpSize size;
+  std::string too_large;
   const std::optional<JsonError> error = read_json(json, [&](JsonValue&& value) {
     if (other.empty() && kind_of(value) == Kind::other) other = name_of_other(value);
-    if (other.empty()) read_value(value, index, dump);
+    if (!other.empty() || !too_large.empty()) return;
+    const Kind kind = kind_of(value);
+    size.add({.objects = 1,
+              .nodes = kind == Kind::node ? 1U : 0U,
+              .services = kind == Kind::service ? 1U : 0U,
+              .entries = kind == Kind::task ? 0 : entries_in(value)});
+    too_large = why_too_large(size);
+    if (too_large.empty()) read_value(value, index, dump);
   });
+  if (error && error->too_large) return refused("too-large", file, text::range_at(index, error->at, 1), error->message);
+  if (!too_large.empty())
+    return refused("too-large", file, {}, too_large, "leave out the tasks, or some of the services");
   if (error)
     return refused("invalid-syntax", file, text::range_at(index, error->at, 1),
                    fmt::format("invalid JSON: {}", error->message));

@@ -14,6 +14,7 @@
 #include "planner/live/read_dump.hpp"
 #include "planner/pipeline/file_kind.hpp"
 #include "planner/pipeline/judge_stack.hpp"
+#include "planner/pipeline/memory_needed.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
@@ -23,33 +24,15 @@
 namespace planner::pipeline {
 namespace {
 
-/// The forecasts keep every task in memory.
-std::vector<text::Finding> refuse_many_tasks(const model::Cluster& cluster, std::string_view file) {
-  constexpr std::int64_t most = 1'200'000;
-  if (cluster.control != model::Control::centralized) return {};
-  const std::int64_t zones = std::ranges::count(cluster.topology.places, model::Level::zone, &model::Place::level);
-  std::int64_t tasks = 0;
-  for (const model::Service& service : cluster.services) {
-    if (service.scale == model::Scale::global)
-      tasks += std::ssize(cluster.topology.nodes);
-    else
-      tasks += service.count * (service.scale == model::Scale::replicas ? 1 : zones);
-  }
-  if (tasks <= most) return {};
-  return {{.rule = "too-large",
-           .message = fmt::format("the services have up to {} tasks, and swarmplan plans at most {}", tasks, most),
-           .file = std::string(file),
-           .help = "check the numbers of replicas; a global service counts once for each node"}};
-}
-
-}  // namespace
-
+/// Returns the errors in the compose files.
 std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
                                          const model::InputFiles& inputs) {
   if (!cluster.compose.empty()) return compose::read_compose(cluster, file, inputs);
   if (cluster.services.empty()) cluster.services = stackfile::placeholder_services(cluster.topology);
   return {};
 }
+
+}  // namespace
 
 Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   live::DumpReading reading = live::read_dump(text, file);
@@ -77,6 +60,8 @@ Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
     return {std::nullopt, {{.rule = "invalid-value", .message = places.error, .file = std::string(file)}}, {}};
   Opened opened{live::make_cluster(dump, places), {}, {}, std::move(dump)};
   opened.compose = load_services(*opened.cluster, file, inputs);
+  if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file, opened.dump->tasks.size()))
+    return {std::nullopt, {std::move(*refused)}, {}};
   return opened;
 }
 
@@ -93,10 +78,14 @@ Opened open_layout(std::string_view text, std::string_view file, const model::In
   if (kind_of("-", text) == FileKind::dump) return open_dump(text, file, inputs);
   layout::Reading reading = layout::read_cluster(text, file);
   if (!reading.cluster) return {std::nullopt, std::move(reading.findings), {}};
-  Opened opened{std::move(reading.cluster), {}, {}};  // from here on every reference is valid
+  return open_services(std::move(*reading.cluster), file, inputs);
+}
+
+Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs) {
+  Opened opened{std::move(cluster), {}, {}};
   opened.compose = load_services(*opened.cluster, file, inputs);
-  if (std::vector<text::Finding> many = refuse_many_tasks(*opened.cluster, file); !many.empty())
-    return {std::nullopt, std::move(many), {}};
+  if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
+    return {std::nullopt, {std::move(*refused)}, {}};
   stackfile::add_spread_labels(*opened.cluster);
   return opened;
 }

@@ -2,7 +2,7 @@
 // The stages that all commands on a layout share, in order. Each command runs those that it needs:
 //   1 read_cluster     spec → cluster: syntax, types, names, references
 //     read_dump        or dump of a running Swarm → cluster
-//   2 load_services    compose files or placeholders → the cluster's services
+//   2 open_services    compose files or placeholders → the cluster's services, and the labels that spread them
 //   3 judge_quorum     what the managers survive, their latency, the probability of a loss
 //   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
 //   5 make_stack       services → what is deployed
@@ -49,9 +49,8 @@ Opened open_dump(live::Dump dump, const model::InputFiles& inputs);
 /// Why `command` cannot work on this text: it is a dump, and the command needs a spec. Nullopt for any other text.
 std::optional<text::Finding> refuse_dump(std::string_view text, std::string_view file, std::string_view command);
 
-/// Stage 2. Returns the errors in the compose files.
-std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
-                                         const model::InputFiles& inputs);
+/// Stage 2 of a spec.
+Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs);
 
 /// Stage 3.
 void judge_quorum(rules::Facts& facts, const Ask& ask = {});

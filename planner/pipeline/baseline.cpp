@@ -34,6 +34,8 @@ std::string_view file_of(std::string_view line) {
 
 }  // namespace
 
+bool may_be_known(const text::Finding& finding) { return rules::find_form_error(finding.rule) == nullptr; }
+
 int wrong_line(std::string_view baseline) {
   for (int number = 1; !baseline.empty(); ++number) {
     const std::string_view line = baseline.substr(0, baseline.find('\n'));
@@ -46,8 +48,7 @@ int wrong_line(std::string_view baseline) {
 std::string print_baseline(std::span<const text::Finding> findings, const text::Sources& sources) {
   std::vector<std::string> lines = report::finding_keys(findings, sources);
   for (std::size_t i = findings.size(); i-- > 0;)
-    if (rules::find_form_error(findings[i].rule) != nullptr)
-      lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(i));
+    if (!may_be_known(findings[i])) lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(i));
   std::ranges::sort(lines);
   std::string text =
       "# Findings that swarmplan lint --baseline passes over: rule, file, place. --write-baseline writes them anew.\n";
@@ -62,7 +63,7 @@ Compared compare_with_baseline(std::span<const text::Finding> findings, const te
   Compared compared;
   for (std::size_t i = 0; i < findings.size(); ++i) {
     const auto line = left.find(keys[i]);
-    if (line != left.end() && line->second > 0 && rules::find_form_error(findings[i].rule) == nullptr) {
+    if (line != left.end() && line->second > 0 && may_be_known(findings[i])) {
       --line->second;
       ++compared.known;
     } else {

@@ -11,6 +11,9 @@
 
 namespace planner::pipeline {
 
+/// False for an error of form: while there is one, findings that it hides may be missing.
+bool may_be_known(const text::Finding& finding);
+
 std::string print_baseline(std::span<const text::Finding> findings, const text::Sources& sources);
 
 /// The first line that no baseline has; 0 if all are in order.

@@ -31,7 +31,7 @@ std::string findings_for(std::string_view format, std::span<const text::Finding>
     const int again = seen[print]++;
     print = text::sha1_of(again == 0 ? print : fmt::format("{}\t{}", print, again));
   }
-  return emit::find_lint_format(format)->emit({findings, std::move(prints), version});
+  return emit::find_lint_format(format)->emit({findings, std::move(prints), version, allowed});
 }
 
 std::string left_out_by(std::string_view format, std::span<const text::Finding> findings) {

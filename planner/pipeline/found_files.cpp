@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/layout/decode_places.hpp"
 #include "planner/text/ascii.hpp"
 #include "planner/text/wording.hpp"
 
@@ -26,20 +27,49 @@ bool any_line(std::string_view text, Look look) {
   return false;
 }
 
-/// `managers = 3`, wherever it is on the line, or the header of the spec.
+/// Returns whether the line gives a value to one of these keys, wherever that is on the line.
+bool assigns(std::string_view line, std::initializer_list<std::string_view> keys) {
+  line = line.substr(0, line.find('#'));
+  for (const std::string_view key : keys)
+    for (std::size_t at = line.find(key); at != line.npos; at = line.find(key, at + 1)) {
+      if (at > 0 && (text::is_ascii_alnum(line[at - 1]) || line[at - 1] == '_' || line[at - 1] == '-')) continue;
+      const std::size_t next = line.find_first_not_of(" \t", at + key.size());
+      if (next != line.npos && line[next] == '=') return true;
+    }
+  return false;
+}
+
+/// Other programs have `workers = 2` too, but as one setting among many, and seldom two tables deep, where a zone is.
+/// In a spec most lines outside of its sections count nodes.
+bool mostly_counts_nodes(std::string_view toml) {
+  const std::vector<std::string_view> sections = layout::section_names();
+  std::string_view header;
+  int counts = 0, others = 0;
+  any_line(toml, [&](std::string_view line) {
+    line = line.substr(0, line.find('#'));
+    line.remove_prefix(std::min(line.find_first_not_of(" \t"), line.size()));
+    const bool opens = line.starts_with('[');
+    if (opens) header = line.substr(0, line.find(']'));
+    header.remove_prefix(std::min(header.find_first_not_of("[ "), header.size()));
+    const std::string_view top = header.substr(0, header.find_first_of(". "));
+    if (line.find('=') == line.npos || std::ranges::find(sections, top) != sections.end()) return false;
+    const bool in_zone = opens || (!top.empty() && (line.find('{') != line.npos || header.find('.') != header.npos));
+    const bool of_tool = top == "tool";  // pyproject.toml
+    ++(in_zone && !of_tool && assigns(line, {"manager", "worker", "workers", "service", "services"}) ? counts : others);
+    return false;
+  });
+  return counts > others;
+}
+
+/// The header of the spec, `managers = 3`, or zones with other nodes.
 bool may_be_spec(std::string_view text) {
-  return any_line(text, [](std::string_view line) {
+  const auto only_in_specs = [](std::string_view line) {
     if (line.starts_with("[cluster]")) return true;
     if (line.find("role") != line.npos && line.find("hostname") != line.npos && line.find("\"manager\"") != line.npos)
       return true;
-    for (const std::string_view word : {"managers", "loadbalancer", "loadbalancers"}) {
-      const std::size_t at = line.find(word);
-      if (at == std::string_view::npos || line.substr(0, at).find('#') != std::string_view::npos) continue;
-      const std::size_t next = line.find_first_not_of(' ', at + word.size());
-      if (next != std::string_view::npos && line[next] == '=') return true;
-    }
-    return false;
-  });
+    return assigns(line, {"managers", "loadbalancer", "loadbalancers"});
+  };
+  return any_line(text, only_in_specs) || mostly_counts_nodes(text);
 }
 
 /// `docker node inspect` has both for every node.
@@ -78,8 +108,7 @@ std::string why_other(const stackfile::StackFile& file) {
 std::string swarm_key(const yaml::YamlField& service) {
   const yaml::YamlField* deploy = service.value.find("deploy");
   if (deploy == nullptr) return {};
-  for (const std::string_view key :
-       {"placement", "endpoint_mode", "update_config", "rollback_config", "labels", "restart_policy"})
+  for (const std::string_view key : {"placement", "endpoint_mode", "update_config", "rollback_config", "labels"})
     if (deploy->value.find(key) != nullptr) return fmt::format("deploy.{}", key);
   const yaml::YamlField* mode = deploy->value.find("mode");
   return mode != nullptr && mode->value.text != "replicated" ? "deploy.mode" : "";
@@ -96,7 +125,9 @@ std::string why_stack(const stackfile::StackFile& file) {
       if (object.external) return fmt::format("{} is an object of a Swarm", text::shortened(object.key));
   const std::string name = text::lower_case(base_name(file.file));
   for (const std::string_view word : {"stack", "swarm"})
-    if (name.find(word) != std::string::npos) return fmt::format("its name has {}", word);
+    for (std::size_t at = name.find(word); at != name.npos; at = name.find(word, at + 1))
+      if (at == 0 || !text::is_ascii_alnum(name[at - 1]))
+        return fmt::format("its name has {}", word);  // not localstack
   return {};
 }
 
@@ -130,6 +161,27 @@ Recognized recognize_text(std::string_view name, std::string_view text) {
   if (any_line(text, is_template) || text.find("{{ .Values.") != std::string_view::npos)
     return {FoundKind::other, "is a template of another program"};
   return {FoundKind::stack};
+}
+
+bool begins_like_input(std::string_view name, std::string_view start) {
+  if (recognize_text(name, start).kind != FoundKind::other) return true;
+  // A dump may begin with its services or tasks.
+  return name.ends_with(".json") && start.find("\"ID\"") != start.npos && start.find("\"Spec\"") != start.npos;
+}
+
+std::string_view spec_of(std::string_view path, std::span<const std::string> specs) {
+  if (specs.size() == 1) return specs.front();
+  std::string_view nearest;
+  std::size_t deepest = 0;
+  for (const std::string_view spec : specs) {
+    if (spec == path) return spec;
+    const std::string_view folder = spec.substr(0, spec.rfind('/') + 1);
+    const std::size_t depth = folder.size() + 1;
+    if (!path.starts_with(folder) || depth < deepest) continue;
+    nearest = depth > deepest ? spec : "";
+    deepest = depth;
+  }
+  return nearest;
 }
 
 Recognized recognize_services(const stackfile::StackFile& file) {

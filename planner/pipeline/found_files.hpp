@@ -19,6 +19,14 @@ struct Recognized {
 /// By its name and text alone. `stack` for every YAML file that may be a stack file or a compose file.
 Recognized recognize_text(std::string_view name, std::string_view text);
 
+/// Returns whether a file that is too large to be read may be one of ours, by the start of its text.
+bool begins_like_input(std::string_view name, std::string_view start);
+
+/// The spec that a file is judged with: the only one; else the only one in the file's folder, or in the nearest folder
+/// above that has any. A spec is judged with itself. Empty if there is none. All paths are normal and begin in one
+/// folder.
+std::string_view spec_of(std::string_view path, std::span<const std::string> specs);
+
 /// A stack file has something that only Swarm reads, or a name that says so; else it is a compose file.
 Recognized recognize_services(const stackfile::StackFile& file);
 

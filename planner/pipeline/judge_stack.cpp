@@ -62,6 +62,7 @@ StackJudged judge_stack(const report::Report& report, const std::vector<stackfil
   facts.stack_files = comments;
   facts.on_layout.resize(comments.size());
   facts.stack_files.push_back(stackfile::read_stack(report.facts.stack.tree, name));
+  facts.stack_files.back().planned = !cluster.live;
   stackfile::look_up_sizes(facts.stack_files.back(), size_of);
   facts.on_layout.push_back(
       {capacity::rooms_of(cluster.topology, facts.stack_files.back()), {}, report.facts.capacity});

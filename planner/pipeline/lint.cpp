@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <map>
 #include <tuple>
+#include <utility>
 
 #include "planner/drift/match_nodes.hpp"
 #include "planner/live/free_resources.hpp"
@@ -13,9 +14,10 @@
 #include "planner/pipeline/file_kind.hpp"
 #include "planner/pipeline/join_dumps.hpp"
 #include "planner/pipeline/lint_found.hpp"
+#include "planner/pipeline/lint_stacks.hpp"
+#include "planner/pipeline/memory_needed.hpp"
 #include "planner/pipeline/merge_stacks.hpp"
 #include "planner/report/story.hpp"
-#include "planner/rules/practice.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/env_files.hpp"
 #include "planner/stackfile/object_sizes.hpp"
@@ -51,19 +53,32 @@ struct Reader {
   Linted linted{};
   const model::InputFiles& inputs;
   std::string today{};
-  rules::Facts files{};              // stack files together, on the layout of the last spec, else of the last dump
-  std::vector<std::string> used{};   // compose files of the specs
-  std::string spec{};                // the name of the last one
-  std::optional<live::Dump> dump{};  // the last one
+  StackJudge layouts;
+  std::vector<stackfile::StackFile> stacks{};  // those that were named
+  std::vector<std::string> used{};             // compose files of the specs
+  std::string spec{};                          // the name of the last valid one
+  std::optional<live::Dump> dump{};            // the last one
+  std::optional<model::Cluster> running{};     // its layout
   int specs = 0, dumps = 0;
 
-  void read(const std::string& name, const std::string& text) {
-    switch (kind_of(name, text)) {
-      case FileKind::stack: return read_stack(stackfile::read_stack_file(text, name));
-      case FileKind::dump: return read_dump(name, text);
-      case FileKind::unknown: return refuse(name);
-      case FileKind::spec: return read_spec(name, text);
+  /// Returns the names of the stack files among them.
+  std::vector<std::string> read_named(const text::Sources& sources, const std::vector<std::string>& names,
+                                      const JoinedDump& joined) {
+    std::vector<std::string> stack_names;
+    for (const std::string& name : names) {
+      if (name == joined.name) read_dump(name, joined.text);
+      if (name == joined.name || is_part_of(joined, name)) continue;
+      const std::string& text = sources.find(name)->second;
+      switch (kind_of(name, text)) {
+        case FileKind::stack: stack_names.push_back(name); break;
+        case FileKind::dump: read_dump(name, text); break;
+        case FileKind::unknown: refuse(name); break;
+        case FileKind::spec: read_spec(name, text); break;
+      }
     }
+    std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
+    for (stackfile::StackReading& reading : readings) read_stack(std::move(reading));
+    return stack_names;
   }
   void refuse(const std::string& name) {
     linted.invalid = true;
@@ -77,13 +92,14 @@ struct Reader {
   }
   void read_spec(const std::string& name, const std::string& text) {
     ++specs;
-    judge(open_layout(text, name, inputs), name, true);
+    layouts.add_spec(name, judge(open_layout(text, name, inputs), name));
   }
   void read_dump(const std::string& name, const std::string& text) {
     ++dumps;
-    judge(open_dump(text, name, inputs), name, specs == 0);
+    running = judge(open_dump(text, name, inputs), name);
   }
-  void judge(Opened opened, const std::string& name, bool holds_stacks) {
+  /// Returns the layout; nullopt if it is invalid.
+  std::optional<model::Cluster> judge(Opened opened, const std::string& name) {
     Assessed assessed = assess(std::move(opened), name, inputs, {.chance = false, .within = {}, .today = today});
     linted.invalid = linted.invalid || !assessed.report;
     linted.allowed += assessed.allowed;
@@ -95,23 +111,24 @@ struct Reader {
     }
     if (assessed.report && !assessed.report->facts.dump) spec = name;
     if (assessed.report && assessed.report->facts.dump) dump = std::move(assessed.report->facts.dump);
-    if (assessed.report && holds_stacks) files.cluster = std::move(assessed.report->facts.cluster);
     append(linted.findings, assessed.report ? std::move(assessed.report->findings) : std::move(assessed.errors));
     append(linted.findings, std::move(assessed.compose));
+    if (!assessed.report) return std::nullopt;
+    return std::move(assessed.report->facts.cluster);
   }
   void read_stack(stackfile::StackReading reading) {
     linted.invalid = linted.invalid || !reading.stack;
     append(linted.findings, std::move(reading.findings));
     if (!reading.stack) return;
     stackfile::look_up_sizes(*reading.stack, inputs.size);
-    stackfile::look_up_env_files(*reading.stack, inputs);
-    files.stack_files.push_back(std::move(*reading.stack));
+    append(linted.findings, stackfile::look_up_env_files(*reading.stack, inputs));
+    stacks.push_back(std::move(*reading.stack));
   }
   void compare_nodes() {
     rules::Facts facts;
     facts.file = spec;
     facts.today = today;
-    facts.cluster = files.cluster;
+    facts.cluster = *layouts.layout_of(spec);
     facts.absent = drift::match_nodes(facts.cluster.topology, *dump).absent;
     append(linted, rules::check_absent(facts));
     linted.looked_at.emplace_back(
@@ -121,12 +138,12 @@ struct Reader {
   /// The stack files get what the running services leave free.
   void take_reserved() {
     std::set<std::string> services;
-    for (const stackfile::StackFile& stack : files.stack_files)
+    for (const stackfile::StackFile& stack : stacks)
       for (const stackfile::StackFileService& service : stack.services) services.insert(service.name);
     if (services.empty() || dump->tasks.empty()) return;
     const std::string stack = live::stack_with(*dump, services);
     Opened rest = open_dump(live::with_free_resources(*dump, stack, services), inputs);
-    if (rest.cluster) files.cluster = std::move(*rest.cluster);
+    if (rest.cluster) running = std::move(rest.cluster);
     linted.looked_at.push_back(
         fmt::format("The stack files were judged as {}, on the resources that other tasks have not reserved.",
                     stack.empty() ? "a new stack" : "an update of the stack " + text::visible_text(stack)));
@@ -136,27 +153,25 @@ struct Reader {
 }  // namespace
 
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
-  Reader reader{.inputs = inputs, .today = input.today};
-  reader.files.today = input.today;
+  Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input)};
   const JoinedDump joined = join_dumps(sources, input.order);
-  for (const std::string& name : input.order)
-    if (name == joined.name)
-      reader.read_dump(name, joined.text);
-    else if (!is_part_of(joined, name))
-      reader.read(name, sources.find(name)->second);
+  std::vector<std::string> stack_names = reader.read_named(sources, input.order, joined);
   FoundFiles found(sources, input.found);
   for (const std::string& name : found.specs) reader.read_spec(name, sources.find(name)->second);
   for (const std::string& name : found.dumps) reader.read_dump(name, sources.find(name)->second);
   if (!input.merged.empty()) reader.read_stack(merge_stacks(sources, input.merged));
-  if (reader.specs != 1 && (reader.specs != 0 || reader.dumps != 1)) reader.files.cluster = {};
   if (reader.dump && reader.dumps == 1 && reader.specs == 1 && !reader.spec.empty()) reader.compare_nodes();
   if (reader.dump && reader.dumps == 1 && reader.specs == 0) reader.take_reserved();
-  judge_stacks(reader.files);
-  append(reader.linted, rules::check_files(reader.files));
-  if (input.practice) append(reader.linted, rules::check_practice(reader.files));
+  if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
+  for (rules::Checked& checked : reader.layouts.check({&reader.stacks, 1})) append(reader.linted, std::move(checked));
   name_origins(reader.linted.findings, input.merged);
   name_parts(reader.linted.findings, joined);
-  found.judge_services(std::move(reader.files), reader.used, inputs, input.practice, reader.linted);
+  if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout
+  for (std::string& name :
+       found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input.today, reader.linted))
+    stack_names.push_back(std::move(name));
+  if (std::string line = reader.layouts.without_layout(std::move(stack_names)); !line.empty())
+    reader.linted.looked_at.push_back(std::move(line));
   std::vector<std::string> all = input.order;
   all.insert(all.end(), input.merged.begin(), input.merged.end());
   all.insert(all.end(), input.found.begin(), input.found.end());
@@ -168,6 +183,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
                       finding.where.column);
   };
   std::ranges::stable_sort(reader.linted.findings, {}, rank);
+  cut_many_findings(reader.linted.findings);
   return std::move(reader.linted);
 }
 

@@ -6,14 +6,12 @@
 #include <set>
 #include <utility>
 
-#include "planner/capacity/stack_on_layout.hpp"
 #include "planner/docker/image_name.hpp"
 #include "planner/pipeline/found_files.hpp"
 #include "planner/pipeline/merge_stacks.hpp"
 #include "planner/pipeline/on_all_cores.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/ports_taken.hpp"
-#include "planner/rules/practice.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/env_files.hpp"
 #include "planner/stackfile/object_sizes.hpp"
@@ -64,12 +62,8 @@ struct FolderReader {
   std::map<std::string_view, FoundFile> words{};
   std::map<std::string, std::vector<Found>> folders{};
 
-  /// Parsing takes longest, and each file is parsed by itself.
   void read_all(const std::vector<std::string>& names) {
-    std::vector<stackfile::StackReading> readings(names.size());
-    on_all_cores(names.size(), [&](std::size_t i) {
-      readings[i] = stackfile::read_stack_file(sources.find(names[i])->second, names[i]);
-    });
+    std::vector<stackfile::StackReading> readings = read_stack_files(sources, names);
     for (std::size_t i = 0; i < names.size(); ++i) take(names[i], std::move(readings[i]));
   }
   void take(const std::string& name, stackfile::StackReading reading) {
@@ -200,12 +194,53 @@ std::vector<text::Finding> counted(rules::Checked checked, Linted& linted) {
   return std::move(checked.findings);
 }
 
+/// Those findings that hold for the kind of the file, each with the name of the file that it is in.
+std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Finding> findings) {
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    return finding.file != one.stack.file ||
+           (one.compose && !holds_for_compose(one, finding) && !is_refused_by_parser(one, finding));
+  });
+  if (one.names.size() > 1) name_origins(findings, one.names);
+  return findings;
+}
+
+/// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
+void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Found>& stacks) {
+  std::vector<std::vector<stackfile::StackFile>> deployments;  // they borrow the stacks: a copy takes long
+  for (auto& [folder, found] : reader.folders) {
+    reader.merge_override(found);
+    reader.merge_addition(found);
+    deployments.emplace_back().reserve(found.size());
+    for (Found& one : found) {
+      stackfile::look_up_sizes(one.stack, reader.inputs.size);
+      add_to(reader.linted.findings, stackfile::look_up_env_files(one.stack, reader.inputs));
+      one.stack.found = true;
+      deployments.back().push_back(std::move(one.stack));
+    }
+  }
+  std::vector<rules::Checked> checked = judge.check(deployments);
+  auto result = checked.begin();
+  auto deployment = deployments.begin();
+  for (auto& [folder, found] : reader.folders) {
+    auto stack = (deployment++)->begin();
+    for (Found& one : found) {
+      one.stack = std::move(*stack++);
+      add_to(reader.linted.findings, own_findings(one, counted(std::move(*result++), reader.linted)));
+      one.stack.file = one.names.front();
+      if (!one.compose) stacks.push_back(std::move(one));
+    }
+  }
+}
+
 }  // namespace
 
-void judge_stacks(rules::Facts& facts) {
-  if (facts.cluster.control != model::Control::centralized || facts.cluster.topology.nodes.empty()) return;
-  for (const stackfile::StackFile& stack : facts.stack_files)
-    facts.on_layout.push_back(capacity::judge_stack(facts.cluster, stack));
+std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,
+                                                      const std::vector<std::string>& names) {
+  std::vector<stackfile::StackReading> readings(names.size());
+  on_all_cores(names.size(), [&](std::size_t i) {
+    readings[i] = stackfile::read_stack_file(sources.find(names[i])->second, names[i]);
+  });
+  return readings;
 }
 
 FoundFiles::FoundFiles(const text::Sources& of, const std::vector<std::string>& found) : sources(of), files(found) {
@@ -225,45 +260,25 @@ FoundFiles::FoundFiles(const text::Sources& of, const std::vector<std::string>& 
   }
 }
 
-void FoundFiles::judge_services(rules::Facts named, const std::vector<std::string>& used,
-                                const model::InputFiles& inputs, bool practice, Linted& linted) {
+std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::StackFile> named,
+                                                    const std::vector<std::string>& used,
+                                                    const model::InputFiles& inputs, const StackJudge& judge,
+                                                    const std::string& today, Linted& linted) {
   FolderReader reader{sources, used, inputs, linted};
   reader.read_all(services);
   std::vector<Found> stacks;
-  for (stackfile::StackFile& stack : named.stack_files) stacks.push_back({{stack.file}, std::move(stack)});
-  const std::size_t of_user = stacks.size();
-  for (auto& [folder, found] : reader.folders) {
-    reader.merge_override(found);
-    reader.merge_addition(found);
-    named.stack_files.clear();
-    named.on_layout.clear();
-    for (Found& one : found) {
-      stackfile::look_up_sizes(one.stack, inputs.size);
-      stackfile::look_up_env_files(one.stack, inputs);
-      one.stack.found = true;
-      named.stack_files.push_back(one.stack);
-    }
-    judge_stacks(named);
-    std::vector<text::Finding> findings = counted(rules::check_files(named), linted);
-    if (practice) add_to(findings, counted(rules::check_practice(named), linted));
-    for (Found& one : found) {
-      std::vector<text::Finding> own;
-      std::ranges::copy_if(findings, std::back_inserter(own), [&](const text::Finding& finding) {
-        return finding.file == one.stack.file &&
-               (!one.compose || holds_for_compose(one, finding) || is_refused_by_parser(one, finding));
-      });
-      if (one.names.size() > 1) name_origins(own, one.names);
-      add_to(linted.findings, std::move(own));
-      one.stack.file = one.names.front();
-      if (!one.compose) stacks.push_back(std::move(one));
-    }
-  }
-  add_to(linted.findings, counted(clashes(stacks, of_user, named.today), linted));
+  for (stackfile::StackFile& stack : named) stacks.push_back({{stack.file}, std::move(stack)});
+  judge_folders(reader, judge, stacks);
+  add_to(linted.findings, counted(clashes(stacks, named.size(), today), linted));
   for (const FoundFile& word : words) reader.words[word.file] = word;
   for (const std::string& name : files) {
     linted.found.push_back(std::move(reader.words[name]));
     linted.found.back().file = name;
   }
+  std::vector<std::string> names;
+  for (std::size_t i = named.size(); i < stacks.size(); ++i)
+    names.insert(names.end(), stacks[i].names.begin(), stacks[i].names.end());
+  return names;
 }
 
 }  // namespace planner::pipeline

@@ -5,13 +5,15 @@
 
 #include "planner/model/input_files.hpp"
 #include "planner/pipeline/lint.hpp"
-#include "planner/rules/facts.hpp"
+#include "planner/pipeline/lint_stacks.hpp"
+#include "planner/stackfile/read_stack.hpp"
 #include "planner/text/sources.hpp"
 
 namespace planner::pipeline {
 
-/// Runs Swarm's scheduler for the stack files of `facts`, if it has a centralized layout with nodes.
-void judge_stacks(rules::Facts& facts);
+/// Parses stack files on all cores. One result for each name, in their order.
+std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,
+                                                      const std::vector<std::string>& names);
 
 struct FoundFiles {
   const text::Sources& sources;
@@ -21,10 +23,11 @@ struct FoundFiles {
 
   FoundFiles(const text::Sources& of, const std::vector<std::string>& found);
 
-  /// `named` has the layout, and the stack files that were given by name. `used` are the compose files of specs, which
-  /// are judged there.
-  void judge_services(rules::Facts named, const std::vector<std::string>& used, const model::InputFiles& inputs,
-                      bool practice, Linted& linted);
+  /// `named` are the stack files that were given by name; they are judged already. `used` are the compose files of
+  /// specs, which are judged there. Returns the names of the files that were taken for stack files.
+  std::vector<std::string> judge_services(std::vector<stackfile::StackFile> named, const std::vector<std::string>& used,
+                                          const model::InputFiles& inputs, const StackJudge& judge,
+                                          const std::string& today, Linted& linted);
 };
 
 }  // namespace planner::pipeline

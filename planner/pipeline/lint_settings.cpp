@@ -101,6 +101,7 @@ std::vector<const RuleChoice*> choices_for(std::span<const RuleChoice> choices, 
   std::vector<const RuleChoice*> found;
   for (std::size_t i = choices.size(); i-- > 0;) {
     const RuleChoice& choice = choices[i];
+    if (choice.reaches && !choice.reaches(path)) continue;
     if (choice.files.empty() ||
         (path.starts_with(choice.folder) && matches(choice.files, path.substr(choice.folder.size()))))
       found.push_back(&choice);
@@ -127,12 +128,14 @@ SettingsReading read_lint_settings(std::string_view toml, std::string_view file)
   layout::SpecReading spec = layout::read_spec(toml, file);
   SettingsReader reader{file, {{}, std::move(spec.findings)}};
   if (!spec.spec.lint || !reader.reading.findings.empty()) return std::move(reader.reading);
+  if (spec.spec.stack) reader.reading.compose = layout::values_of(spec.spec.stack->compose);
   reader.read(*spec.spec.lint, {});
   for (const layout::LintPathsSpec& paths : spec.spec.lint->paths) {
     if (paths.files.empty())
       reader.error(paths.where, "lint.paths: files is empty, so these settings hold for no file",
                    "write a pattern, such as files = [\"old/\"], or take the table out");
-    reader.read(paths, layout::values_of(paths.files));
+    else
+      reader.read(paths, layout::values_of(paths.files));
   }
   return std::move(reader.reading);
 }
@@ -148,9 +151,14 @@ bool applies(std::span<const RuleChoice> choices, std::string_view rule, std::st
   return known == nullptr || is_on(choices_for(choices, path), *known);
 }
 
-std::string wrong_rule(std::string_view name) {
+std::vector<std::string_view> names_of_groups() {
   std::vector<std::string_view> names{kEverything};
   for (const rules::RuleGroup& group : rules::rule_groups()) names.push_back(group.name);
+  return names;
+}
+
+std::string wrong_rule(std::string_view name) {
+  std::vector<std::string_view> names = names_of_groups();
   for (const rules::Rule* rule : rules::all_rules()) names.push_back(rule->name);
   if (std::ranges::find(names, name) != names.end()) return {};
   if (rules::find_form_error(name) != nullptr)

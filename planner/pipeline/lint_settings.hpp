@@ -17,17 +17,22 @@ namespace planner::pipeline {
 struct RuleChoice {
   std::vector<std::string> select{}, ignore{};
   std::vector<std::pair<std::string, text::Severity>> severity{};
-  std::vector<std::string> files{};  // patterns as in .gitignore; empty: every file
-  std::string folder{};              // that the patterns begin in, with a slash at its end
+  std::vector<std::string> files{};                      // patterns as in .gitignore; empty: every file
+  std::string folder{};                                  // that the patterns begin in, with a slash at its end
+  std::function<bool(std::string_view path)> reaches{};  // the files that it may hold for; empty: every file
 };
 
 struct SettingsReading {
   std::vector<RuleChoice> choices;      // later ones win
   std::vector<text::Finding> findings;  // errors of form
+  std::vector<std::string> compose{};   // the compose files that the spec names, as written
 };
 
 /// The section [lint] of a spec or of swarmplan.toml.
 SettingsReading read_lint_settings(std::string_view toml, std::string_view file);
+
+/// "all", and the groups of rules.
+std::vector<std::string_view> names_of_groups();
 
 /// "there is no rule or group dolar-unescaped; did you mean dollar-unescaped?"; empty for a known name.
 std::string wrong_rule(std::string_view name);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "planner/docker/password_name.hpp"
+#include "planner/docker/template.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/pipeline/assess.hpp"
 
@@ -45,6 +47,14 @@ std::string refusal_of(const report::Report& report, const emit::Emitter& emitte
   return {};
 }
 
+/// Whether the services have values of env files, or passwords that are written in the spec or in a compose file.
+bool has_passwords(const model::Cluster& cluster) {
+  for (const model::Service& service : cluster.services)
+    for (const auto& [name, value] : service.env)
+      if (docker::holds_password(name, service.interpolate ? value : docker::escape_dollars(value))) return true;
+  return cluster.has_env_values || !cluster.env_passwords.empty();
+}
+
 }  // namespace
 
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, int columns) {
@@ -62,8 +72,9 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
     if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;
     planned.refusal = refusal_of(report, emitter);
     if (!planned.refusal.empty()) return planned;
-    const bool has_passwords = emitter.needs == emit::Needs::stack && !report.facts.cluster.env_passwords.empty();
-    planned.artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable, has_passwords});
+    const bool lists_services = emitter.needs == emit::Needs::stack && !emitter.executable;
+    planned.artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable,
+                                 lists_services && has_passwords(report.facts.cluster)});
   }
   return planned;
 }
@@ -71,13 +82,6 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
 bool is_plan_file(std::string_view name) {
   return !name.empty() &&
          std::ranges::find(emit::all_emitters(), name, &emit::Emitter::file) != emit::all_emitters().end();
-}
-
-bool has_plan_head(std::string_view name, std::string_view content) {
-  constexpr std::size_t head = 2000;  // bytes
-  for (const std::string_view ending : {".sh", ".yml", ".yaml", ".conf", ".zone"})
-    if (name.ends_with(ending)) return content.substr(0, head).find("by swarmplan") != std::string_view::npos;
-  return true;
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,

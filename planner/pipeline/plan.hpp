@@ -27,8 +27,8 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
 /// Whether plans have a file of this name.
 bool is_plan_file(std::string_view name);
 
-/// Scripts and configurations have names that people give to their own files too, so those of a plan say in their first
-/// lines that swarmplan printed them. True for all other kinds of file.
+/// People give the names of a plan's files to their own files too. Whether the content is as swarmplan prints a file of
+/// this name; false for all other names.
 bool has_plan_head(std::string_view name, std::string_view content);
 
 /// Prints one artifact, by the name of its emitter. `refusal` says why this layout has none.

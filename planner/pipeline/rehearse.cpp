@@ -156,9 +156,10 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   report::Report report;
   rules::Facts& facts = report.facts;
   facts.file = file;
-  facts.cluster = drills::shrink(whole, at_most_of(question.scale, planned.errors));
-  if (std::vector<text::Finding> compose = load_services(facts.cluster, file, inputs); !compose.empty())
-    return {false, std::move(compose), {}, {}, {}};
+  Opened opened = open_services(drills::shrink(whole, at_most_of(question.scale, planned.errors)), file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, {}};
+  if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, {}};
+  facts.cluster = std::move(*opened.cluster);
   drills::RehearsalPlan& plan = planned.plan;
   plan.notes = notes_on(whole, facts.cluster);
   plan.autolock = facts.cluster.autolock;

@@ -33,13 +33,10 @@ bool tied(const State& state, ServiceIndex service, NodeIndex a, NodeIndex b) {
 
 /// Creates the branches that the node needs.
 void make_branches(const View& view, BranchIndex leaf, IndexedVector<BranchIndex, bool>& made, SpreadTree& tree) {
-  std::vector<BranchIndex> missing;
   for (BranchIndex branch = leaf; !made[branch]; branch = view.branches[branch].parent) {
     made[branch] = true;
-    missing.push_back(branch);
+    if (branch != kRoot) tree.children[view.branches[branch].parent].push_back(branch);
   }
-  for (auto branch = missing.rbegin(); branch != missing.rend(); ++branch)
-    if (*branch != kRoot) tree.children[view.branches[*branch].parent].push_back(*branch);
 }
 
 void count_tasks(const State& state, ServiceIndex service, const View& view, IndexedVector<BranchIndex, int>& tasks) {
@@ -137,6 +134,7 @@ void NodeHeap::down(const State& state, ServiceIndex service, std::size_t from, 
 bool NodeHeap::offer(State& state, ServiceIndex service, NodeIndex node, std::size_t most, Filters& filters) {
   if (nodes_.size() < most) {
     if (!filters.pass(node)) return false;
+    if (nodes_.empty()) nodes_.reserve(std::min<std::size_t>(most, 6));  // the smallest allocation holds as many
     nodes_.push_back(node);
     up(state, service);
     return true;
@@ -204,6 +202,7 @@ SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filt
   if (!ended_early && nodes.size() >= kManyNodes)  // worth it from the second group of a view on
     if (const auto [known, first] = state.fewest_tasks.try_emplace(&view); !first)
       known->second = fewest_tasks(state, view);
+  tree.order.reserve(branches);
   for (const std::vector<BranchIndex>& children : tree.children)
     tree.order.push_back(map_order(static_cast<int>(children.size()), state.random));
   state.steps += static_cast<std::int64_t>(state.nodes.size());

@@ -18,8 +18,7 @@
 #include "planner/quorum/overlap.hpp"
 
 #include <algorithm>
-#include <bit>
-#include <functional>
+#include <limits>
 #include <numeric>
 #include <unordered_set>
 #include <utility>
@@ -45,6 +44,12 @@ struct Union {
   int lost = 0;
 };
 
+/// The memory of one depth of the search, which all its branches use in turn.
+struct Frame {
+  std::vector<int> gains;
+  Union next;
+};
+
 struct OverlapSearch {
   std::span<const Domain> domains;
   std::vector<Words> bits;  // by domain
@@ -54,6 +59,8 @@ struct OverlapSearch {
   CutSearch result;
   std::vector<std::size_t> chosen = {};
   std::unordered_set<Words, HashOfWords> counted = {};
+  std::vector<Words> by_word = {};  // `bits` again, by word and then by domain, as the gains read them
+  std::vector<Frame> frames = {};
   bool listed = false;        // the listing is full
   bool larger_alive = false;  // some branch can lead to a set larger than the present size
 };
@@ -65,20 +72,29 @@ Words bits_of(const Domain& domain, std::size_t words) {
   return bits;
 }
 
+// std::popcount calls a function, because the processor that the program is built for cannot count bits.
+inline int count_bits(std::uint64_t word) {
+  word -= (word >> 1) & 0x5555555555555555;
+  word = (word & 0x3333333333333333) + ((word >> 2) & 0x3333333333333333);
+  return static_cast<int>((((word + (word >> 4)) & 0x0f0f0f0f0f0f0f0f) * 0x0101010101010101) >> 56);
+}
+
 // Returns the number of elements of `of` that are not in `without`.
 inline int count_outside(const Words& of, const Words& without) {
+  if (of.size() == 1) return count_bits(*of.data() & ~*without.data());
   int count = 0;
-  for (auto other = without.begin(); const std::uint64_t word : of) count += std::popcount(word & ~*other++);
+  for (auto other = without.begin(); const std::uint64_t word : of) count += count_bits(word & ~*other++);
   return count;
 }
 
 void join(const Union& before, const Words& bits, int gain, Union& after) {
-  after = before;
+  after.once.resize(bits.size());
+  after.twice.resize(bits.size());
   for (std::size_t i = 0; i < bits.size(); ++i) {
-    after.twice[i] |= after.once[i] & bits[i];
-    after.once[i] |= bits[i];
+    after.twice[i] = before.twice[i] | (before.once[i] & bits[i]);
+    after.once[i] = before.once[i] | bits[i];
   }
-  after.lost += gain;
+  after.lost = before.lost + gain;
 }
 
 // Returns the smallest number of managers that only one chosen domain contains. Without that domain, they are not lost.
@@ -102,13 +118,19 @@ void record(OverlapSearch& search, const Union& now) {
   search.listed = is_full(search.result.listing);
 }
 
-// Returns the managers lost after adding the `left` largest gains.
-int best_reach(const Union& now, std::vector<int> gains, int left) {
-  if (left == 1)
-    return std::accumulate(gains.begin(), gains.end(), 0, [](int a, int b) { return std::max(a, b); }) + now.lost;
-  const auto taken = static_cast<std::ptrdiff_t>(std::min(at(left), gains.size()));
-  std::partial_sort(gains.begin(), gains.begin() + taken, gains.end(), std::greater<>());
-  return std::accumulate(gains.begin(), gains.begin() + taken, now.lost);
+// Returns the managers lost after adding the `left` largest gains. Gains have few different values.
+int best_reach(const Union& now, const std::vector<int>& gains, int left) {
+  int reach = now.lost;
+  for (int below = std::numeric_limits<int>::max(); left > 0;) {
+    int largest = 0;
+    for (const int gain : gains) largest = std::max(largest, gain < below ? gain : 0);
+    if (largest == 0) break;
+    const int taken = left == 1 ? 1 : std::min(left, static_cast<int>(std::ranges::count(gains, largest)));
+    reach += taken * largest;
+    left -= taken;
+    below = largest;
+  }
+  return reach;
 }
 
 // Returns false if the steps run out.
@@ -116,16 +138,19 @@ bool grow(OverlapSearch& search, const Union& now, std::size_t from, int left) {
   const auto words = static_cast<std::int64_t>(now.once.size());
   search.steps -= static_cast<std::int64_t>(search.bits.size() - from) * words;
   if (search.steps < 0) return false;
-  std::vector<int> gains(search.bits.size() - from);
-  std::ranges::transform(std::span(search.bits).subspan(from), gains.begin(),
-                         [&](const Words& bits) { return count_outside(bits, now.once); });
+  auto& [gains, next] = search.frames[search.chosen.size()];
+  gains.assign(search.bits.size() - from, 0);
+  for (std::size_t word = 0; word < now.once.size(); ++word) {
+    const std::uint64_t up = ~now.once[word];
+    auto bits = search.by_word[word].begin() + static_cast<std::ptrdiff_t>(from);
+    for (int& gain : gains) gain += count_bits(*bits++ & up);
+  }
   int reach = std::accumulate(gains.begin(), gains.end(), now.lost);  // with all domains from the present one on
   if (reach < search.fatal) return true;
   if (best_reach(now, gains, left) < search.fatal) {
     search.larger_alive = true;
     return true;
   }
-  Union next;  // keeps its memory
   for (std::size_t i = from; i < search.bits.size() && reach >= search.fatal; ++i) {
     const int gain = gains[i - from];
     const bool cut = now.lost + gain >= search.fatal;
@@ -186,10 +211,14 @@ CutSearch search_cuts(std::span<const Domain> domains, int managers, int fatal, 
   const std::size_t words = (at(managers) + 63) / 64;
   const bool small = static_cast<std::int64_t>(words * domains.size()) <= steps;
   for (std::size_t i = 0; small && i < domains.size(); ++i) search.bits.push_back(bits_of(domains[i], words));
+  search.by_word.resize(words);
+  for (const Words& bits : search.bits)
+    for (std::size_t word = 0; word < words; ++word) search.by_word[word].push_back(bits[word]);
   const int most = std::min({fatal, static_cast<int>(domains.size()), within.value_or(fatal)});
   search.larger_alive = true;
   for (int size = 1; small && size <= most && search.larger_alive; ++size) {
     search.larger_alive = false;
+    search.frames.resize(at(size));
     if (!grow(search, {Words(words, 0), Words(words, 0), 0}, 0, size)) break;
     search.result.sizes_done = size;
   }

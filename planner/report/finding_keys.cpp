@@ -3,14 +3,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
 
 #include "planner/text/path.hpp"
-#include "planner/text/text_index.hpp"
 #include "planner/text/visible_text.hpp"
+#include "planner/toml_text/key_paths.hpp"
 #include "planner/yaml/yaml_tree.hpp"
 
 namespace planner::report {
@@ -32,11 +33,18 @@ std::string item_name(const YamlValue& item) {
   return fmt::format("{}", fmt::join(parts, ","));
 }
 
-/// The keys from the top of the file to the value at `where`: "services.web.ports.8080:80".
+/// A mapping in a block begins where its first key does. Only the length tells which of them is meant.
+bool is_whole(const YamlValue& value, const text::SourceRange& where) {
+  return value.is_mapping() && value.where == where &&
+         std::ranges::count(value.entries, where, &yaml::YamlField::where) == 0;
+}
+
+/// The keys from the top of the file to the value at `where`: "services.web.ports.8080:80". It ends at an item of a
+/// list, whose name has its keys already.
 std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
   std::string place;
   text::SourceRange start{};  // merged entries are above their mapping, in another part of the file
-  for (const YamlValue* value = &root; value != nullptr;) {
+  for (const YamlValue* value = &root; value != nullptr && !is_whole(*value, where);) {
     const YamlValue* next = nullptr;
     std::string name;
     text::SourceRange nearest = start;
@@ -50,39 +58,29 @@ std::string yaml_place(const YamlValue& root, const text::SourceRange& where) {
     for (const YamlValue& item : value->items) consider(item.where, item, [&] { return item_name(item); });
     if (next != nullptr) place += (place.empty() ? "" : ".") + name;
     start = nearest;
-    value = next;
+    value = value->is_sequence() ? nullptr : next;
   }
   return place;
 }
 
-std::string_view trimmed(std::string_view text) {
-  const std::size_t begin = std::min(text.find_first_not_of(" \t"), text.size());
-  return text.substr(begin, text.find_last_not_of(" \t\r") + 1 - begin);
-}
-
-/// The header above the line, and its key: "[goals] survive". Empty for the whole spec: its findings are at [cluster],
-/// or on the first line where there is no such header.
-std::string toml_place(const text::TextIndex& index, int line) {
-  if (line == 1 || trimmed(text::line_at(index, line)).starts_with("[cluster]")) return {};
-  std::string header;
-  for (int at = line; at > 0 && header.empty(); --at) {
-    const std::string_view each = trimmed(text::line_at(index, at));
-    if (each.starts_with('[')) header = each.substr(0, each.find(']') + 1);
-  }
-  const std::string_view own = trimmed(text::line_at(index, line));
-  if (own.starts_with('[') || own.find('=') == std::string_view::npos) return header;
-  return fmt::format("{} {}", header, trimmed(own.substr(0, own.find('='))));
+/// The last key or value that begins on this line, up to `where`: "goals.survive". Empty for the whole spec: its
+/// findings are at [cluster], or at the first character where there is no such header.
+std::string toml_place(const std::vector<toml_text::KeyPath>& paths, const text::SourceRange& where) {
+  const auto after = std::ranges::upper_bound(paths, where, {}, &toml_text::KeyPath::where);
+  if (where == text::SourceRange() || after == paths.begin()) return {};
+  const toml_text::KeyPath& key = *std::prev(after);
+  return key.where.line != where.line || key.path == "cluster" ? "" : key.path;
 }
 
 struct File {
-  std::optional<text::TextIndex> toml;
+  std::optional<std::vector<toml_text::KeyPath>> toml;
   std::optional<YamlValue> yaml;
 };
 
 File open_file(const std::string& name, const text::Sources& sources) {
   const auto found = sources.find(name);
   if (found == sources.end()) return {};
-  if (name.ends_with(".toml")) return {text::index_text(found->second), std::nullopt};
+  if (name.ends_with(".toml")) return {toml_text::key_paths(found->second), std::nullopt};
   if (name.ends_with(".json")) return {};
   return {std::nullopt, yaml::read_yaml(found->second, name).root};
 }
@@ -91,7 +89,7 @@ std::string place_of(const text::Finding& finding, const File& file) {
   if (file.yaml)
     if (std::string place = yaml_place(*file.yaml, finding.where); !place.empty()) return place;
   if (!finding.place.empty() || !file.toml) return finding.place;
-  return toml_place(*file.toml, finding.where.line);
+  return toml_place(*file.toml, finding.where);
 }
 
 }  // namespace

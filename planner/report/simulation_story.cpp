@@ -47,7 +47,8 @@ std::string who_is_marked_down(const model::Topology& topology, const failure::Q
   }
   return said +
          " Workers may be Down until they find another manager. Swarm replaces the tasks of all these nodes; that is "
-         "not counted below.";
+         "not counted below. Repairing a cut at the leader causes an election; on real engines the Swarm was whole "
+         "again within about two minutes.";
 }
 
 void add_quorum_kept(const model::Topology& topology, const failure::QuorumAfter& after, Section& section) {
@@ -237,8 +238,13 @@ Section replacement_section(const Simulated& simulated) {
 }
 
 std::string not_judged(const Simulated& simulated) {
+  const bool latency = simulated.cluster.goals.commit_latency && simulated.simulation.quorum &&
+                       std::ranges::none_of(simulated.simulation.goals, [](const failure::GoalAfter& goal) {
+                         return goal.goal == "commit_latency";
+                       });
   return fmt::format(
-      "Not judged: {}{}. {}", simulated.forecast ? "images, volumes, load" : "where services run, capacity",
+      "Not judged: {}{}{}. {}", latency ? "the goal commit_latency, " : "",
+      simulated.forecast ? "images, volumes, load" : "where services run, capacity",
       simulated.order && !simulated.edges.empty() ? ", what the order of reboots does to edges" : "",
       simulated.cluster.live ? "This is the Swarm at the time of the dump." : "This is the plan, not the live swarm.");
 }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "planner/docker/distance_limits.hpp"
 #include "planner/docker/timing.hpp"
 #include "planner/failure/failover.hpp"
 #include "planner/links/change_times.hpp"
@@ -85,7 +86,8 @@ constexpr double kNoticedMs = 50;
 std::string in_a_row(double commit_ms) {
   if (commit_ms < kNoticedMs) return "";
   const std::optional<double> ms = links::change_times(commit_ms, 0).in_a_row_ms;
-  return ms ? fmt::format(" Changes in quick succession take up to {} each.", text::milliseconds(*ms))
+  return ms ? fmt::format(" Changes in quick succession take up to {} each, {} while a service rolls.",
+                          text::milliseconds(*ms), text::milliseconds(docker::kChangesAheadWhileRolling * *ms))
             : " Changes in quick succession pile up.";
 }
 
@@ -99,8 +101,14 @@ std::optional<Paragraph> operators_paragraph(const rules::Facts& facts) {
   };
   const auto wait_of = [](const links::Operator& each) { return text::milliseconds(each.update_mean_ms); };
   const std::string start = "On average `docker service update -d` waits ";
+  const model::Topology& topology = facts.cluster.topology;
+  const bool everywhere = std::ranges::all_of(topology.places.indices(), [&](model::PlaceIndex place) {
+    return topology.places[place].level != model::Level::region ||
+           std::ranges::any_of(operators, [&](const links::Operator& each) { return region_of(each) == place; });
+  });
+  const std::string elsewhere = everywhere ? "" : " Elsewhere, log in to a manager first.";
   if (wait_of(operators.front()) == wait_of(operators.back()))
-    return Paragraph{start + wait_of(operators.front()) + " at every manager.", "Operators.", "", 0};
+    return Paragraph{start + wait_of(operators.front()) + " at every manager." + elsewhere, "Operators.", "", 0};
   std::vector<std::string> waits;
   for (const links::Operator& each : operators) {
     const bool alike = std::ranges::all_of(operators, [&](const links::Operator& other) {
@@ -110,7 +118,7 @@ std::optional<Paragraph> operators_paragraph(const rules::Facts& facts) {
     if (std::ranges::find(waits, wait) == waits.end()) waits.push_back(std::move(wait));
   }
   waits.front() += " (administer from there)";
-  return Paragraph{start + text::folded(waits, 5) + ".", "Operators.", "", 0};
+  return Paragraph{start + text::folded(waits, 5) + "." + elsewhere, "Operators.", "", 0};
 }
 
 std::optional<Paragraph> latency_paragraph(const rules::Facts& facts) {

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "planner/rules/allow.hpp"
+#include "planner/rules/check_stack.hpp"
 #include "planner/rules/practice.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -15,8 +16,9 @@ void append(std::vector<text::Finding>& to, std::vector<text::Finding> from) {
 }
 
 bool is_practice(const Rule& rule) {
-  const auto group = std::ranges::find(rule_groups(), "practice", &RuleGroup::name);
-  return std::ranges::find(group->rules, &rule) != group->rules.end();
+  static const std::span<const Rule* const> kAdvice =
+      std::ranges::find(rule_groups(), "practice", &RuleGroup::name)->rules;
+  return std::ranges::find(kAdvice, &rule) != kAdvice.end();
 }
 
 bool any_rule(const Rule& rule) { return !is_practice(rule); }
@@ -111,30 +113,36 @@ struct OnSpec {
   }
 };
 
-struct OnFiles {
-  const Facts& facts;
+std::vector<FileAndLayout> files_of(const Facts& facts) {
+  std::vector<FileAndLayout> files;
+  for (std::size_t i = 0; i < facts.stack_files.size(); ++i)
+    files.push_back({facts.stack_files[i], facts.on_layout.empty() ? nullptr : &facts.on_layout[i], facts.cluster,
+                     facts.stack_files});
+  return files;
+}
 
-  /// The findings of `check` on each stack file. `check` gets the file, and its analysis on the layout or null.
+struct OnFiles {
+  std::span<const FileAndLayout> files;
+  std::string_view today;
+
+  /// The findings of `check` on each stack file.
   template <typename OneFile>
   std::vector<text::Finding> each_file(OneFile check) const {
     std::vector<text::Finding> findings;
-    for (std::size_t i = 0; i < facts.stack_files.size(); ++i) {
-      const stackfile::StackFile& stack = facts.stack_files[i];
-      append(findings, in_file(check(stack, facts.on_layout.empty() ? nullptr : &facts.on_layout[i]), stack.file));
-    }
+    for (const FileAndLayout& in : files) append(findings, in_file(check(in), in.stack.file));
     return findings;
   }
   std::vector<text::Finding> operator()(CheckOf<stackfile::StackFile> check) const {
-    return each_file([&](const stackfile::StackFile& stack, const capacity::StackOnLayout*) { return check(stack); });
+    return each_file([&](const FileAndLayout& in) { return check(in.stack); });
   }
   std::vector<text::Finding> operator()(CheckOf<ServiceInFile> check) const {
-    return each_file([&](const stackfile::StackFile& stack, const capacity::StackOnLayout* judged) {
+    return each_file([&](const FileAndLayout& in) {
       std::vector<text::Finding> findings;
-      for (std::size_t i = 0; i < stack.services.size(); ++i) {
-        const stackfile::StackFileService& service = stack.services[i];
-        const capacity::StackRoom* room = judged == nullptr ? nullptr : &judged->rooms[i];
-        for (text::Finding& finding :
-             check({stack, service, stackfile::written_services(stack)[i], room, facts.cluster, facts.stack_files})) {
+      const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
+      for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
+        const stackfile::StackFileService& service = in.stack.services[i];
+        const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+        for (text::Finding& finding : check({in.stack, service, written[i], room, in.layout, in.files})) {
           if (finding.place.empty()) finding.place = service.name;
           findings.push_back(std::move(finding));
         }
@@ -142,21 +150,15 @@ struct OnFiles {
       return findings;
     });
   }
-  std::vector<text::Finding> operator()(CheckOf<FileAndLayout> check) const {
-    return each_file([&](const stackfile::StackFile& stack, const capacity::StackOnLayout* judged) {
-      return check({stack, judged, facts.cluster, facts.stack_files});
-    });
-  }
+  std::vector<text::Finding> operator()(CheckOf<FileAndLayout> check) const { return each_file(check); }
   std::vector<text::Finding> operator()(CheckOf<JudgedStack> check) const {
-    return each_file([&](const stackfile::StackFile&, const capacity::StackOnLayout* judged) {
-      if (judged == nullptr || !judged->capacity) return std::vector<text::Finding>();
-      return check({judged->stack, *judged->capacity, facts.cluster, false});
+    return each_file([&](const FileAndLayout& in) {
+      if (in.judged == nullptr || !in.judged->capacity) return std::vector<text::Finding>();
+      return check({in.judged->stack, *in.judged->capacity, in.layout, false});
     });
   }
   std::vector<text::Finding> operator()(CheckOf<AllowanceInFile> check) const {
-    return each_file([&](const stackfile::StackFile& stack, const capacity::StackOnLayout*) {
-      return on_comments(check, stack.allowances, facts.today);
-    });
+    return each_file([&](const FileAndLayout& in) { return on_comments(check, in.stack.allowances, today); });
   }
   template <typename Other>
   std::vector<text::Finding> operator()(Other) const {
@@ -184,11 +186,11 @@ void sort(std::vector<text::Finding>& findings) {
   });
 }
 
-Checked on_files(const Facts& facts, bool (*takes)(const Rule& rule), bool (*applied)(const Rule& rule)) {
-  Checked checked{run(OnFiles{facts}, takes), {}};
-  for (const stackfile::StackFile& stack : facts.stack_files) {
-    std::vector<Allowed> allowed = silence(checked.findings, stack.file, stack.allowances, facts.today);
-    append(checked.findings, on_unused(stack.file, stack.allowances, allowed, facts.today, applied));
+Checked on_files(const OnFiles& feed, bool (*takes)(const Rule& rule), bool (*applied)(const Rule& rule)) {
+  Checked checked{run(feed, takes), {}};
+  for (const FileAndLayout& in : feed.files) {
+    std::vector<Allowed> allowed = silence(checked.findings, in.stack.file, in.stack.allowances, feed.today);
+    append(checked.findings, on_unused(in.stack.file, in.stack.allowances, allowed, feed.today, applied));
     std::ranges::move(allowed, std::back_inserter(checked.allowed));
   }
   sort(checked.findings);
@@ -209,15 +211,30 @@ std::vector<text::Finding> check_unused(const Facts& facts, std::span<const Allo
   return on_unused(facts.file, facts.cluster.allowances, allowed, facts.today, applied_to_specs);
 }
 
-std::vector<text::Finding> check_alone(const Facts& facts) { return run(OnFiles{facts}, looks_at_files_alone); }
-
-std::vector<text::Finding> check_refused(const Facts& facts) {
-  return run(OnFiles{facts}, [](const Rule& rule) { return rule.refused && looks_at_files_alone(rule); });
+std::vector<text::Finding> check_alone(const Facts& facts) {
+  return run(OnFiles{files_of(facts), facts.today}, looks_at_files_alone);
 }
 
-Checked check_files(const Facts& facts) { return on_files(facts, any_rule, same_wherever); }
+std::vector<text::Finding> check_refused(const Facts& facts) {
+  return run(OnFiles{files_of(facts), facts.today},
+             [](const Rule& rule) { return rule.refused && looks_at_files_alone(rule); });
+}
 
-Checked check_practice(const Facts& facts) { return on_files(facts, is_practice, is_practice); }
+Checked check_files(const Facts& facts) { return on_files({files_of(facts), facts.today}, any_rule, same_wherever); }
+
+Checked check_practice(const Facts& facts) {
+  return on_files({files_of(facts), facts.today}, is_practice, is_practice);
+}
+
+Checked check_stack(const FileAndLayout& in, std::string_view today, bool practice) {
+  const OnFiles feed{{&in, 1}, today};
+  Checked checked = on_files(feed, any_rule, same_wherever);
+  if (!practice) return checked;
+  Checked advice = on_files(feed, is_practice, is_practice);
+  append(checked.findings, std::move(advice.findings));
+  std::ranges::move(advice.allowed, std::back_inserter(checked.allowed));
+  return checked;
+}
 
 std::vector<text::Finding> check_file(const Rule& rule, const stackfile::StackFile& stack) {
   if (const auto* alone = std::get_if<CheckOf<stackfile::StackFile>>(&rule.check)) return (*alone)(stack);
@@ -225,7 +242,7 @@ std::vector<text::Finding> check_file(const Rule& rule, const stackfile::StackFi
 }
 
 std::vector<text::Finding> check_running(const Facts& facts) {
-  return run(OnFiles{facts}, [](const Rule& rule) { return rule.running; });
+  return run(OnFiles{files_of(facts), facts.today}, [](const Rule& rule) { return rule.running; });
 }
 
 std::vector<text::Finding> check_one_swarm(const live::Dump& dump) {

@@ -1,10 +1,14 @@
 #include "planner/stackfile/env_files.hpp"
 
+#include <fmt/format.h>
+
 #include <map>
 
 #include "planner/docker/env_file.hpp"
 #include "planner/docker/variables.hpp"
 #include "planner/text/path.hpp"
+#include "planner/text/size_limits.hpp"
+#include "planner/text/wording.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -14,9 +18,11 @@ constexpr std::size_t kMostNames = 3;
 
 /// Reads the file; the caller fills in the service and the position.
 StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
-  StackEnvFile file{.there = inputs.size(path).has_value()};
+  const std::optional<std::uintmax_t> size = inputs.size(path);
+  StackEnvFile file{.there = size.has_value()};
+  if (size > text::kLargestEnvFile) return file;
   const model::FileReading reading = file.there && inputs.read ? inputs.read(path) : model::FileReading{};
-  if (!reading.text) return file;
+  if (!reading.text || reading.text->size() > text::kLargestEnvFile) return file;
   const docker::EnvFile deployed = docker::read_raw_env_file(*reading.text);
   if (deployed.trouble) {
     file.refused_line = deployed.trouble->line;
@@ -25,22 +31,32 @@ StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
   }
   for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines) {
     if (!line.reads_otherwise) continue;
-    if (++file.literals <= kMostNames) file.literal.push_back(line.name);
+    if (++file.literals <= kMostNames) file.literal.push_back(text::shortened(line.name));
   }
   return file;
 }
 
 }  // namespace
 
-void look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
-  if (!inputs.size) return;
+std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
+  if (!inputs.size) return {};
+  std::vector<text::Finding> findings;
   const std::string folder = stack.file.substr(0, stack.file.rfind('/') + 1);  // empty: the working directory
   std::map<std::string, StackEnvFile> known;
   const auto look = [&](const std::string& service, const yaml::YamlValue& named) {
     const std::optional<std::string> path = named.is_mapping() ? std::nullopt : docker::without_escapes(named.text);
     if (!path || path->empty() || path->starts_with('~') || known.size() >= kMostFiles) return;
     const std::string place = text::path_from(folder, *path);
-    if (!known.contains(place)) known.emplace(place, read(place, inputs));
+    if (!known.contains(place)) {
+      known.emplace(place, read(place, inputs));
+      if (const std::optional<std::uintmax_t> size = inputs.size(place); size > text::kLargestEnvFile)
+        findings.push_back({.rule = "too-large",
+                            .message = fmt::format("{} has {} bytes, at most {} MiB of an env file are read",
+                                                   text::shortened(*path), *size, text::kLargestEnvFile >> 20),
+                            .file = stack.file,
+                            .where = named.where,
+                            .help = "move long values into configs or secrets"});
+    }
     StackEnvFile& file = stack.env_files.emplace_back(known.at(place));
     file.service = service;
     file.path = named.text;
@@ -52,6 +68,7 @@ void look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
     if (!files->value.is_sequence()) look(service.key, files->value);
     for (const yaml::YamlValue& item : files->value.items) look(service.key, item);
   }
+  return findings;
 }
 
 }  // namespace planner::stackfile

@@ -10,6 +10,8 @@
 #include "planner/stackfile/lost_dollars.hpp"
 #include "planner/stackfile/read_stack_service.hpp"
 #include "planner/stackfile/rejected_values.hpp"
+#include "planner/text/size_limits.hpp"
+#include "planner/yaml/yaml_size.hpp"
 #include "planner/yaml/yaml_tree.hpp"
 
 namespace planner::stackfile {
@@ -92,9 +94,34 @@ StackFile read_stack(yaml::YamlValue root, std::string_view file) {
   return stack;
 }
 
+namespace {
+
+/// Why the services are too many, or their names too long for the findings that repeat them; empty if neither.
+std::string why_too_large(const yaml::YamlValue& root) {
+  const yaml::YamlField* services = root.find("services");
+  if (services == nullptr) return {};
+  if (services->value.entries.size() > text::kMostStackServices)
+    return fmt::format("this file has {} services, at most {} are read", services->value.entries.size(),
+                       text::kMostStackServices);
+  std::size_t bytes = 0;
+  for (const yaml::YamlField& service : services->value.entries)
+    bytes += service.key.size() * (yaml::size_of(service.value) / yaml::kBytesOfValue);
+  if (bytes <= text::kMostRepeatedNameBytes) return {};
+  return fmt::format("the names of the services have {} bytes, counted for each of their values; at most {} are read",
+                     bytes, text::kMostRepeatedNameBytes);
+}
+
+}  // namespace
+
 StackReading read_stack_file(std::string_view yaml, std::string_view file) {
   yaml::YamlReading reading = yaml::read_yaml(yaml, file);
   if (!reading.root) return {std::nullopt, std::move(reading.findings)};
+  if (std::string why = why_too_large(*reading.root); !why.empty())
+    return {std::nullopt,
+            {{.rule = "too-large",
+              .message = std::move(why),
+              .file = std::string(file),
+              .help = "split the stack, and keep names under 64 characters"}}};
   StackFile stack = read_stack(std::move(*reading.root), file);
   if (stack.troubles.size() > kMostTroubles)
     return {

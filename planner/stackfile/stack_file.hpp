@@ -137,6 +137,7 @@ struct StackFile {
   std::vector<StackTrouble> troubles{};  // by position
   std::vector<text::Allowance> allowances{};
   yaml::YamlValue root{};  // the complete content
+  bool planned = false;    // made of a spec, which holds every service to nodes of some roles
   bool found = false;      // in a folder: who found it compares its ports, with those of all folders
 };
 

@@ -187,7 +187,8 @@ std::string unified_diff(std::string_view before, std::string_view after, std::s
   const Comparison lines = compare(before, after);
   const std::vector<LineChange> changes = changes_of(lines);
   if (changes.empty()) return "";
-  std::string out = fmt::format("--- {0}\n+++ {0}\n", visible_text(name));
+  const bool needs_tab = reader == DiffFor::patch && name.find(' ') != name.npos;  // else patch ends it at the blank
+  std::string out = fmt::format("--- {0}{1}\n+++ {0}{1}\n", visible_text(name), needs_tab ? "\t" : "");
   for (std::size_t from = 0, to = 1; from < changes.size(); from = to++) {
     while (to < changes.size() &&
            changes[to].old_line - changes[to - 1].old_line - changes[to - 1].removed <= 2 * kAround)

@@ -40,6 +40,7 @@ std::size_t between(const TextIndex& index, std::size_t from, std::size_t to) {
 
 TextIndex index_text(std::string_view text) {
   TextIndex index{text, {0}, {0}};
+  index.lines.reserve(1 + static_cast<std::size_t>(std::ranges::count(text, '\n')));  // growing takes twice as much
   for (std::size_t at = text.find('\n'); at != std::string_view::npos; at = text.find('\n', at + 1))
     index.lines.push_back(at + 1);
   for (std::size_t at = 0; at + kBlock <= text.size(); at += kBlock)

@@ -9,6 +9,7 @@
 #include <iterator>
 #include <optional>
 
+#include "planner/text/size_limits.hpp"
 #include "planner/toml_text/character.hpp"
 #include "planner/toml_text/toml_grammar.hpp"
 
@@ -64,6 +65,7 @@ bool read_header(Statements& state) {
   if (!read_key(grammar) || !read_closing(grammar, begin, list)) return false;
   if (state.astray_from != kNone) state.result.unreadable.push_back({state.astray_from, begin});
   state.astray_from = kNone;
+  grammar.values += grammar.key.size();
   KeyPlace place = declare_header(grammar.declared, grammar.key, list);
   state.table = place.index;
   if (depth_of(state) > kDeepest) return fail(grammar, begin, 1, fmt::format("more than {} tables deep", kDeepest));
@@ -149,10 +151,14 @@ TomlCheck check_toml(const Notation& notation) {
   state.grammar.declared.text = notation.toml;
   state.grammar.declared.zone_lines = &notation.zone_lines;
   state.result.readable = notation.toml.size();
+  state.grammar.values = notation.comments.size();
+  if (state.grammar.values > text::kMostTomlValues) return {{}, {}, 0, std::size_t{0}};
   while (to_next_statement(state.grammar)) {
     const std::size_t begin = state.grammar.at;
     state.grammar.zone_end = zone_end_at(state, begin);
-    if (!settle(state, begin, read_statement(state))) break;
+    const bool read = read_statement(state);
+    if (state.grammar.values > text::kMostTomlValues) return {{}, {}, 0, state.grammar.at};
+    if (!settle(state, begin, read)) break;
   }
   if (state.grammar.mistake) {
     state.result.readable = state.grammar.at;

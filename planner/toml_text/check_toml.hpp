@@ -2,6 +2,7 @@
 // Checks TOML's grammar and locates mistakes exactly, without building values. toml++ then reads the values: it stops
 // at its first error, and would report it in terms of text that the user may not have written.
 #include <cstddef>
+#include <optional>
 #include <vector>
 
 #include "planner/text/mistake.hpp"
@@ -15,9 +16,10 @@ struct Stretch {
 };
 
 struct TomlCheck {
-  std::vector<text::Mistake> mistakes;  // unsorted; the check stops at kMostMistakes
-  std::vector<Stretch> unreadable;      // statements to hide from toml++: duplicates and broken zone lines
-  std::size_t readable = 0;             // bytes before the statement with the first syntax error; without one, all
+  std::vector<text::Mistake> mistakes;   // unsorted; the check stops at kMostMistakes
+  std::vector<Stretch> unreadable;       // statements to hide from toml++: duplicates and broken zone lines
+  std::size_t readable = 0;              // bytes before the statement with the first syntax error; without one, all
+  std::optional<std::size_t> too_large;  // the offset at which there were too many values; the check ended there
 };
 
 constexpr std::size_t kMostMistakes = 100;

@@ -21,6 +21,7 @@
 #include <optional>
 
 #include "planner/text/byte_order_mark.hpp"
+#include "planner/text/size_limits.hpp"
 #include "planner/text/text_position.hpp"
 #include "planner/toml_text/character.hpp"
 #include "planner/toml_text/string_syntax.hpp"
@@ -95,7 +96,8 @@ void take_comment(Pass& pass) {
   if (newline < pass.text.size() && pass.text[end - 1] == '\r') --end;
   const int column = 1 + text::code_points(pass.text.substr(pass.line_start, pass.at - pass.line_start));
   const std::string_view comment = pass.text.substr(pass.at, end - pass.at);
-  pass.out.comments.push_back({{pass.line, column, text::code_points(comment)}, comment});
+  if (pass.out.comments.size() <= text::kMostTomlValues)  // one more, for which the check refuses the text
+    pass.out.comments.push_back({{pass.line, column, text::code_points(comment)}, comment});
   pass.at = newline;
 }
 

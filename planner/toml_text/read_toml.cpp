@@ -8,14 +8,23 @@
 #include <algorithm>
 #include <utility>
 
+#include "planner/text/size_limits.hpp"
 #include "planner/text/text_position.hpp"
 #include "planner/toml_text/check_toml.hpp"
 
 namespace planner::toml_text {
 namespace {
 
-/// Bytes. toml++ needs up to thirty times as much memory.
-constexpr std::size_t kLargestSpec = std::size_t{12} << 20;
+TomlReading too_large(std::string_view file, text::SourceRange where, std::string message) {
+  TomlReading reading;
+  reading.findings.push_back({.rule = "too-large",
+                              .message = std::move(message),
+                              .file = std::string(file),
+                              .where = where,
+                              .help = "write counts (workers = 1000) instead of single nodes"});
+  reading.complete = false;
+  return reading;
+}
 
 text::Finding not_utf8(std::string_view text, std::string_view file, std::size_t at) {
   const auto byte = static_cast<unsigned char>(text[at]);
@@ -66,16 +75,10 @@ void parse(TomlReading& reading, std::string_view toml, std::string_view file) {
 }  // namespace
 
 TomlReading read_toml(std::string_view text, std::string_view file) {
+  if (text.size() > text::kLargestSpec)
+    return too_large(
+        file, {}, fmt::format("the spec has {} MiB, at most {} are read", text.size() >> 20, text::kLargestSpec >> 20));
   TomlReading reading;
-  if (text.size() > kLargestSpec) {
-    reading.findings.push_back(
-        {.rule = "too-large",
-         .message = fmt::format("the spec has {} MiB, at most {} are read", text.size() >> 20, kLargestSpec >> 20),
-         .file = std::string(file),
-         .help = "write counts (workers = 1000) instead of single nodes"});
-    reading.complete = false;
-    return reading;
-  }
   if (const std::optional<std::size_t> at = text::first_byte_not_utf8(text)) {
     reading.findings.push_back(not_utf8(text, file, *at));
     reading.complete = false;
@@ -83,6 +86,10 @@ TomlReading read_toml(std::string_view text, std::string_view file) {
   }
   Notation notation = rewrite_notation(text, file);
   const TomlCheck check = check_toml(notation);
+  if (check.too_large)
+    return too_large(file, {text::line_of(notation.toml, *check.too_large), 1, 1},
+                     fmt::format("the spec has more than {} values, tables and comments: that many are not read",
+                                 text::kMostTomlValues));
   reading.findings = std::move(notation.findings);
   reading.comments = std::move(notation.comments);
   add_mistakes(reading.findings, check.mistakes, notation.toml, file);

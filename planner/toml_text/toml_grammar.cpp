@@ -3,6 +3,7 @@
 
 #include <fmt/format.h>
 
+#include "planner/text/size_limits.hpp"
 #include "planner/toml_text/character.hpp"
 #include "planner/toml_text/string_syntax.hpp"
 
@@ -117,8 +118,10 @@ bool read_assignment(Grammar& grammar, int table, int depth) {
         grammar, fmt::format("= is missing after {}", key_text(grammar)),
         here(grammar) == ':' ? "TOML writes = where YAML and JSON write a colon" : "a key is written name = value");
   }
+  grammar.values += grammar.key.size() - 1;
   KeyPlace place = declare_key(grammar.declared, table, grammar.key);
-  if (place.mistake) grammar.clashes.push_back(std::move(*place.mistake));
+  if (place.mistake && grammar.clashes.size() < text::kMostSpecErrors)
+    grammar.clashes.push_back(std::move(*place.mistake));
   ++grammar.at;
   skip_blanks(grammar);
   return read_value(grammar, place.index, depth + static_cast<int>(grammar.key.size()));

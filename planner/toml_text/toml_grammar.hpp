@@ -20,6 +20,7 @@ struct Grammar {
   std::vector<text::Mistake> clashes;    // duplicate names; reading continues
   Declarations declared;
   std::vector<KeyPart> key;  // the last key
+  std::size_t values = 0;    // so far, with lists and tables; each part of a header or of a dotted key is a table
 };
 
 /// The maximum depth of nested tables and lists, including the parts of headers and keys. Later stages recurse this

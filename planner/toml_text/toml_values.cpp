@@ -1,6 +1,7 @@
 // Values, lists and inline tables, by TOML 1.0. The messages describe the probable mistake, not the violated rule.
 #include <fmt/format.h>
 
+#include "planner/text/size_limits.hpp"
 #include "planner/toml_text/bare_value.hpp"
 #include "planner/toml_text/character.hpp"
 #include "planner/toml_text/toml_grammar.hpp"
@@ -133,6 +134,7 @@ bool fail_no_value(Grammar& grammar) {
 }  // namespace
 
 bool read_value(Grammar& grammar, int leaf, int depth) {
+  if (++grammar.values > text::kMostTomlValues) return fail_here(grammar, "too many values");
   if (depth > kDeepest)
     return fail_here(grammar, fmt::format("tables and lists are nested more than {} deep here", kDeepest));
   Declared& how = grammar.declared.tree.declarations[static_cast<std::size_t>(leaf)].how;

@@ -11,6 +11,7 @@
 #include <unordered_map>
 #include <utility>
 
+#include "planner/text/size_limits.hpp"
 #include "planner/yaml/yaml_mistake.hpp"
 
 namespace planner::yaml {
@@ -166,7 +167,7 @@ text::Mistake Collector::mistake() {
 }
 
 YamlNodes Collector::first_document() {
-  while (!result_.mistake) {
+  while (!result_.mistake && result_.nodes.size() <= text::kMostYamlValues) {  // yaml_tree.cpp refuses more
     Event event;
     if (!yaml_parser_parse(&parser_, &event)) {
       result_.mistake = mistake();

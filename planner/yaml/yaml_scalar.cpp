@@ -77,8 +77,10 @@ ScalarType type_of(const YamlValue& scalar) {
   constexpr std::array<std::string_view, 16> old_ones{"y",  "Y",  "yes", "Yes", "YES", "n",   "N",   "no",
                                                       "No", "NO", "on",  "On",  "ON",  "off", "Off", "OFF"};
   if (scalar.is_text || scalar.text.empty()) return ScalarType::text;
-  if (std::ranges::find(booleans, scalar.text) != booleans.end()) return ScalarType::boolean;
-  if (std::ranges::find(old_ones, scalar.text) != old_ones.end()) return ScalarType::old_boolean;
+  if (scalar.text.size() <= std::string_view("false").size()) {
+    if (std::ranges::find(booleans, scalar.text) != booleans.end()) return ScalarType::boolean;
+    if (std::ranges::find(old_ones, scalar.text) != old_ones.end()) return ScalarType::old_boolean;
+  }
   if (is_timestamp(scalar.text)) return ScalarType::timestamp;
   const char first = without_sign(scalar.text).empty() ? '\0' : without_sign(scalar.text)[0];
   if (!text::is_digit(first) && first != '.') return ScalarType::text;

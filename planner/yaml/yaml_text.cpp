@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "planner/text/size_limits.hpp"
+
 namespace planner::yaml {
 namespace {
 
@@ -106,7 +108,7 @@ std::optional<YamlText> read_yaml_text(std::string_view yaml) {
   constexpr std::size_t most_levels = 100;
   if (!yaml.ends_with('\n')) return {};
   YamlNodes read = read_yaml_nodes(yaml, most_levels);
-  if (read.mistake) return {};
+  if (read.mistake || read.nodes.size() > text::kMostYamlValues) return {};
   return YamlText{text::index_text(yaml), std::move(read.nodes)};
 }
 

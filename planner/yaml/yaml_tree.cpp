@@ -13,6 +13,7 @@
 
 #include "planner/text/allowances.hpp"
 #include "planner/text/byte_order_mark.hpp"
+#include "planner/text/size_limits.hpp"
 #include "planner/text/text_index.hpp"
 #include "planner/text/text_position.hpp"
 #include "planner/yaml/yaml_nodes.hpp"
@@ -21,8 +22,6 @@
 namespace planner::yaml {
 namespace {
 
-constexpr std::size_t kMostBytes = 4 << 20;  // some 20,000 services
-constexpr std::size_t kMostValues = 1'000'000;
 constexpr std::size_t kMostRefusals = 1000;
 constexpr std::size_t kValueBytes = 64;  // longer strings count as several values, since aliases can repeat them
 constexpr std::size_t kDeepest = 100;
@@ -35,7 +34,7 @@ struct Stop {
 
 using Keys = std::unordered_set<std::string_view>;  // views into the nodes
 
-/// The values of a node, each alias counted with its content; at most a little more than `kMostValues`.
+/// The values of a node, each alias counted with its content; at most a little more than `text::kMostYamlValues`.
 class ExpandedSize {
  public:
   explicit ExpandedSize(const std::vector<YamlNode>& nodes) : nodes_(nodes), sizes_(nodes.size(), unknown) {}
@@ -45,7 +44,7 @@ class ExpandedSize {
     sizes_[index] = 0;  // an alias inside of its own anchor adds nothing; the reader refuses it
     const YamlNode& node = nodes_[index];
     std::size_t size = 1 + node.text.size() / kValueBytes;
-    for (const std::size_t child : node.children) size = std::min(size + of(child), kMostValues + 1);
+    for (const std::size_t child : node.children) size = std::min(size + of(child), text::kMostYamlValues + 1);
     return sizes_[index] = size;
   }
 
@@ -194,12 +193,12 @@ YamlValue Reader::value(const YamlNode& node) {
 
 YamlValue Reader::root(std::vector<YamlNode> nodes) {
   nodes_ = std::move(nodes);
-  if (ExpandedSize(nodes_).of(0) > kMostValues)
-    throw Stop{
-        "too-large",
-        fmt::format("this file expands to more than {} values, each alias counted with its content", kMostValues),
-        "write fewer aliases of aliases, or split the stack",
-        {}};
+  if (nodes_.size() > text::kMostYamlValues || ExpandedSize(nodes_).of(0) > text::kMostYamlValues)
+    throw Stop{"too-large",
+               fmt::format("this file expands to more than {} values, each alias counted with its content",
+                           text::kMostYamlValues),
+               "write fewer aliases of aliases, or split the stack",
+               {}};
   return value(nodes_.front());
 }
 
@@ -269,11 +268,12 @@ YamlReading read(std::string_view yaml, std::string_view file) {
 }  // namespace
 
 YamlReading read_yaml(std::string_view yaml, std::string_view file) {
-  if (yaml.size() > kMostBytes)
-    return refused(file, {"too-large",
-                          fmt::format("{} bytes of YAML, at most {} MiB are read", yaml.size(), kMostBytes >> 20),
-                          "split the stack, or take what is no configuration out of it",
-                          {}});
+  if (yaml.size() > text::kLargestYaml)
+    return refused(file,
+                   {"too-large",
+                    fmt::format("{} bytes of YAML, at most {} MiB are read", yaml.size(), text::kLargestYaml >> 20),
+                    "split the stack, or take what is no configuration out of it",
+                    {}});
   yaml = text::without_byte_order_mark(yaml);
   if (const std::optional<std::size_t> at = text::first_byte_not_utf8(yaml)) {
     YamlReading reading;

@@ -40,7 +40,7 @@ std::vector<Case> cases() {
       {"tabs", "services:\n\tapi:\n\t\timage: box\n", "invalid-syntax", 2, "a tab indents this line"},
       {"not UTF-8", "services:\n  api: {image: \"\xE9\"}\n", "invalid-syntax", 2, "not UTF-8"},
       {"binary", std::string("\x7F\x45\x4C\x46\x00\x01", 6), "invalid-syntax", 1, "control character"},
-      {"bomb", bomb(), "too-large", 1, "more than 1000000 values"},
+      {"bomb", bomb(), "too-large", 1, "more than 400000 values"},
       {"nested", "services: {api: {image: box, x-a: " + repeated("[", 5000) + repeated("]", 5000) + "}}\n",
        "invalid-syntax", 1, "nested too deep"},
       {"over the limit", good + repeated("# nothing\n", 500'000), "too-large", 1, "at most 4 MiB"},

@@ -48,6 +48,10 @@ TEST_CASE("names of files where a file is meant") {
 
 TEST_CASE("names of rules") {
   CHECK(after({"explain", "manager-count-"}) == "manager-count-even manager-count-high manager-count-low");
+  CHECK(after({"lint", "--select", "pract"}) == "practice");
+  CHECK(after({"lint", "--ignore", "al"}).starts_with("all "));
+  CHECK(after({"lint", "--severity", "traff"}).starts_with("traffic="));
+  CHECK(after({"explain", "pract"}).empty());
 }
 
 TEST_CASE("places, domains, hosts and levels of the spec on the line") {

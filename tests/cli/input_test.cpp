@@ -126,4 +126,102 @@ TEST_CASE("the lines of a file that is no YAML are not quoted") {
   CHECK(contains(run({"stack", spec}).err, "api: shown"));
 }
 
+TEST_CASE("with --root no command follows a symbolic link out of it") {
+  const TemporaryFolder folder;
+  const std::string spec = folder.write("root/cluster.toml", kZones), root = folder.file("root");
+  const std::string link = folder.file("root/link.toml"), out = folder.file("root/out");
+  std::filesystem::create_symlink(folder.write("shadow", "root:hidden:19000\n"), link);
+  std::filesystem::create_symlink(folder.path, out);
+  std::vector<std::vector<std::string>> lines{{"plan", link, "-o", root + "/plan"},
+                                              {"plan", spec, "-o", out},
+                                              {"plan", spec, "-o", out + "/new"},
+                                              {"stack", spec, "--env-file", link},
+                                              {"report", spec, link},
+                                              {"report", spec, "--places", link},
+                                              {"report", out + "/shadow"},
+                                              {"drift", spec, link},
+                                              {"drift", link, spec},
+                                              {"fmt", link, "--check"},
+                                              {"dns", "resolve", link, "--from", "FR"}};
+  for (const char* command :
+       {"report", "lint", "stack", "labels", "bootstrap", "simulate", "diagram", "rehearse", "import", "rebalance"})
+    lines.push_back({command, link});
+  for (std::vector<std::string> line : lines) {
+    line.insert(line.end(), {"--root", root});
+    const Outcome refused = run(line);
+    CAPTURE(line.front());
+    CAPTURE(refused.err);
+    CHECK(refused.code == 2);
+    CHECK(contains(refused.err, "is reached by a symbolic link, and it is outside of --root"));
+    CHECK(!contains(refused.out + refused.err, "hidden"));
+  }
+  CHECK(!std::filesystem::exists(folder.file("NEXT.md")));
+  std::filesystem::create_symlink("cluster.toml", root + "/inside.toml");
+  CHECK(run({"plan", root + "/inside.toml", "-o", folder.file("named/"), "--root", root}).code == 0);
+  CHECK(run({"plan", root + "/inside.toml", "-o", folder.file("named/"), "--root", root}).code == 0);
+}
+
+TEST_CASE("simulate keeps compose files inside of --root") {
+  const TemporaryFolder folder;
+  folder.write("c.yml", "services:\n  outsider: {image: box:1}\n");
+  const std::string spec = folder.write("root/a.toml", std::string("[stack]\ncompose = \"../c.yml\"\n") + kZones);
+  CHECK(contains(run({"simulate", spec, "--fail", "fra.a", "--format", "json"}).out, "outsider"));
+  CHECK(!contains(run({"simulate", spec, "--fail", "fra.a", "--format", "json", "--root", folder.file("root")}).out,
+                  "outsider"));
+}
+
+TEST_CASE("files of the kernel, and env files with NUL bytes, are never read") {
+  const TemporaryFolder folder;
+  const std::string spec = folder.write("cluster.toml", std::string("[stack]\ncompose = \"c.yml\"\n") + kZones);
+  const auto refusal = [&](const std::string& env_file) {
+    folder.write("c.yml", "services:\n  api:\n    image: box:1\n    env_file: [" + env_file + "]\n");
+    const Outcome outcome = run({"stack", spec});
+    CHECK(outcome.code == 2);
+    return outcome.err;
+  };
+  std::filesystem::create_symlink("/proc/self/environ", folder.file("link.env"));
+  for (const char* file : {"/proc/self/environ", "link.env", "/proc/version"})
+    CHECK(contains(refusal(file), "is a file of /proc or /sys"));
+  const std::string copy = folder.write("copy.env", std::string("A=1\nB=2") + '\0' + "C=3");
+  for (const char* file : {"copy.env", "{path: copy.env, format: raw}"})
+    CHECK(contains(refusal(file), "line 2 of copy.env has a NUL byte"));
+  CHECK(contains(run({"stack", spec, "--env-file", copy}).err, "line 2 has a NUL byte"));
+}
+
+TEST_CASE("lint says nothing about a file outside of its bounds, not even whether it is there") {
+  const TemporaryFolder folder;
+  folder.write("repository/.git/HEAD", "");
+  folder.write("empty", "");
+  std::filesystem::create_symlink(folder.file("absent"), folder.file("repository/link"));
+  const auto findings = [&](const std::string& file) {
+    return run({"lint", folder.write("repository/stack.yml",
+                                     "version: \"3.8\"\nservices:\n  api:\n    image: registry.example/api:1\n"
+                                     "    secrets: [s]\n    env_file: " +
+                                         file + "\nsecrets:\n  s: {file: " + file + "}\n")})
+        .out;
+  };
+  for (const char* file : {"../empty", "../absent", "link"}) {
+    CAPTURE(file);
+    CHECK(!contains(findings(file), "content-refused"));
+    CHECK(!contains(findings(file), "file-not-there"));
+  }
+  folder.write("repository/empty", "");
+  CHECK(contains(findings("empty"), "content-refused"));
+  CHECK(contains(findings("absent"), "file-not-there"));
+}
+
+TEST_CASE("the name of a file begins no line of a message") {
+  const TemporaryFolder folder;
+  const std::string name = "a\n::error::x", absent = folder.file("no/" + name), wrong = folder.write(name, "[");
+  for (const std::vector<std::string>& line : std::vector<std::vector<std::string>>{{"report", absent},
+                                                                                    {"report", wrong},
+                                                                                    {"lint", absent},
+                                                                                    {"init", wrong},
+                                                                                    {"fmt", wrong, "--root", absent}}) {
+    const Outcome outcome = run(line);
+    CHECK(contains(outcome.err, "::error::x"));
+    CHECK(!contains(outcome.out + outcome.err, "\n::error"));
+  }
+}
+
 }  // namespace cli::test::input_test

@@ -140,6 +140,20 @@ TEST_CASE("a diff into a file is one for patch") {
   CHECK(contains(run({"lint", stack, "--diff"}).out, "\n-    environment: {A:\tyes}\r\n"));
 }
 
+TEST_CASE("a tab ends a name with blanks in a diff") {
+  const TemporaryFolder folder;
+  const std::string stack = folder.write("my stack.yml", kStack);
+  CHECK(run({"lint", stack, "--diff"}).out.starts_with("--- " + stack + "\t\n+++ " + stack + "\t\n"));
+}
+
+TEST_CASE("markdown counts what comments allow") {
+  const TemporaryFolder folder;
+  const std::string stack = folder.write(
+      "stack.yml", kStack + "    restart: \"no\"  # swarmplan: allow restart-not-obeyed because of the move\n");
+  CHECK(run({"lint", stack, "--format", "markdown"})
+            .out.starts_with("swarmplan lint: 1 finding; 1 allowed by comments\n\n|"));
+}
+
 TEST_CASE("--diff refuses what it would not do") {
   const TemporaryFolder folder;
   const std::string stack = folder.write("stack.yml", kStack);

@@ -29,6 +29,7 @@
 #include <vector>
 
 #include "cli/console/error.hpp"
+#include "cli/one_file.hpp"
 #include "cli/output_files.hpp"
 #include "cli/transaction.hpp"
 
@@ -58,10 +59,13 @@ struct Watch {
   bool plain_rename = false;  // like a network file system that cannot exchange two names
 };
 Watch watch;
+bool no_hard_links = false;  // like FAT
+bool names_synced = true;    // a folder was synced after the last change of a name
 
 bool refuses(Kind kind) {
   if (!watch.on) return false;
   if (kind != allocate && ++watch.calls == watch.dies) _exit(9);
+  if (kind == rename_it) names_synced = false;
   if (watch.seen != nullptr) {
     watch.on = false;  // counting allocates
     ++(*watch.seen)[kind];
@@ -139,7 +143,16 @@ int close(int file) {
   return refuses(write_it) ? -1 : closed;
 }
 // Never waits for the disk: these files need not outlive the machine, and there are thousands.
-int fsync([[maybe_unused]] int file) { return refuses(write_it) ? -1 : 0; }
+int fsync(int file) {
+  if (refuses(write_it)) return -1;
+  struct stat info {};
+  if (fstat(file, &info) == 0 && S_ISDIR(info.st_mode)) names_synced = true;
+  return 0;
+}
+int ftruncate(int file, off_t size) noexcept {
+  static const auto real = next<int(int, off_t)>("ftruncate");
+  return refuses(write_it) ? -1 : real(file, size);
+}
 int fchmod(int file, mode_t mode) noexcept {
   static const auto real = next<int(int, mode_t)>("fchmod");
   return refuses(write_it) ? -1 : real(file, mode);
@@ -158,6 +171,10 @@ char* mkdtemp(char* pattern) noexcept {
 }
 int link(const char* from, const char* to) noexcept {
   static const auto real = next<int(const char*, const char*)>("link");
+  if (no_hard_links) {
+    errno = EPERM;
+    return -1;
+  }
   return refuses(rename_it) ? -1 : real(from, to);
 }
 int rename(const char* from, const char* to) noexcept {
@@ -295,15 +312,16 @@ End watched(const Scene& scene, const fs::path& root, const Refusal& refusal, st
 
 void write(const fs::path& path, const std::string& content) { std::ofstream(path, std::ios::binary) << content; }
 
-const std::vector<Artifact> kOld{{"dns.json", "no longer made\n", false},
-                                 {"report.txt", "same\n", false},
-                                 {"stack.yml", "old, by swarmplan\n", false},
+const std::string kStack = "# Printed by swarmplan\n", kScript = "#!/usr/bin/env bash\n" + kStack;
+const std::vector<Artifact> kOld{{"edge.yml", kStack + "no longer made\n", false},
+                                 {"report.txt", "This is the plan, not the live swarm.\n", false},
+                                 {"stack.yml", kStack + "old\n", false},
                                  {"dns.csv", "to be edited\n", false},
-                                 {"labels.sh", "#!/bin/sh\n# by swarmplan\n", true}};
-const std::vector<Artifact> kNew{{"report.txt", "same\n", false},
-                                 {"stack.yml", "new, by swarmplan\n", false},
-                                 {"labels.sh", "#!/bin/bash\n# by swarmplan\n", true},
-                                 {"NEXT.md", std::string(5000, 'x'), false}};
+                                 {"labels.sh", kScript + "old\n", true}};
+const std::vector<Artifact> kNew{{"report.txt", "This is the plan, not the live swarm.\n", false},
+                                 {"stack.yml", kStack + "new\n", false},
+                                 {"labels.sh", kScript + "new\n", true},
+                                 {"NEXT.md", "# a: what to do next\n" + std::string(5000, 'x'), false}};
 
 /// Acts in a process that ends at its k-th call. Returns false if it needs fewer.
 bool ends_at_call(const Scene& scene, const fs::path& root, long k) {
@@ -321,6 +339,15 @@ bool ends_at_call(const Scene& scene, const fs::path& root, long k) {
 std::vector<Scene> scenes() {
   const auto plan = [](const char* where, bool force) {
     return [where, force](const fs::path& root) { cli::write_artifacts((root / where).string(), kNew, force); };
+  };
+  const auto format = [](const fs::path& root) {
+    cli::rewrite_file((root / "spec.toml").string(), "the old text\n", "[a]\n");
+  };
+  const auto with_hard_link = [](const char* text) {
+    return [text](const fs::path& root) {
+      write(root / "spec.toml", text);
+      fs::create_hard_link(root / "spec.toml", root / "other.toml");
+    };
   };
   return {
       {"a folder below folders that are not there", "a/b/plan", [](const fs::path&) {}, plan("a/b/plan", false)},
@@ -343,6 +370,11 @@ std::vector<Scene> scenes() {
        [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "[a]\n", false, false); }},
       {"one file, replaced", nullptr, [](const fs::path& root) { write(root / "spec.toml", "old\n"); },
        [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "[a]\n", false, true); }},
+      {"one file, read and rewritten", nullptr,
+       [](const fs::path& root) { write(root / "spec.toml", "the old text\n"); }, format},
+      {"one file with a hard link, which shrinks", nullptr, with_hard_link("the old text\n"), format},
+      {"one file with a hard link, which grows", nullptr, with_hard_link("old\n"),
+       [](const fs::path& root) { cli::write_file((root / "spec.toml").string(), "a longer text\n", false, true); }},
   };
 }
 
@@ -405,7 +437,7 @@ TEST_CASE("one failed call leaves the old state or the new one, never a mixture"
   for (const Scene& scene : scenes()) {
     CAPTURE(scene.name);
     const States states = states_of(scene);
-    for (const int reason : {EIO, ENOSPC}) {
+    for (const int reason : {EIO, ENOSPC, EDQUOT}) {
       const long count =
           rounds(scene, {kCalls, 0, false, reason}, End::refused, [&](const fs::path& root, End end, long) {
             CHECK(tree_of(root) == (end == End::done ? states.after : states.before));
@@ -456,21 +488,44 @@ TEST_CASE("a process that ends at any call leaves the old plan or the new one to
 }
 
 TEST_CASE("a process that ends while it replaces a file leaves the old or the new, and the next run cleans up") {
-  const Scene scene = scenes().back();
-  const States states = states_of(scene);
-  bool ended = true, littered = false;
-  for (long k = 1; ended; ++k) {
-    CAPTURE(k);
-    const Folder folder;
-    scene.prepare(folder.path);
-    ended = ends_at_call(scene, folder.path, k);
-    if (tree_of(folder.path) == states.after) continue;
-    CHECK(text_of(folder.path / "spec.toml") == "old\n");
-    littered = littered || tree_of(folder.path) != states.before;
-    scene.act(folder.path);
-    CHECK(tree_of(folder.path) == states.after);
+  for (const Scene& scene : scenes()) {
+    if (scene.plan) continue;
+    CAPTURE(scene.name);
+    const States states = states_of(scene);
+    if (states.before.empty()) continue;
+    bool ended = true, littered = false;
+    for (long k = 1; ended; ++k) {
+      CAPTURE(k);
+      const Folder folder;
+      scene.prepare(folder.path);
+      ended = ends_at_call(scene, folder.path, k);
+      Tree tree = tree_of(folder.path);
+      littered = littered || tree.size() > states.before.size();
+      if (!tree.contains("other.toml"))  // only a file that is written in place is ever half written
+        CHECK(
+            (tree["spec.toml"] == states.before.at("spec.toml") || tree["spec.toml"] == states.after.at("spec.toml")));
+      cli::undo_interrupted_write((folder.path / "spec.toml").string());
+      if (tree_of(folder.path) == states.before) scene.act(folder.path);
+      CHECK(tree_of(folder.path) == states.after);
+    }
+    CHECK(littered);
   }
-  CHECK(littered);
+}
+
+TEST_CASE("the folder is synced after the last change of a name") {
+  for (const Scene& scene : scenes()) {
+    CAPTURE(scene.name);
+    states_of(scene);
+    CHECK(names_synced);
+  }
+}
+
+TEST_CASE("a new file is written where there are no hard links") {
+  const Folder folder;
+  no_hard_links = true;
+  CHECK_NOTHROW(cli::write_file((folder.path / "spec.toml").string(), "[a]\n", false, false));
+  no_hard_links = false;
+  CHECK(text_of(folder.path / "spec.toml") == "[a]\n");
 }
 
 TEST_CASE("a copy of a folder that an interrupted run left is repaired too") {
@@ -516,12 +571,18 @@ TEST_CASE("a full disk leaves the old state") {
   for (const Scene& scene : scenes()) {
     CAPTURE(scene.name);
     const States states = states_of(scene);
-    int old = 0;
-    rounds(scene, {make | write_it, 0, true, ENOSPC}, End::refused, [&](const fs::path& root, End end, long) {
-      old += end == End::refused;
-      CHECK(tree_of(root) == (end == End::done ? states.after : states.before));
-    });
-    CHECK(old >= 3);
+    for (const int reason : {ENOSPC, EDQUOT}) {
+      int old = 0;
+      rounds(scene, {make | write_it, 0, true, reason}, End::refused, [&](const fs::path& root, End end, long) {
+        old += end == End::refused;
+        if (states.before.contains("other.toml") && end == End::refused) {  // putting the old text back may fail too
+          cli::undo_interrupted_write((root / "spec.toml").string());
+          if (tree_of(root) == states.after) return;
+        }
+        CHECK(tree_of(root) == (end == End::done ? states.after : states.before));
+      });
+      CHECK(old >= 3);
+    }
   }
 }
 
@@ -553,7 +614,7 @@ TEST_CASE("a read-only disk loses no old content, and the message names the fold
   const std::size_t at = message.find("are in ");
   REQUIRE(at != std::string::npos);
   const fs::path kept = message.substr(at + 7, message.find(';', at) - at - 7);
-  CHECK(text_of(kept / "stack.yml") == "old, by swarmplan\n");
+  CHECK(text_of(kept / "stack.yml") == kStack + "old\n");
 }
 
 TEST_CASE("a failed removal leaves the new state or the old one, and at most our temporary folder") {

@@ -2,16 +2,23 @@
 #include "cli/output_files.hpp"
 
 #include <doctest/doctest.h>
+#include <fmt/format.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
+#include <sys/xattr.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
 #include <filesystem>
+#include <set>
 
 #include "cli/console/error.hpp"
+#include "cli/one_file.hpp"
+#include "cli/transaction.hpp"
+#include "planner/emit/emitter.hpp"
+#include "planner/pipeline/plan.hpp"
 #include "planner/text/sha1.hpp"
 #include "tests/cli/outcome.hpp"
 
@@ -29,8 +36,11 @@ std::vector<std::string> listing(const fs::path& folder) {
   return names;
 }
 
-const std::vector<Artifact> kFirst{{"report.txt", "one\n", false}, {"labels.sh", "#!/bin/sh\n# by swarmplan\n", true}};
-const std::vector<Artifact> kNext{{"report.txt", "two\n", false}, {"labels.sh", "#!/bin/bash\n# by swarmplan\n", true}};
+const std::string kOne = "One. This is the plan, not the live swarm.\n";
+const std::string kTwo = "Two. This is the plan, not the live swarm.\n";
+const std::string kScript = "#!/usr/bin/env bash\n# Printed by swarmplan\n";
+const std::vector<Artifact> kFirst{{"report.txt", kOne, false}, {"labels.sh", kScript, true}};
+const std::vector<Artifact> kNext{{"report.txt", kTwo, false}, {"labels.sh", kScript + "true\n", true}};
 
 /// Who has waited long for the others gives up and writes nothing; then it tries again.
 void write_between_others(const std::string& folder, const std::vector<Artifact>& artifacts) {
@@ -65,12 +75,12 @@ TEST_CASE("own files are replaced, obsolete ones removed") {
   const TemporaryFolder folder;
   const std::string out = folder.file("plan");
   write_artifacts(out, kFirst, false);
-  const Written next = write_artifacts(out, std::vector<Artifact>{{"report.txt", "two\n", false}}, false);
+  const Written next = write_artifacts(out, std::vector<Artifact>{{"report.txt", kTwo, false}}, false);
   REQUIRE(next.changed.size() == 1);
   CHECK(next.changed[0].path == "report.txt");
-  CHECK(next.changed[0].before == "one\n");
+  CHECK(next.changed[0].before == kOne);
   CHECK(next.removed == std::vector<std::string>{"labels.sh"});
-  CHECK(read_file(fs::path(out) / "report.txt") == "two\n");
+  CHECK(read_file(fs::path(out) / "report.txt") == kTwo);
   CHECK_FALSE(fs::exists(fs::path(out) / "labels.sh"));
 }
 
@@ -79,10 +89,10 @@ TEST_CASE("an edited file stops the run without --force") {
   write_artifacts(folder.path.string(), kFirst, false);
   folder.write("labels.sh", "mine");
   CHECK_THROWS_AS(write_artifacts(folder.path.string(), kNext, false), Error);
-  CHECK(read_file(folder.path / "report.txt") == "one\n");
+  CHECK(read_file(folder.path / "report.txt") == kOne);
   CHECK(read_file(folder.path / "labels.sh") == "mine");
   write_artifacts(folder.path.string(), kNext, true);
-  CHECK(read_file(folder.path / "labels.sh") == "#!/bin/bash\n# by swarmplan\n");
+  CHECK(read_file(folder.path / "labels.sh") == kScript + "true\n");
 }
 
 TEST_CASE("a file from elsewhere stops the run") {
@@ -100,12 +110,12 @@ TEST_CASE("the plan of another spec stops the whole run, unless forced, also if 
   write_artifacts(out, kFirst, false, "../one.toml");
   for (const char* other : {"../two.toml", ""}) {
     CHECK_THROWS_AS(write_artifacts(out, kNext, false, other), Error);
-    CHECK(read_file(folder.path / "plan/report.txt") == "one\n");
+    CHECK(read_file(folder.path / "plan/report.txt") == kOne);
   }
   write_artifacts(out, kNext, true, "../two.toml");
-  CHECK(read_file(folder.path / "plan/report.txt") == "two\n");
+  CHECK(read_file(folder.path / "plan/report.txt") == kTwo);
   CHECK_THROWS_AS(write_artifacts(out, kFirst, false, "../one.toml"), Error);  // there is no two.toml
-  CHECK(read_file(folder.path / "plan/report.txt") == "two\n");
+  CHECK(read_file(folder.path / "plan/report.txt") == kTwo);
 }
 
 TEST_CASE("comparing writes nothing and finds what writing would change") {
@@ -115,9 +125,9 @@ TEST_CASE("comparing writes nothing and finds what writing would change") {
   CHECK_FALSE(fs::exists(out));
   write_artifacts(out, kFirst, false);
   CHECK(compare_artifacts(out, kFirst).changed.empty());
-  const Written differences = compare_artifacts(out, std::vector<Artifact>{{"report.txt", "two\n", false}});
+  const Written differences = compare_artifacts(out, std::vector<Artifact>{{"report.txt", kTwo, false}});
   REQUIRE(differences.changed.size() == 1);
-  CHECK(differences.changed[0].before == "one\n");
+  CHECK(differences.changed[0].before == kOne);
   CHECK(differences.removed == std::vector<std::string>{"labels.sh"});
   CHECK(listing(out) == std::vector<std::string>{".swarmplan-manifest", "labels.sh", "report.txt"});
 }
@@ -146,8 +156,7 @@ TEST_CASE("an obsolete file that was edited is not removed") {
   const TemporaryFolder folder;
   write_artifacts(folder.path.string(), kFirst, false);
   folder.write("labels.sh", "mine");
-  const Written next =
-      write_artifacts(folder.path.string(), std::vector<Artifact>{{"report.txt", "one\n", false}}, false);
+  const Written next = write_artifacts(folder.path.string(), std::vector<Artifact>{{"report.txt", kOne, false}}, false);
   CHECK(next.kept == std::vector<std::string>{"labels.sh"});
   CHECK(read_file(folder.path / "labels.sh") == "mine");
 }
@@ -172,7 +181,7 @@ TEST_CASE("a manifest that came with a repository does not make the user's stack
     folder.write(".swarmplan-manifest", planner::text::sha1_of("services: {}\n") + "  stack.yml\n");
   };
   plant();
-  const std::vector<Artifact> stack{{"stack.yml", "# by swarmplan\n", false}};
+  const std::vector<Artifact> stack{{"stack.yml", "# Printed by swarmplan\n", false}};
   CHECK_THROWS_AS(write_artifacts(folder.path.string(), stack, false), Error);
   plant();
   CHECK(write_artifacts(folder.path.string(), kNext, false).removed.empty());
@@ -193,7 +202,7 @@ TEST_CASE("a journal that came with a repository changes nothing") {
     folder.write("plan/.swarmplan-journal/.list", list);
     CHECK_THROWS_AS(write_artifacts(folder.file("plan"), kNext, false), Error);
     CHECK(read_file(folder.path / "notes") == "mine\n");
-    CHECK(read_file(folder.path / "plan/report.txt") == "one\n");
+    CHECK(read_file(folder.path / "plan/report.txt") == kOne);
     fs::remove_all(folder.path / "plan/.swarmplan-journal");
   }
 }
@@ -219,7 +228,7 @@ TEST_CASE("permissions follow the umask, and a file keeps those that it has") {
 TEST_CASE("a file with passwords is for its owner alone, also if others could read it before") {
   const TemporaryFolder folder;
   const std::string file = folder.write("stack.yml", "old\n");
-  const std::vector<Artifact> stack{{"stack.yml", "A_PASSWORD: x\n", false, true}};
+  const std::vector<Artifact> stack{{"stack.yml", "# Printed by swarmplan\nA_PASSWORD: x\n", false, true}};
   write_artifacts(folder.path.string(), stack, true);
   const fs::perms own = fs::perms::owner_read | fs::perms::owner_write;
   CHECK(fs::status(file).permissions() == own);
@@ -273,7 +282,7 @@ TEST_CASE("a full disk leaves no files behind") {
   // A limit on the file size simulates a full disk: the second file does not fit.
   const TemporaryFolder folder;
   write_artifacts(folder.file("old"), kFirst, false);
-  const std::vector<Artifact> large{{"report.txt", "two\n", false}, {"big", std::string(1 << 20, 'x'), false}};
+  const std::vector<Artifact> large{{"report.txt", kTwo, false}, {"big", std::string(1 << 20, 'x'), false}};
   rlimit before{};
   getrlimit(RLIMIT_FSIZE, &before);
   const auto handler = std::signal(SIGXFSZ, SIG_IGN);
@@ -285,7 +294,7 @@ TEST_CASE("a full disk leaves no files behind") {
   setrlimit(RLIMIT_FSIZE, &before);
   std::signal(SIGXFSZ, handler);
   CHECK(listing(folder.path / "old") == std::vector<std::string>{".swarmplan-manifest", "labels.sh", "report.txt"});
-  CHECK(read_file(folder.path / "old/report.txt") == "one\n");
+  CHECK(read_file(folder.path / "old/report.txt") == kOne);
   CHECK_FALSE(fs::exists(folder.path / "new"));
 }
 
@@ -314,6 +323,127 @@ TEST_CASE("a folder that cannot be created gives exit code 3") {
   CHECK(outcome.out.empty());
   CHECK(run({"plan", repository("examples/three-zones.toml"), "-o", file}).code == 3);
   CHECK(read_file(file) == "x");
+}
+
+TEST_CASE("every file of every golden plan is known as ours, and the user's own under its name is not") {
+  std::set<std::string, std::less<>> seen;
+  for (const auto& entry : fs::recursive_directory_iterator(repository("tests/golden"))) {
+    const std::string name = entry.path().filename().string();
+    if (!planner::pipeline::is_plan_file(name) || !fs::exists(entry.path().parent_path() / "NEXT.md")) continue;
+    CAPTURE(entry.path());
+    seen.insert(name);
+    CHECK(planner::pipeline::has_plan_head(name, read_file(entry.path())));
+    for (const char* own :
+         {"", "mine\n", "# checked by swarmplan lint\n", "#!/usr/bin/env bash\ntrue\n", "shop: 1 error\n",
+          "{\n  \"cluster\": {\n    \"name\": \"mine\"\n  }\n}\n", "# What to do next\n", "country,km\n",
+          "<svg xmlns=\"http://www.w3.org/2000/svg\"></svg>\n", "flowchart TB\n  a --> b\n"})
+      CHECK_FALSE(planner::pipeline::has_plan_head(name, own));
+  }
+  for (const planner::emit::Emitter& emitter : planner::emit::all_emitters())
+    CHECK((emitter.file.empty() || seen.contains(emitter.file)));
+}
+
+TEST_CASE("neither a planted manifest nor a planted journal takes a file of the user, whatever it is called") {
+  const std::string hash = planner::text::sha1_of("mine\n");
+  for (const planner::emit::Emitter& emitter : planner::emit::all_emitters()) {
+    if (emitter.file.empty()) continue;
+    const TemporaryFolder folder;
+    const std::string name(emitter.file), mine = folder.write(name, "mine\n");
+    CAPTURE(name);
+    struct stat info {};
+    REQUIRE(stat(mine.c_str(), &info) == 0);
+    folder.write(".swarmplan-journal/.list",
+                 fmt::format("{} {} {} {} {}\n", hash, info.st_ino, info.st_mtim.tv_sec, info.st_mtim.tv_nsec, name));
+    folder.write(".swarmplan-manifest", hash + "  " + name + "\n");
+    CHECK_THROWS_AS(write_artifacts(folder.path.string(), std::vector<Artifact>{{name, "new\n"}}, false), Error);
+    CHECK(write_artifacts(folder.path.string(), {}, false).removed.empty());
+    CHECK(read_file(mine) == "mine\n");
+  }
+}
+
+TEST_CASE("a stack with a password, or with any value of an env file, is for its owner alone and in no diff") {
+  const auto is_secret = [](const std::string& in_spec, const std::string& in_compose, bool variables = false) {
+    const TemporaryFolder folder;
+    const std::string values = folder.write("a.env", "ANY_NAME=hidden\n");
+    folder.write("c.yml", "services:\n  api:\n    image: box:1\n    " + in_compose + "\n");
+    const std::string spec =
+        folder.write("cluster.toml", "[fra]\na = { managers = 1, workers = 1 }\n" +
+                                         (in_spec.empty() ? "[stack]\ncompose = \"c.yml\"\n" : in_spec));
+    std::vector<std::string> plan{"plan", spec, "-o", folder.file("plan")};
+    if (variables) plan.insert(plan.end(), {"--env-file", values});
+    REQUIRE(run(plan).code == 0);
+    const bool secret =
+        (fs::status(folder.path / "plan/stack.yml").permissions() & fs::perms::group_read) == fs::perms::none;
+    folder.write("plan/stack.yml", "");
+    plan.insert(plan.end(), {"--check", "--diff"});
+    CHECK((run(plan).out.find("hidden") == std::string::npos) == secret);
+    return secret;
+  };
+  const mode_t mask = umask(022);
+  CHECK(is_secret("", "env_file: a.env"));
+  CHECK(is_secret("", "command: [\"${ANY_NAME}\"]", true));
+  CHECK(is_secret("[services.api]\nimage = \"box:1\"\nreplicas = 1\nenv = { DB_PASSWORD = \"hidden$x\" }\n", ""));
+  for (const std::string entry :
+       {"DB_PASSWORD=hidden", "SECRET_KEY=hidden", "DB_PASS=hidden", "URL=postgres://u:hidden@db/x"})
+    CHECK_MESSAGE(is_secret("", "environment: [\"" + entry + "\"]"), entry);
+  for (const std::string entry : {"LEVEL=hidden", "DB_PASSWORD_FILE=/hidden", "URL=postgres://u:${P}@hidden/x",
+                                  "URL=http://hidden:80/a@b", "PROXY_PASS=http://hidden"})
+    CHECK_MESSAGE(!is_secret("", "environment: [\"" + entry + "\"]"), entry);
+  umask(mask);
+}
+
+TEST_CASE("an edit that is saved while a plan is written stays, and nothing else changes") {
+  const TemporaryFolder folder;
+  write_artifacts(folder.path.string(), kFirst, false);
+  {
+    Transaction transaction(folder.path);
+    transaction.write("report.txt", kTwo, {}, kOne);
+    transaction.write("labels.sh", kScript + "true\n", {}, kScript);
+    folder.write("labels.sh", "my edit\n");
+    CHECK_THROWS_AS(transaction.commit(), Error);
+  }
+  CHECK(read_file(folder.path / "labels.sh") == "my edit\n");
+  CHECK(read_file(folder.path / "report.txt") == kOne);
+}
+
+TEST_CASE("an edit that is saved after a file was read stays") {
+  const TemporaryFolder folder;
+  const std::string file = folder.write("spec.toml", "old\n# my edit\n");
+  CHECK_THROWS_AS(rewrite_file(file, "old\n", "new\n"), Error);
+  fs::create_hard_link(file, folder.path / "other.toml");
+  CHECK_THROWS_AS(rewrite_file(file, "old\n", "new\n"), Error);
+  CHECK(read_file(file) == "old\n# my edit\n");
+  CHECK(listing(folder.path) == std::vector<std::string>{"other.toml", "spec.toml"});
+}
+
+TEST_CASE("fmt --write and lint --fix repair a half-written file, but not one that was edited since") {
+  for (const auto& [command, option] : {std::pair{"fmt", "--write"}, std::pair{"lint", "--fix"}}) {
+    const TemporaryFolder folder;
+    const std::string old = "[fra]\na    =    { managers = 1, workers = 1 }\n", wanted = "[fra.a]\nmanagers = 1\n";
+    const std::string file = folder.write("spec.toml", "# my edit\n");
+    struct stat info {};
+    REQUIRE(stat(file.c_str(), &info) == 0);
+    folder.write(fmt::format("spec.toml.swarmplan-{}-old", info.st_ino), old);
+    folder.write(fmt::format("spec.toml.swarmplan-{}-new", info.st_ino), wanted);
+    CHECK(run({command, file, option}).err.find("was edited after") != std::string::npos);
+    CHECK(read_file(file) == "# my edit\n");
+    folder.write("spec.toml", wanted + old.substr(wanted.size()));
+    CHECK(run({command, file, option}).code == 0);
+    CHECK(run({"fmt", file}).out == run({"fmt", "-"}, old).out);
+    CHECK(listing(folder.path) == std::vector<std::string>{"spec.toml"});
+  }
+}
+
+TEST_CASE("a file that is replaced keeps its extended attributes") {
+  const TemporaryFolder folder;
+  const std::string file = folder.write("spec.toml", "old\n");
+  if (setxattr(file.c_str(), "user.note", "x", 1, 0) != 0) {
+    MESSAGE("not tried: this file system has no extended attributes");
+    return;
+  }
+  rewrite_file(file, "old\n", "new\n");
+  CHECK(read_file(file) == "new\n");
+  CHECK(getxattr(file.c_str(), "user.note", nullptr, 0) == 1);
 }
 
 }  // namespace cli::test::output_files_test

@@ -72,7 +72,8 @@ TEST_CASE("while a service rolls a change waits for at most two others") {
     const double commit = latency_of(run.at("rtt")).leaders.at(0).commit_ms;
     for (std::size_t asked = 0; asked < run.at("rolling").size(); ++asked) {
       const links::ChangeTimes times = links::change_times(commit, run.at("rtt")[0][asked]);
-      check_median(run.at("rolling")[asked], times.best_ms, 3 * times.in_a_row_ms.value());
+      check_median(run.at("rolling")[asked], times.best_ms,
+                   docker::kChangesAheadWhileRolling * times.in_a_row_ms.value());
     }
   }
 }
@@ -120,6 +121,29 @@ TEST_CASE("operators wait least in the middle") {
   CHECK(first.update_best_ms == 60);
   CHECK(first.update_mean_ms == doctest::Approx((220 + docker::kServiceUpdateCalls * 160) / 3));
   CHECK(first.update_worst_ms == 100 + docker::kServiceUpdateCalls * 100);
+}
+
+TEST_CASE("reports name the distances that hurt only after a loss, and the goal that a cut leaves unjudged") {
+  const auto spec = [](int far) {
+    return fmt::format(
+        "[r]\na = {{ managers = 1 }}\nb = {{ managers = 1 }}\nc = {{ managers = 1 }}\n[goals]\ncommit_latency = '2s'\n"
+        "[latency]\n'r.b' = {{ 'r.a' = 300, 'r.c' = 300 }}\n'r.a' = {{ 'r.c' = {} }}\n",
+        far);
+  };
+  const auto too_far = [&](int far) {
+    return std::ranges::count(pipeline::assess(spec(far), "r.toml").report.value().findings, "manager-too-far",
+                              &text::Finding::rule);
+  };
+  CHECK(too_far(500) == 1);
+  CHECK(too_far(499) == 0);
+  pipeline::WhatIf question;
+  const auto unjudged = [&] {
+    return pipeline::simulate(spec(400), "r.toml", question, "text")
+               .content.find("Not judged: the goal commit_latency") != std::string::npos;
+  };
+  CHECK_FALSE(unjudged());
+  question.cut = {"r.a:r.b"};
+  CHECK(unjudged());
 }
 
 TEST_CASE("after a partial cut engines mark Down whom simulate names for their leader") {

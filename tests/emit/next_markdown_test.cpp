@@ -118,7 +118,7 @@ TEST_CASE("a loss for good: fence, restart the others, copy, take over, and chec
     CHECK(at > before);
     before = at;
   }
-  // Of six survivors one takes over; no command of one side stands among those of the other.
+  // Of six survivors one takes over; no command of one side is among those of the other.
   std::size_t checks = 0;
   for (std::size_t at = steps.find("docker info"); at != std::string::npos; at = steps.find("docker info", at + 1))
     ++checks;

@@ -19,7 +19,7 @@ FIGURES, EDGES = -1, -2
 
 
 def put(path, value):
-    """A change that sets what stands at the path."""
+    """A change that sets the value at the path."""
     def change(report):
         for key in path[:-1]:
             report = report[key]

@@ -2,6 +2,7 @@
 
 #include "tests/fuzz/compose_text_properties.hpp"
 #include "tests/fuzz/made_compose.hpp"
+#include "tests/fuzz/made_folder.hpp"
 #include "tests/fuzz/made_inputs.hpp"
 #include "tests/fuzz/made_spec.hpp"
 #include "tests/fuzz/plan_properties.hpp"

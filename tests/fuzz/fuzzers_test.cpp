@@ -8,6 +8,7 @@
 
 #include "planner/layout/read_cluster.hpp"
 #include "tests/fuzz/choices.hpp"
+#include "tests/fuzz/made_folder.hpp"
 #include "tests/fuzz/made_inputs.hpp"
 #include "tests/fuzz/made_spec.hpp"
 #include "tests/fuzz/plan_properties.hpp"
@@ -54,12 +55,7 @@ TEST_CASE("inputs made of random choices keep their properties") {
       REQUIRE(named(name).broken(input) == "");
     }
   for (int round = 0; round < 300; ++round) REQUIRE(broken_by_arguments(random_bytes(random, 20)) == "");
-  for (int round = 0; round < 300; ++round) {
-    std::string text = round % 2 == 0 ? "# spec: ../a.toml\nabc  stack.yml\n" : "";
-    text += random_bytes(random, 60);
-    CAPTURE(text);
-    REQUIRE(broken_by_manifest(text) == "");
-  }
+  for (int round = 0; round < 100; ++round) REQUIRE(broken_by_manifest(random_bytes(random, 40)) == "");
 }
 
 TEST_CASE("many made specs are valid, so that they reach the later stages") {

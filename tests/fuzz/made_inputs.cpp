@@ -8,7 +8,6 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "cli/manifest.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
@@ -133,11 +132,6 @@ std::string broken_by_arguments(std::string_view bytes) {
   if (parsed.exit_code != 0 && parsed.exit_code != 2) return "another exit code than 0 and 2";
   if ((parsed.exit_code == 2) == parsed.err.empty()) return "refused without a word, or accepted with one";
   return steers_a_terminal(parsed.err.text()) ? "a control character in a message" : "";
-}
-
-std::string broken_by_manifest(std::string_view bytes) {
-  const cli::Manifest once = cli::read_manifest(bytes), again = cli::read_manifest(cli::print_manifest(once));
-  return once.spec == again.spec && once.files == again.files ? "" : "a manifest reads differently once printed";
 }
 
 }  // namespace planner::test

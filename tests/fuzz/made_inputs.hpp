@@ -1,5 +1,5 @@
 #pragma once
-// Dumps, command lines and manifests, made of any bytes. Each property returns what is broken; empty if it holds.
+// Dumps and command lines, made of any bytes. Each property returns what is broken; empty if it holds.
 #include <string>
 #include <string_view>
 
@@ -13,8 +13,5 @@ std::string broken_by_dump(std::string_view text);
 
 /// Any command line is parsed, or refused with words that a terminal shows as they are.
 std::string broken_by_arguments(std::string_view bytes);
-
-/// A manifest that was read and printed reads the same.
-std::string broken_by_manifest(std::string_view bytes);
 
 }  // namespace planner::test

@@ -56,9 +56,9 @@ def main():
     if list(judge.iter_errors(tomllib.loads(GOOD))):
         failed.append("a good spec fails")
     for what, text in BROKEN.items():
-        told = subprocess.run([BINARY, "report", "-"], input=(GOOD if "fra.a" not in text else "") .encode() + text.encode(),
+        exit_code = subprocess.run([BINARY, "report", "-"], input=(GOOD if "fra.a" not in text else "") .encode() + text.encode(),
                               capture_output=True).returncode
-        if told != 2:
+        if exit_code != 2:
             failed.append(f"{what}: the program itself takes it")
         if judge.is_valid(tomllib.loads(text)):
             failed.append(f"{what}: passes the schema")

@@ -33,6 +33,11 @@ services:
     volumes: [data:/var/lib/postgresql/data]
     deploy: {replicas: 2}
   job: {image: busybox, build: ., stop_grace_period: 5}
+  proxy:
+    image: caddy
+    ports: ["80:81", {protocl: tcp, target: 53, published: 53}]
+    volumes: [{type: volume, source: nowhere, target: /d}]
+  cache: {image: varnish, ports: ["80:82"]}
 volumes: {data: {}}
 )";
 
@@ -81,7 +86,7 @@ TEST_CASE("a thousand reorderings and reformattings leave every key as it is") {
   }
 }
 
-TEST_CASE("keys in specs name the place, or the header and the key") {
+TEST_CASE("keys in specs name the place, or the path of the key") {
   const auto keys = [](const std::string& text) {
     const text::Sources sources{{"./a/../c.toml", text}};
     return report::finding_keys(pipeline::lint(sources, std::vector<std::string>{"./a/../c.toml"}).findings, sources);
@@ -90,8 +95,14 @@ TEST_CASE("keys in specs name the place, or the header and the key") {
   CHECK(keys("[fra]\na = { managers = 4 }\n") == whole);
   CHECK(keys("# new\n\n[fra]\n# line\na = {managers = 4}\n") == whole);
   CHECK(keys("[fra]\na = { managers = 4 }\n[cluster]\n") == whole);
-  const std::vector<std::string> goals = keys("[fra]\na = { managers = 3 }\n[goals]\nsurvive = { region = 1 }\n");
-  CHECK(std::ranges::find(goals, "impossible-goal\tc.toml\t[goals] survive") != goals.end());
+  const std::string zone = "[fra]\na = { managers = 3 }\n";
+  for (const std::string& text :
+       {zone + "[goals]\nsurvive = { region = 1 }\n", zone + "[goals.survive]\nregion = 1\n",
+        zone + "[ goals ]\n\"survive\" . region = 1\n", "goals.survive = { region = 1 }\n" + zone,
+        "goals = { survive = { region = 1 } }\n" + zone, "[goals.survive]\nregion = 1\n" + zone}) {
+    CAPTURE(text);
+    CHECK(std::ranges::count(keys(text), "impossible-goal\tc.toml\tgoals.survive.region") == 1);
+  }
 }
 
 TEST_CASE("a baseline covers as many findings as it has lines, and names mended ones") {

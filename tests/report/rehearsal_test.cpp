@@ -190,4 +190,13 @@ TEST_CASE("without services, the placeholder application is deployed") {
   CHECK(planned.plan.stack_environment == std::vector<std::string>{"APP_IMAGE=rehearsal"});
 }
 
+TEST_CASE("a rehearsal deploys the labels and the spread that a plan has") {
+  const std::string spec =
+      "[r]\na = { managers = 1, workers = 1 }\nb = { managers = 1, workers = 1 }\nc = { managers = 1, workers = 1 }\n"
+      "[services.web]\nimage = 'web:1'\nreplicas = 4\nwhere = 'node.labels.zone != r.c'\n";
+  const drills::RehearsalPlan plan = pipeline::plan_rehearsal(spec, "cluster.toml", {}).plan;
+  CHECK(contains(plan.labels, "zone-of-web"));
+  CHECK(contains(plan.stack, "node.labels.zone-of-web"));
+}
+
 }  // namespace planner::test::rehearsal_test

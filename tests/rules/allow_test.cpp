@@ -102,6 +102,13 @@ TEST_CASE("a last day ends a comment, and another form of date is reported") {
   CHECK(rules("so until 31.12.2026") == Names{"allow-malformed"});
   CHECK(rules("so until 2027-02-30") == Names{"allow-malformed"});
   CHECK(rules("it waits until 3 more machines come").empty());
+  CHECK(rules("it waits until 1.2 is released").empty());
+  for (const char* reason : {"so until 2020-01-01 (JIRA-1)", "so. Until 2020-01-01.", "so  until  2020-01-01",
+                             "until 2020-01-01", "so (until: 2020-01-01), or until it is sold"})
+    CHECK_MESSAGE(rules(reason) == (Names{"manager-count-even", "allow-expired"}), reason);
+  for (const char* reason :
+       {"so UNTIL 1.1.2020 (JIRA-1)", "until 2020-1-1", "so until 1 March 2020", "so until Jan 2020"})
+    CHECK_MESSAGE(rules(reason) == Names{"allow-malformed"}, reason);
 }
 
 TEST_CASE("stack files: no hint on a comment for a rule that may need a layout or other files") {

@@ -145,6 +145,15 @@ TEST_CASE("templates are checked where Swarm expands them") {
   CHECK(reported("    labels: {a: '{{.Task.Slott}}'}\n").empty());
 }
 
+TEST_CASE("a dollar sign is in no name of a config, a variable may give one") {
+  const auto refusals = [](const std::string& name) {
+    return std::ranges::count(reported("    configs: [c]\n", "configs: {c: {file: ./c, name: '" + name + "'}}\n"),
+                              "name-refused");
+  };
+  CHECK(refusals("a$$b") == 1);
+  CHECK(refusals("a${B}") == 0);
+}
+
 TEST_CASE("names of networks and volumes") {
   const Rules refused{"name-refused"};
   const auto network = [](const std::string& entry) {

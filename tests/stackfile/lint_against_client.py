@@ -136,8 +136,8 @@ def judge(binary, folder, number, text):
     if (theirs.returncode != 0) == bool(errors):
         return None
     said = theirs.stderr.strip().replace("\n", " / ")[:200] if theirs.returncode else "takes it"
-    told = "; ".join(f"{f['rule']}: {f['message']}" for f in errors)[:300] or "no error"
-    return f"client: {said}\n  lint: {told}\n  {text}"
+    linted = "; ".join(f"{f['rule']}: {f['message']}" for f in errors)[:300] or "no error"
+    return f"client: {said}\n  lint: {linted}\n  {text}"
 
 
 def main():

@@ -1,7 +1,7 @@
 # Sourced by recovery_on_engines: engines that are one Swarm, how they are lost, and the steps of the runbook. It needs
 # engines.sh. Managers are m1, m2 …; all others join through m1.
 # shellcheck shell=bash
-# Go templates stand in single quotes:
+# Go templates are in single quotes:
 # shellcheck disable=SC2016
 
 note() { printf '%4d s  %s\n' "$SECONDS" "$*" >&2; }

@@ -19,7 +19,7 @@ NO_SERVICES = '[services.none]\nimage = "none:1"\nglobal = true\nvolumes = ["/no
 
 
 def layout(seed):
-    """A spec as text. Every zone has a manager, or else it could not be told from one that is not there."""
+    """A spec as text. Every zone has a manager, or else it would look like one that is not there."""
     dice = random.Random(seed)
     zones = dice.randint(2, 5)
     managers = [1] * zones

@@ -204,16 +204,16 @@ class Swarm:
 
 
 def with_machines(case, version):
-    """The case as FORETELL reads it: with what the engines report of their machines. Placements are told by node."""
+    """The case as FORETELL reads it: with what the engines report of their machines. Placements are given by node."""
     known = nodes_now()
-    told = []
+    answer = []
     for node in case["nodes"]:
         machine = known[node["name"]]["Description"]
-        told.append({**node, "id": known[node["name"]]["ID"], "address": known[node["name"]]["Status"]["Addr"],
+        answer.append({**node, "id": known[node["name"]]["ID"], "address": known[node["name"]]["Status"]["Addr"],
                      "os": machine["Platform"]["OS"], "arch": machine["Platform"]["Architecture"],
                      "cpus": machine["Resources"]["NanoCPUs"] / 1e9, "memory": machine["Resources"]["MemoryBytes"],
                      "labels": {**node["labels"], "itself": node["name"]}})
-    return {**case, "nodes": told, "zone_label": "itself", "engine": ".".join(version.split(".")[:2])}
+    return {**case, "nodes": answer, "zone_label": "itself", "engine": ".".join(version.split(".")[:2])}
 
 
 def foretold(program, case, seeds):
@@ -248,8 +248,8 @@ class Comparison:
     def try_case(self, case):
         """Ends with what was wrong."""
         self.swarm.prepare(case)
-        told = with_machines(case, self.version)
-        steps = foretold(self.program, told, SEEDS[0])
+        answer = with_machines(case, self.version)
+        steps = foretold(self.program, answer, SEEDS[0])
         larger, began = None, time.time()
         ways, wrong = [], []
         for index, step in enumerate(case["steps"]):
@@ -257,7 +257,7 @@ class Comparison:
             found = self.swarm.seen()
             bad = is_foretold(steps[:index + 1], found)
             if bad:
-                larger = larger or foretold(self.program, told, SEEDS[1])
+                larger = larger or foretold(self.program, answer, SEEDS[1])
                 self.swarm.rest(10 * CALM)  # a busy engine may not have begun
                 self.swarm.check_since(began, case["steps"][:index + 1])
                 bad = is_foretold(larger[:index + 1], self.swarm.seen())
@@ -299,15 +299,15 @@ class Comparison:
     def run_nested(self):
         """Before 28.3 the scheduler hangs where it was foretold to: its manager computes on and places nothing more."""
         case = scheduler_cases.nested()
-        told = foretold(self.program, with_machines(case, self.version), SEEDS[0])
-        hangs = [step["hangs"] for step in told]
+        answer = foretold(self.program, with_machines(case, self.version), SEEDS[0])
+        hangs = [step["hangs"] for step in answer]
         if max(hangs) == 0:
             return self.run("of two levels", case)
         assert hangs[:3] == [0, 0, 0] and hangs[3:] == [1, 1], hangs
         self.swarm.prepare(case)
         for index, step in enumerate(case["steps"][:3]):
             self.swarm.play(step, case)
-            wrong = is_foretold(told[:index + 1], self.swarm.seen())
+            wrong = is_foretold(answer[:index + 1], self.swarm.seen())
             assert not wrong, wrong
         before = cpu_seconds("m")
         change("service", "s", lambda spec: spec["Mode"]["Replicated"].update(Replicas=6))

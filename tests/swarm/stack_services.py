@@ -2,7 +2,7 @@
 
 usage: stack_services.py STACK [FOLDER]   the engine is that of DOCKER_HOST; FOLDER holds what the stack's files name
 
-What is expected stands below, written by hand from the specs and from what design and language promise; nothing of it
+What is expected is below, written by hand from the specs and from what design and language promise; nothing of it
 is made by the program under test.
 """
 import json

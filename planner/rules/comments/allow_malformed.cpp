@@ -1,8 +1,8 @@
 // A comment that starts with "# swarmplan:" but is not a valid allow comment.
 #include <fmt/format.h>
 
+#include "planner/rules/allow_until.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules::allow_malformed {
 namespace {
@@ -16,20 +16,9 @@ constexpr text::SourceFile good[] = {
 a = { managers = 3 }
 )"}};
 
-/// The last word of "because REASON until 31.1.2027", which is no day.
-std::string_view wrong_day(const text::Allowance& allowance) {
-  constexpr std::string_view until = " until ";
-  const std::string_view reason = allowance.reason;
-  const std::size_t at = reason.rfind(until);
-  if (at == std::string_view::npos || !last_day_of(allowance).empty()) return {};
-  const std::string_view word = reason.substr(at + until.size());
-  return !word.empty() && text::is_digit(word[0]) && word.find(' ') == std::string_view::npos ? word
-                                                                                              : std::string_view();
-}
-
 std::vector<text::Finding> check(const AllowanceInFile& in) {
   const text::Allowance& allowance = in.allowance;
-  if (const std::string_view day = wrong_day(allowance); !day.empty())
+  if (const std::string_view day = wrong_day_of(allowance); !day.empty())
     return {{.severity = text::Severity::warning,
              .message = fmt::format("\"until {}\" ends nothing: {} stays allowed for ever", day, allowance.rule),
              .help = "write the last day as year, month and day: until 2027-01-31"}};

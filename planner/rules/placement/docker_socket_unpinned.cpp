@@ -27,24 +27,26 @@ services:
         constraints: [node.role == manager]
 )"}};
 
-bool asks_for_role(const stackfile::StackFileService& service) {
-  return std::ranges::any_of(service.constraints, [](const stackfile::WrittenText& entry) {
+/// A plan holds a service to workers unless its user says otherwise, so that is no choice.
+bool asks_for_role(const ServiceInFile& in) {
+  return std::ranges::any_of(in.service.constraints, [&](const stackfile::WrittenText& entry) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
-    return constraint && constraint->key.ends_with("role");
+    if (!constraint || !constraint->key.ends_with("role")) return false;
+    return !in.stack.planned || constraint->key != "node.labels.role" || constraint->value != "worker";
   });
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
-  if (service.mode != "replicated" || is_pinned(service) || asks_for_role(service)) return findings;
+  if (service.mode != "replicated" || is_pinned(service) || asks_for_role(in)) return findings;
   const auto socket = std::ranges::find_if(
       service.mounts, [](const stackfile::StackMount& m) { return m.source.ends_with("/docker.sock"); });
   if (socket == service.mounts.end()) return findings;
   findings.push_back({.severity = text::Severity::warning,
-                      .message = fmt::format("services.{} uses the Docker socket and may run on any node: it sees only "
+                      .message = fmt::format("services.{} uses the Docker socket and may run on any {}: it sees only "
                                              "the containers of that node, and on a worker nothing of the Swarm",
-                                             service.name),
+                                             service.name, in.stack.planned ? "worker" : "node"),
                       .where = socket->where,
                       .help = "constraints: [node.role == manager] for a service that asks the Swarm, mode: global for "
                               "one that serves each node, else a label"});

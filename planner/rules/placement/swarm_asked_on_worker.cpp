@@ -74,21 +74,30 @@ bool asks(const stackfile::StackFileService& service, const yaml::YamlValue& tre
   return std::ranges::any_of(words, asks_swarm) || (service.image && is_asker(service.image->text));
 }
 
+/// Whatever its constraints are about, no manager of the layout meets them.
+bool has_only_workers(const ServiceInFile& in) {
+  return in.room != nullptr && in.room->known && in.room->nodes > 0 && !in.room->on_manager;
+}
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const stackfile::StackFileService& service = in.service;
   const stackfile::WrittenText* worker = held_to_role(service, "worker");
+  const bool always = worker != nullptr || has_only_workers(in);
   const bool anywhere = service.mode == "global" && !is_pinned(service) && held_to_role(service, "manager") == nullptr;
-  if ((worker == nullptr && !anywhere) || !asks(service, in.written.value)) return {};
-  return {{.severity = worker != nullptr ? text::Severity::error : text::Severity::warning,
-           .message = fmt::format("services.{} lists the Swarm's services through the Docker socket and {}: a worker "
-                                  "answers that it is no manager, and {} finds no service",
-                                  service.name,
-                                  worker != nullptr
-                                      ? fmt::format("is constrained to workers by {}", text::shortened(worker->text))
-                                      : "runs on every node, workers too",
-                                  service.name),
-           .where = worker != nullptr ? worker->where : service.mode_where,
-           .help = "constraints: [node.role == manager], or a socket proxy on managers and its address as endpoint"}};
+  if ((!always && !anywhere) || !asks(service, in.written.value)) return {};
+  const std::string runs = worker != nullptr ? "is constrained to workers by " + text::shortened(worker->text)
+                           : always          ? "may run only on workers of this layout"
+                                             : "runs on every node, workers too";
+  return {{.severity = always ? text::Severity::error : text::Severity::warning,
+           .message = fmt::format("services.{0} lists the Swarm's services through the Docker socket and {1}: a worker "
+                                  "answers that it is no manager, and {0} finds no service",
+                                  service.name, runs),
+           .where = worker != nullptr ? worker->where
+                    : always          ? service.where
+                                      : service.mode_where,
+           .help = fmt::format("{}, or a socket proxy on managers and its address as endpoint",
+                               in.stack.planned ? "on = \"manager\" in the spec, with managers that are not drained"
+                                                : "constraints: [node.role == manager]")}};
 }
 
 }  // namespace

@@ -47,13 +47,13 @@ std::vector<text::Finding> check(const Facts& facts) {
   return {{.severity = text::Severity::warning,
            .message = fmt::format(
                "the round trip between {} and {} takes {}{}, so fewer than {:g} round trips fit into a heartbeat of "
-               "{:g} s: after a few lost packets Swarm marks a live node down and starts its tasks elsewhere",
+               "{:g} s: Swarm may mark a live node down and start its tasks elsewhere",
                id(latency.longest_from), id(latency.longest_to), text::milliseconds(latency.longest_rtt_ms),
                latency.estimated ? " (estimated)" : "", network.heartbeat_rtts, heartbeat),
            .where = network.dispatcher_heartbeat ? network.dispatcher_heartbeat->where : facts.cluster.where,
            .place = id(latency.longest_to),
            .help = fmt::format("set network.dispatcher_heartbeat = \"{:.0f}s\" or more; Swarm then notices a dead node "
-                               "after up to {:.0f} s. The threshold is swarmplan's: network.heartbeat_rtts changes it",
+                               "after up to {:.0f} s. network.heartbeat_rtts changes the threshold",
                                enough, failure::failover_times(enough).down_leader_outside.most)}};
 }
 

@@ -33,6 +33,21 @@ ship = { workers = 1 }
 dispatcher_heartbeat = "10s"
 )"}};
 
+/// Every leader has a majority nearby, but only while all managers are up.
+std::optional<text::Finding> far_after_loss(const Facts& facts) {
+  const std::optional<links::SlowLeader>& slow = facts.latency.latency->worst_after_loss;
+  if (!slow || slow->commit_ms < docker::kFullQueueRttMs) return std::nullopt;
+  const model::Place& place = facts.cluster.topology.places[slow->place];
+  return text::Finding{
+      .severity = text::Severity::warning,
+      .message = fmt::format("without {} the round trip from {} to a majority of the managers takes {}: the quorum "
+                             "is kept, but changes in a row pile up until they time out",
+                             slow->lost, place.id, text::milliseconds(slow->commit_ms)),
+      .where = place.where,
+      .place = place.id,
+      .help = fmt::format("keep all managers within {} of each other", text::milliseconds(docker::kHarmlessRttMs))};
+}
+
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!facts.latency.latency) return findings;
@@ -48,6 +63,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                         .help = fmt::format("keep managers within {} of each other, and run only workers in {}",
                                             text::milliseconds(docker::kHarmlessRttMs), place.id)});
   }
+  if (findings.empty())
+    if (std::optional<text::Finding> later = far_after_loss(facts)) findings.push_back(std::move(*later));
   return findings;
 }
 
@@ -56,7 +73,7 @@ std::vector<text::Finding> check(const Facts& facts) {
 extern const Rule rule{
     .name = "manager-too-far",
     .severity = text::Severity::warning,
-    .summary = "a manager is half a second or more from a majority",
+    .summary = "a manager is half a second or more from a majority, now or after one loss",
     .why =
         "The leader sends a follower one message for each round trip. While the follower is behind, Raft's heartbeat "
         "causes two messages a second, so from 500 ms on no time is left for changes. With 500 ms or more between "

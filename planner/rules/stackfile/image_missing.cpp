@@ -24,6 +24,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
   const auto names_image = [&](const stackfile::StackFile& stack) {
+    if (&stack == &in.stack) return false;
     return std::ranges::any_of(stack.services, [&](const stackfile::StackFileService& other) {
       return other.name == service.name && other.image;
     });

@@ -98,7 +98,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const stackfile::StackObject& volume : stack.volumes) check_volume(volume, findings);
   for (const auto* objects : {&stack.secrets, &stack.configs})
     for (const stackfile::StackObject& object : *objects) {
-      if (object.external || !object.name || object.name->text.find('$') != std::string::npos) continue;
+      if (object.external || !object.name || docker::holds_variable(object.name->text)) continue;
       if (docker::is_object_name(object.name->text)) continue;
       findings.push_back(
           {.message = fmt::format("{} is no name for a secret or config: the engine refuses it", object.name->text),

@@ -36,7 +36,7 @@ constexpr text::SourceFile good[] = {{"cluster.toml", spec}, {"docker-compose.ym
 )"}};
 
 /// After "services.NAME."; * is the name of a network.
-constexpr std::array<std::string_view, 39> kNeeds{"blkio_config",
+constexpr std::array<std::string_view, 41> kNeeds{"blkio_config",
                                                   "cgroup",
                                                   "cgroup_parent",
                                                   "cgroupns_mode",
@@ -46,6 +46,7 @@ constexpr std::array<std::string_view, 39> kNeeds{"blkio_config",
                                                   "cpu_rt_runtime",
                                                   "cpu_shares",
                                                   "cpuset",
+                                                  "deploy.placement.preferences",
                                                   "deploy.resources.reservations.devices",
                                                   "device_cgroup_rules",
                                                   "devices",
@@ -74,7 +75,8 @@ constexpr std::array<std::string_view, 39> kNeeds{"blkio_config",
                                                   "tmpfs",
                                                   "use_api_socket",
                                                   "userns_mode",
-                                                  "uts"};
+                                                  "uts",
+                                                  "volumes.bind.selinux"};
 
 /// The part of "services.web.networks.front.ipv4_address" that is in the list; empty for other keys. Names of services
 /// and networks may contain dots, keys do not.
@@ -90,6 +92,17 @@ std::string_view need_of(std::string_view path) {
       return need;
   }
   return {};
+}
+
+std::string cure_of(std::string_view need) {
+  if (need == "ports.host_ip")
+    return "nothing, where services of its network use it; to reach it from outside, publish the port without an "
+           "address, and let a firewall keep others out";
+  if (need == "deploy.placement.preferences")
+    return "give the nodes that label in the spec, and spread over node.labels.NAME";
+  if (need == "volumes.bind.selinux") return "where SELinux is enforced, label the folder on each node";
+  return "run it outside the Swarm on the nodes that have what it needs, or allow it here once it is known to run "
+         "without";
 }
 
 void add_built_image(const model::Cluster& cluster, const model::ComposeChange& change,
@@ -126,11 +139,7 @@ std::vector<text::Finding> check(const Facts& facts) {
          .file = change.file,
          .where = change.where,
          .place = change.path.substr(name, end - name),
-         .help = need == "ports.host_ip"
-                     ? "nothing, where services of its network use it; to reach it from outside, publish the port "
-                       "without an address, and let a firewall keep others out"
-                     : "run it outside the Swarm on the nodes that have what it needs, or allow it here once "
-                       "it is known to run without"});
+         .help = cure_of(need)});
   }
   return findings;
 }

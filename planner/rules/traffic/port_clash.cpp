@@ -36,12 +36,16 @@ struct Published {
   const stackfile::StackPort* port = nullptr;
 };
 
+/// Sorted by content, so that the order in the file does not decide which of two services gets the finding.
 std::vector<Published> published_ports(const stackfile::StackFile& stack) {
   std::vector<Published> ports;
   for (const stackfile::StackFileService& service : stack.services)
     for (const stackfile::StackPort& port : service.ports)
       if (port.published != 0) ports.push_back({&service, &port});
-  std::ranges::stable_sort(ports, {}, [](const Published& p) { return std::tie(p.port->protocol, p.port->published); });
+  std::ranges::stable_sort(ports, {}, [](const Published& p) {
+    return std::tie(p.port->protocol, p.port->published, p.service->name, p.port->published_last, p.port->host,
+                    p.port->target);
+  });
   return ports;
 }
 
@@ -57,9 +61,9 @@ void check_clashes(const stackfile::StackFile& stack, std::vector<text::Finding>
     const Published& a = ports[i - 1];
     const Published& b = ports[i];
     if (!clash(a, b)) continue;
-    const bool later = b.port->where > a.port->where;
-    const Published& at = later ? b : a;
-    const Published& other = later ? a : b;
+    const bool first = a.service->name < b.service->name;
+    const Published& at = first ? a : b;
+    const Published& other = first ? b : a;
     findings.push_back(
         {.message = fmt::format(
              "services.{} publishes port {}/{}, which services.{} publishes too: the engine refuses the one created "

@@ -1,0 +1,107 @@
+#include "cli/lint_outputs.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <filesystem>
+#include <optional>
+#include <ostream>
+#include <system_error>
+#include <utility>
+
+#include "cli/console/colours.hpp"
+#include "cli/console/error.hpp"
+#include "cli/console/links.hpp"
+#include "cli/input_files.hpp"
+#include "cli/lint_renamed.hpp"
+#include "cli/one_file.hpp"
+#include "planner/pipeline/findings.hpp"
+#include "planner/text/visible_text.hpp"
+#include "planner/text/wording.hpp"
+
+namespace cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+/// The top of the repository: as the CI server names it, or the next folder above with .git; else the working folder.
+fs::path repository_folder() {
+  std::error_code failed;
+  for (const char* name : {"GITHUB_WORKSPACE", "CI_PROJECT_DIR"})
+    if (const char* folder = std::getenv(name); folder != nullptr && fs::is_directory(folder, failed))
+      return fs::weakly_canonical(folder, failed);
+  const fs::path here = fs::weakly_canonical(".", failed);
+  for (fs::path at = here; at.has_relative_path(); at = at.parent_path())
+    if (fs::exists(at / ".git", failed)) return at;
+  return here;
+}
+
+std::string as_text(const planner::pipeline::Linted& linted, const planner::text::Sources& sources, bool colour,
+                    std::optional<int> columns, bool quiet) {
+  std::string text =
+      planner::pipeline::findings_as_text(linted.findings, sources, colour, !quiet, columns, linted.allowed);
+  if (quiet) return text;
+  for (const std::string& line : linted.looked_at) text += planner::text::visible_text(line) + '\n';
+  if (linted.as_compose > 0)
+    text += fmt::format(
+        "{} without anything for Swarm: judged as docker compose reads them. To judge one as a stack, name it.\n",
+        planner::text::counted(linted.as_compose, "compose file"));
+  return text;
+}
+
+}  // namespace
+
+std::vector<FormatAndFile> outputs_of(const LintArguments& arguments) {
+  std::vector<FormatAndFile> outputs;
+  std::set<std::string> files;
+  std::error_code failed;
+  for (const std::string& each : arguments.formats) {
+    const std::size_t end = std::min(each.find('='), each.size());
+    FormatAndFile output{each.substr(0, end), each.substr(std::min(end + 1, each.size()))};
+    if (output.file == "-") output.file.clear();
+    if (!files.insert(output.file.empty() ? "" : fs::weakly_canonical(output.file, failed).string()).second)
+      throw Error(2, output.file.empty() ? "--format: only one format goes to standard output; write the others into "
+                                           "files: --format sarif=FILE"
+                                         : fmt::format("--format: {} would hold two formats", output.file));
+    refuse_link_out(output.file, arguments.root);
+    outputs.push_back(std::move(output));
+  }
+  return outputs;
+}
+
+void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs) {
+  std::error_code failed;
+  for (const FormatAndFile& output : outputs) {
+    if (!fs::is_regular_file(output.file, failed)) continue;
+    for (const std::string& input : inputs)
+      if (fs::equivalent(input, output.file, failed))
+        throw Error(2, fmt::format("--format: {} is a file that lint reads, and was not changed", output.file));
+  }
+}
+
+void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pipeline::Linted& linted,
+                    const planner::text::Sources& sources, bool quiet, Streams& streams) {
+  std::optional<Renamed> renamed;
+  for (const auto& [format, file] : outputs) {
+    std::string text;
+    if (format == "text") {
+      text = as_text(linted, sources, streams.colour_out && file.empty(),
+                     file.empty() ? streams.columns_out : std::nullopt, quiet);
+      if (file.empty() && streams.links_out) text = with_links(text);
+    } else if (format == "json" || format == "markdown") {
+      text = planner::pipeline::findings_for(format, linted.findings, sources, SWARMPLAN_VERSION, linted.allowed);
+    } else {
+      if (!renamed) renamed = rename_from(repository_folder(), linted.findings, sources);
+      text = planner::pipeline::findings_for(format, renamed->findings, renamed->sources, SWARMPLAN_VERSION);
+    }
+    if (file.empty())
+      streams.out << text;
+    else
+      write_file(file, text, false, true);
+    if (const std::string less = planner::pipeline::left_out_by(format, linted.findings); !less.empty() && !quiet)
+      tell(streams, "swarmplan: {}; the output has all\n", less);
+  }
+}
+
+}  // namespace cli

@@ -1,0 +1,168 @@
+#!/usr/bin/python3
+"""memory_limits.py BINARY [--all | KIND…]: no input takes more than 512 MB.
+
+For each kind of large input, runs the command that needs most for it, on one size that is admitted and on sizes that
+are refused. The sizes lie on either side of a limit of planner/text/size_limits.hpp, or within a few per cent of where
+the estimate of planner/pipeline/memory_needed.cpp reaches its limit. Only the release build means anything here.
+--all adds the kinds that take long.
+"""
+import json
+import os
+import resource
+import shutil
+import subprocess
+import sys
+import tempfile
+
+MOST_BYTES = 512_000_000
+SMALL = "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc")
+MANAGER = '{"ID":"m","Spec":{"Role":"manager","Availability":"active"},"Status":{"State":"ready"}'
+
+
+def each(count, make, between=""):
+    return between.join(make(i) for i in range(count))
+
+
+def services(count, scale="replicas = 1"):
+    return each(count, lambda i: f'[services.s{i}]\nimage = "a:1"\n{scale}\n')
+
+
+ONE = services(1)
+
+
+def zones(count, workers):
+    """Three of them have a manager too."""
+    return each(count, lambda i: f"[r{i // 100}.z{i}]\nworkers = {workers}\n" + "managers = 1\n" * (i < 3))
+
+
+def regions(count):
+    """With the addresses that DNS and tunnels need."""
+    def node(i, number, role):
+        host = f"{number}.{i >> 8}.{i & 255}"
+        return f'{{ hostname = "{role}{i}", role = "{role}", address = "10.{host}", public = "8.{host}" }}'
+    return each(count, lambda i: f"[r{i}]\nlocation = {{ lat = {i % 80}, lon = {i % 170} }}\n"
+                f"a.nodes = [{node(i, 0, 'loadbalancer')}, {node(i, 1, 'manager' if i < 3 else 'worker')}]\n")
+
+
+def spec(text):
+    return {"in.toml": text}
+
+
+def stack(count, service, before=""):
+    return f'version: "3.8"\n{before}services:\n' + each(count, lambda i: f"  s{i}: {{{service}}}\n")
+
+
+def composed(text, **others):
+    return {"in.toml": '[stack]\ncompose = "in.yml"\n' + SMALL, "in.yml": text, **others}
+
+
+def dump(count, make):
+    return {"in.json": f"[{MANAGER}}}," + each(count, make, ",") + "]"}
+
+
+def dumped_service(i, container=""):
+    return f'{{"ID":"s{i}","Spec":{{"Name":"s{i}","TaskTemplate":{{"ContainerSpec":{{{container}}}}}}}}}'
+
+
+PLAN, FORMAT, REPORT = "plan in.toml -o out", "fmt in.toml", "report in.json"
+SIMULATE = "simulate in.toml --seeds 1 --format json --fail r0.z0"
+LINT, SARIF = "lint in.yml", "lint in.yml --format sarif"
+LABELS = "[defaults.workers]\nlabels = {" + each(30, lambda i: f'k{i} = "value{i}"', ", ") + "}\n"
+VOLUMES = "x-a: &a [" + each(200, lambda i: f"./v{i}:/d{i}", ", ") + "]\n"
+
+# name: command, the files for a size, the size that is admitted, those that are refused
+KINDS = {
+    "dotted-keys": (FORMAT, lambda n: spec(each(n, lambda i: f"k{i}{'.a' * 9} = 1\n")), 80_000, [80_001, 400_000]),
+    "tables": (FORMAT, lambda n: spec("x = [" + "{}," * n + "]\n"), 799_999, [800_000, 4_000_000]),
+    "comments": (FORMAT, lambda n: spec("#\n" * n), 800_000, [800_001, 6_000_000]),
+    "errors": ("report in.toml", lambda n: spec(SMALL + "nodes = [" + "{}," * n + "]\n"), None, [790_000]),
+    "named-nodes": (PLAN, lambda n: spec(SMALL + "nodes = [" + each(n, lambda i: f'{{hostname="h{i}",role="worker"}},\n')
+                                         + "]\n" + ONE), 149_980, [150_000]),
+    "nodes-and-tasks": (PLAN, lambda n: spec(zones(3, 99_999) + services(n, "global = true")), 1, [2, 4]),
+    "labels": (PLAN, lambda n: spec(LABELS + zones(3, n) + ONE), 28_500, [30_000]),
+    "zones": (PLAN, lambda n: spec(zones(n, 2) + ONE), 49_500, [52_500, 100_001]),
+    "managers": (PLAN, lambda n: spec(each(10, lambda i: f"[r.z{i}]\nmanagers = {n}\n") + ONE), 1_000, [1_001]),
+    "members": (PLAN, lambda n: spec(zones(3, 999) + ONE + "[domains]\n" + each(n, lambda i: f'd{i} = ["r0"]\n')),
+                999, [1_000]),
+    "tasks": (PLAN, lambda n: spec(SMALL + services(2, f"replicas = {n}")), 600_000, [600_001]),
+    "services": (PLAN, lambda n: spec(SMALL + services(n)), 10_000, [10_001]),
+    "services-in-zones": (SIMULATE, lambda n: spec(zones(200, 1) + services(n, "replicas = 3")), 590, [610]),
+    "split-services": ("stack in.toml", lambda n: spec(zones(20, 2) + services(n, "per_zone = 1")), 225, [235, 2_000]),
+    "words": (PLAN, lambda n: spec(SMALL + ONE + "command = [" + '"a",' * n + "]\n"), 435_000, [445_000, 3_000_000]),
+    "shared-env-file": (PLAN, lambda n: composed(stack(n, "image: a, env_file: env"),
+                                                 env=each(100, lambda i: f"K{i}={'v' * 10_000}\n")), 29, [30, 1_000]),
+    "aliases": (PLAN, lambda n: composed(stack(n, "image: a, command: *a", "x-a: &a [" + "a," * 1000 + "]\n")),
+                290, [300]),
+    "short-volumes": (PLAN, lambda n: composed(stack(n, "image: a, volumes: *a", VOLUMES)), 310, [360, 1_900]),
+    "env-lines": (LINT, lambda n: {"in.yml": stack(1, "image: a, env_file: env"), "env": "a\n" * n},
+                  1 << 19, [(1 << 19) + 1, 15 << 20]),
+    "yaml-values": (LINT, lambda n: {"in.yml": stack(1, "image: a", "x-a: [" + "a," * n + "]\n")},
+                    399_980, [400_000, 2_000_000]),
+    "json-values": (REPORT, lambda n: {"in.json": f'[{MANAGER},"x":[' + "{}," * n + "{}]}]"},
+                    299_980, [300_000, 10_000_000]),
+    "json-lines": (REPORT, lambda n: {"in.json": f"[{MANAGER}}}" + "\n" * n + "]"}, (32 << 20) - 100, []),
+    "dumped-nodes": (REPORT, lambda n: dump(n, lambda i: f'{{"ID":"n{i}"}}'), 99_999, [100_000]),
+    "dumped-services": (REPORT, lambda n: dump(n, dumped_service), 10_000, [10_001]),
+    "dumped-tasks": (REPORT, lambda n: dump(n, lambda i: f'{{"ServiceID":"{i}"}}'), 299_999, [300_000]),
+    "dumped-mounts": (REPORT, lambda n: dump(n, lambda i: dumped_service(i, '"Mounts":[' + "{}," * 999 + "{}]")),
+                      105, [115, 400, 401]),
+}
+SLOW_KINDS = {
+    "long-names": (PLAN, lambda n: spec(f'[cluster]\nhostname = "{"h" * 44}-{{zone}}-{{role}}{{index}}"\n'
+                                        + zones(3, n) + ONE), 93_000, [97_000, 100_000]),
+    "copied-labels": (PLAN, lambda n: spec(LABELS + "[r.a]\nmanagers = 1\nworkers = [" + "1," * n + "]\n" + ONE),
+                      21_000, [23_000]),
+    "dns-records": (PLAN, lambda n: spec(regions(3) + ONE + '[dns]\nzone = "a.example"\nrecords = '
+                                         + json.dumps([f"w{i}" for i in range(n)])), 4_000, [4_100]),
+    "stack-services": (SARIF, lambda n: {"in.yml": stack(n, "")}, 29_990, [30_001]),
+    "domains": (PLAN, lambda n: spec(SMALL + ONE + each(4, lambda k: f"[domains.k{k}]\n"
+                                                        + each(n, lambda i: f'd{i} = ["r.a"]\n'))), 5_000, [5_001]),
+    "zones-with-managers": (PLAN, lambda n: spec(each(n, lambda i: f"[r{i}]\nlocation = {{ lat = {i % 80}, lon = {i % 170} }}\n"
+                                                      "a.managers = 1\n") + ONE), 4_650, [4_800]),
+    "tunnels": (PLAN, lambda n: spec("[network]\nwireguard_port = 51820\n" + regions(n) + ONE), 1_220, [1_260]),
+    "findings": (SARIF, lambda n: {"in.yml": stack(n, "image: a" + "".join(f", key{i}: 1" for i in range(20)))}, 1_450, [1_550]),
+}
+
+
+def measure(binary, command, files):
+    """Returns the exit code, whether too-large was reported, the peak in bytes, and the seconds of processor time."""
+    folder = tempfile.mkdtemp()
+    try:
+        while files:  # none stays in memory: the peak of a child begins at the size of its parent
+            name, text = files.popitem()
+            with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
+                file.write(text)
+            del text
+        with open(os.path.join(folder, "said"), "w+b") as said:
+            process = subprocess.Popen([binary, *command.split()], cwd=folder, stdout=said, stderr=said,
+                                       preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (8 * MOST_BYTES,) * 2))
+            _, status, usage = os.wait4(process.pid, 0)
+            process.returncode = os.waitstatus_to_exitcode(status)
+            said.seek(0)
+            refused = any(b"[too-large]" in line or b'"ruleId": "too-large"' in line for line in said)
+        return process.returncode, refused, usage.ru_maxrss * 1024, usage.ru_utime + usage.ru_stime
+    finally:
+        shutil.rmtree(folder)
+
+
+def main():
+    if len(sys.argv) < 2:
+        sys.exit(__doc__)
+    binary, kinds = os.path.abspath(sys.argv[1]), KINDS | SLOW_KINDS
+    failures = 0
+    for name in kinds if "--all" in sys.argv else sys.argv[2:] or KINDS:
+        command, make, admitted, too_large = kinds[name]
+        for size in ([admitted] if admitted else []) + too_large:
+            code, refused, peak, seconds = measure(binary, command, make(size))
+            wrong = ("takes too much memory" if peak > MOST_BYTES
+                     else "is refused" if refused and size == admitted
+                     else "is not refused" if not refused and size != admitted
+                     else f"ends with {code}" if code not in ((1, 2) if refused else (0, 1)) else "")
+            failures += bool(wrong)
+            print(f"{name:20} {size:11,} {'refused' if refused else 'admitted':8} {peak / 1e6:5.0f} MB {seconds:5.1f} s"
+                  + (f"  FAILED: it {wrong}" if wrong else ""), flush=True)
+    sys.exit(1 if failures else 0)
+
+
+if __name__ == "__main__":
+    main()
