@@ -60,12 +60,14 @@ StackJudged judge_stack(const report::Report& report, const std::vector<stackfil
   facts.cluster.engines = cluster.engines;
   facts.cluster.dns = cluster.dns;
   facts.stack_files = comments;
-  facts.on_layout.resize(comments.size());
   facts.stack_files.push_back(stackfile::read_stack(report.facts.stack.tree, name));
   facts.stack_files.back().planned = !cluster.live;
   stackfile::look_up_sizes(facts.stack_files.back(), size_of);
-  facts.on_layout.push_back(
-      {capacity::rooms_of(cluster.topology, facts.stack_files.back()), {}, report.facts.capacity});
+  if (cluster.live || !only_refused) {  // what deploy refuses does not depend on the nodes
+    facts.on_layout.resize(comments.size());
+    facts.on_layout.push_back(
+        {capacity::rooms_of(cluster.topology, facts.stack_files.back()), {}, report.facts.capacity});
+  }
   std::vector<text::Finding> found = cluster.live   ? rules::check_running(facts)
                                      : only_refused ? rules::check_refused(facts)
                                                     : rules::check_alone(facts);

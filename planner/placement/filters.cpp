@@ -59,6 +59,7 @@ bool Filters::pass(NodeIndex node) {
 }
 
 std::string Filters::explain() const {
+  if (failures_ == decltype(failures_){}) return {};
   std::array<std::size_t, passed> order{};
   std::iota(order.begin(), order.end(), std::size_t{0});
   std::stable_sort(order.begin(), order.end(),

@@ -16,10 +16,13 @@ namespace {
 
 /// In keys too: see list_variable_names.
 void double_dollars(yaml::YamlValue& value) {
-  value.text = docker::escape_dollars(value.text);
+  const auto escape = [](std::string& text) {
+    if (text.find('$') != std::string::npos) text = docker::escape_dollars(text);
+  };
+  escape(value.text);
   for (yaml::YamlValue& item : value.items) double_dollars(item);
   for (yaml::YamlField& entry : value.entries) {
-    entry.key = docker::escape_dollars(entry.key);
+    escape(entry.key);
     double_dollars(entry.value);
   }
 }

@@ -28,8 +28,8 @@ bool is_plain(std::string_view text) {
   if (!std::all_of(text.begin(), text.end(),
                    [&](char c) { return text::is_ascii_alnum(c) || kAlso.find(c) != std::string_view::npos; }))
     return false;
-  const std::string word = text::lower_case(text);
-  return std::find(kWords.begin(), kWords.end(), word) == kWords.end();
+  return std::ranges::none_of(
+      kWords, [&](std::string_view word) { return word.size() == text.size() && text::same_word(word, text); });
 }
 
 /// Removes and returns the first character.
