@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 
+#include "planner/text/wording.hpp"
 #include "planner/toml_text/character.hpp"
 
 namespace planner::toml_text {
@@ -75,7 +76,7 @@ std::string path_of(const KeyTree& tree, int declaration) {
   std::vector<std::string> names;
   for (int i = declaration; i > 0; i = at(tree, i).parent) {
     if (at(tree, i).how == Declared::entry) continue;
-    const std::string name(at(tree, i).name);
+    const std::string name = text::shortened(at(tree, i).name);
     names.push_back(needs_quotes(name) ? '"' + name + '"' : name);
   }
   std::string path;

@@ -144,19 +144,20 @@ KeyPlace declare_header(Declarations& declared, const std::vector<KeyPart>& path
   return {entry, std::nullopt};
 }
 
-KeyPlace declare_key(Declarations& declared, int table, const std::vector<KeyPart>& path) {
+KeyPlace declare_key(Declarations& declared, int table, const std::vector<KeyPart>& path, bool worded) {
   for (std::size_t i = 0; i + 1 < path.size(); ++i) {
     int found = find_name(declared.tree, table, path[i].name);
     if (found == -1) found = declare(declared.tree, table, path[i].name, path[i].at, Declared::by_dots);
     Declaration& existing = at(declared, found);
     if (existing.how == Declared::by_path) existing.how = Declared::by_dots;
     if (existing.how != Declared::by_dots)
-      return astray(declared, table, path[i].at, dots_mistake(declared, found, path[i], path.back()));
+      return astray(declared, table, path[i].at,
+                    worded ? dots_mistake(declared, found, path[i], path.back()) : text::Mistake{});
     table = found;
   }
   const KeyPart& last = path.back();
   if (const int found = find_name(declared.tree, table, last.name); found != -1)
-    return astray(declared, table, last.at, key_mistake(declared, table, found, last));
+    return astray(declared, table, last.at, worded ? key_mistake(declared, table, found, last) : text::Mistake{});
   return {declare(declared.tree, table, last.name, last.at, Declared::value), std::nullopt};
 }
 

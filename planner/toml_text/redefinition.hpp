@@ -34,7 +34,8 @@ struct KeyPlace {
 /// [us.west] or, with `entries`, [[links]].
 KeyPlace declare_header(Declarations& declared, const std::vector<KeyPart>& path, bool entries);
 
-/// A key in `table`. Its value follows (until then Declared::value).
-KeyPlace declare_key(Declarations& declared, int table, const std::vector<KeyPart>& path);
+/// A key in `table`. Its value follows (until then Declared::value). Without `worded` a mistake has no words and no
+/// position: to find the line of the first declaration takes a pass over the text.
+KeyPlace declare_key(Declarations& declared, int table, const std::vector<KeyPart>& path, bool worded);
 
 }  // namespace planner::toml_text

@@ -3,8 +3,8 @@
 
 #include <fmt/format.h>
 
-#include "planner/text/size_limits.hpp"
 #include "planner/toml_text/character.hpp"
+#include "planner/toml_text/check_toml.hpp"
 #include "planner/toml_text/string_syntax.hpp"
 
 namespace planner::toml_text {
@@ -119,9 +119,9 @@ bool read_assignment(Grammar& grammar, int table, int depth) {
         here(grammar) == ':' ? "TOML writes = where YAML and JSON write a colon" : "a key is written name = value");
   }
   grammar.values += grammar.key.size() - 1;
-  KeyPlace place = declare_key(grammar.declared, table, grammar.key);
-  if (place.mistake && grammar.clashes.size() < text::kMostSpecErrors)
-    grammar.clashes.push_back(std::move(*place.mistake));
+  const bool reported = grammar.clashes.size() < kMostMistakes;
+  KeyPlace place = declare_key(grammar.declared, table, grammar.key, reported);
+  if (place.mistake && reported) grammar.clashes.push_back(std::move(*place.mistake));
   ++grammar.at;
   skip_blanks(grammar);
   return read_value(grammar, place.index, depth + static_cast<int>(grammar.key.size()));
