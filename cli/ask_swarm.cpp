@@ -126,7 +126,7 @@ class Docker {
 
 }  // namespace
 
-planner::live::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
+planner::emit::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
   const Docker docker(context);
   std::vector<std::string> answers;
   const std::vector<std::string> nodes = docker.list({"node", "ls", "-q"}, {}, kFirstAnswer);
@@ -146,14 +146,14 @@ planner::live::Snapshot ask_swarm(const std::string& context, bool environment, 
                  answers);
   docker.inspect({"secret", "inspect"}, docker.list({"secret", "ls", "-q"}), answers);
   docker.inspect({"config", "inspect"}, docker.list({"config", "ls", "-q"}), answers);
-  planner::live::Snapshot snapshot = planner::live::make_snapshot(answers, environment, options);
+  planner::emit::Snapshot snapshot = planner::emit::make_snapshot(answers, environment, options);
   if (snapshot.text.empty()) throw Error(3, "docker printed something that is no JSON");
   return snapshot;
 }
 
 LayoutText read_layout(const std::string& spec, const LiveArguments& swarm, std::istream& in) {
   if (swarm.asked() && !spec.empty()) throw Error(2, fmt::format("give either {} or --context, not both", spec));
-  if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false).text};
+  if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false).text.text()};
   LayoutText layout{shown_name(spec), read_input(spec, in, planner::text::kLargestInput)};
   if (spec == "-" && layout.text.find_first_not_of(" \t\r\n") == std::string::npos)
     throw Error(2, "standard input is empty: see what the command in front of the pipe said");

@@ -1,7 +1,5 @@
 // Answers the scripts of `completion`: a line for each word that may follow, with its description after a tab. The line
 // ":files" asks the shell for names of files.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/complete.hpp"
 #include "cli/console/error.hpp"
@@ -26,8 +24,8 @@ int command(const CompleteArguments& arguments, Streams& streams) {
   };
   const Continuation continuation = complete(describe_program(), arguments.words, read);
   for (const Candidate& candidate : continuation.words)
-    streams.out << candidate.word << '\t' << first_sentence(candidate.help) << '\n';
-  if (continuation.files) streams.out << ":files\n";
+    streams.out.write(Message("{}\t{}\n", candidate.word, first_sentence(candidate.help)));
+  if (continuation.files) streams.out.write(Message(":files\n"));
   return 0;
 }
 

@@ -1,6 +1,4 @@
 // diagram: prints a picture of the layout, also after a failure.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
@@ -20,7 +18,7 @@ int command(const DiagramArguments& arguments, Streams& streams) {
   if (!drawn.valid) return report_invalid(drawn.findings, read, streams);
   if (!drawn.errors.empty()) return report_wrong_question(drawn.errors, streams);
   if (arguments.format == "svg")
-    streams.out << drawn.content;
+    print(streams, drawn.content);
   else
     print(streams, drawn.content, Look::source);
   return 0;

@@ -1,6 +1,4 @@
 // dns resolve: prints which load balancers a client gets.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
@@ -22,7 +20,7 @@ int command(const DnsArguments& arguments, Streams& streams) {
   if (arguments.format == "text")
     print(streams, resolved.content, Look::report);
   else
-    streams.out << resolved.content;
+    print(streams, resolved.content);
   return resolved.answered ? 0 : 1;
 }
 

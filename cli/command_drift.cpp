@@ -1,6 +1,4 @@
 // drift: prints how a running Swarm differs from its spec, and what mends it.
-#include <ostream>
-
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -22,7 +20,7 @@ int command(const DriftArguments& arguments, Streams& streams) {
   read[swarm.name] = swarm.text;
   if (!answer.findings.empty()) return report_invalid(answer.findings, read, streams);
   if (arguments.format == "json")
-    streams.out << answer.content;
+    print(streams, answer.content);
   else
     print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);
   return answer.differs ? 1 : 0;

@@ -1,6 +1,4 @@
 // explain: a rule by name, or the list of rules.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "planner/pipeline/explain.hpp"
@@ -13,7 +11,7 @@ int command(const ExplainArguments& arguments, Streams& streams) {
   if (!explained.known)
     tell(streams, "swarmplan: {}\nswarmplan explain lists them\n", explained.text);
   else if (arguments.format == "markdown")
-    streams.out << explained.text;
+    print(streams, explained.text);
   else
     print(streams, explained.text, Look::headings);
   return explained.known ? 0 : 2;

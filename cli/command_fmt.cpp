@@ -1,6 +1,4 @@
 // fmt: prints, checks or rewrites a spec in canonical TOML.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"

@@ -14,6 +14,11 @@ int command(const ImportArguments& arguments, Streams& streams) {
       planner::pipeline::import_swarm(text, file, input_files(read, {}, arguments.places, bounds_of(arguments.root)));
   if (!imported.findings.empty()) return report_invalid(imported.findings, {{file, text}}, streams);
   print(streams, imported.spec, Look::source);
+  if (imported.to_mend.empty()) return 0;
+  streams.out.flush();
+  tell(streams,
+       "swarmplan: this Swarm has values that a spec does not allow; change them in the spec before you use it\n");
+  report_invalid(imported.to_mend, {{std::string(planner::pipeline::kImportedSpec), imported.spec}}, streams);
   return 0;
 }
 

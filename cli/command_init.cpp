@@ -1,6 +1,4 @@
 // init: writes a spec to start from. It never overwrites a file.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/one_file.hpp"

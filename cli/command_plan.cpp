@@ -1,6 +1,5 @@
 // plan: writes every artifact into a folder, then prints the report.
 #include <filesystem>
-#include <ostream>
 #include <system_error>
 
 #include "cli/commands.hpp"

@@ -1,6 +1,4 @@
 // stack, labels, bootstrap: print one artifact.
-#include <ostream>
-
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -16,7 +14,7 @@ namespace {
 int print_live_stack(const PrintArguments& arguments, Streams& streams) {
   const bool asked = arguments.spec.empty();
   const std::string file = asked ? "the running Swarm" : shown_name(arguments.spec);
-  const std::string text = asked ? ask_swarm(arguments.context, true, true).text
+  const std::string text = asked ? ask_swarm(arguments.context, true, true).text.text()
                                  : read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   const planner::pipeline::WrittenStack written = planner::pipeline::write_live_stack(text, file, arguments.from_live);
   if (!written.findings.empty()) return report_invalid(written.findings, {{file, text}}, streams);
@@ -43,7 +41,7 @@ int command(const PrintArguments& arguments, Streams& streams) {
   if (arguments.explain)
     print(streams, printed.content, Look::headings);
   else if (arguments.format == "json")
-    streams.out << printed.content;
+    print(streams, printed.content);
   else
     print(streams, printed.content, Look::source);
   return 0;

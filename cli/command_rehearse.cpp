@@ -1,6 +1,4 @@
 // rehearse: boots the layout as real engines on this machine, causes failures, and compares with the prediction.
-#include <ostream>
-
 #include "cli/commands.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"

@@ -1,6 +1,4 @@
 // report: prints what the layout survives.
-#include <ostream>
-
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -19,7 +17,7 @@ int command(const ReportArguments& arguments, Streams& streams) {
   if (arguments.format == "text")
     print(streams, printed.content, Look::report);
   else
-    streams.out << printed.content;
+    print(streams, printed.content);
   return exit_code_of(printed.findings, arguments.fail_on);
 }
 

@@ -1,15 +1,14 @@
 // schema: prints a JSON Schema or a reference page.
-#include <ostream>
-
 #include "cli/commands.hpp"
+#include "cli/console/colours.hpp"
 #include "cli/manual_page.hpp"
 #include "planner/pipeline/print_schema.hpp"
 
 namespace cli {
 
 int command(const SchemaArguments& arguments, Streams& streams) {
-  streams.out << (arguments.what == "man" ? manual_page(describe_program())
-                                          : planner::pipeline::schema(arguments.what));
+  print(streams,
+        (arguments.what == "man" ? manual_page(describe_program()) : planner::pipeline::schema(arguments.what)));
   return 0;
 }
 

@@ -1,6 +1,4 @@
 // simulate: prints what is left of the quorum, nodes and goals after a failure.
-#include <ostream>
-
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -23,7 +21,7 @@ int command(const SimulateArguments& arguments, Streams& streams) {
   if (arguments.format == "text")
     print(streams, answer.content, Look::report);
   else
-    streams.out << answer.content;
+    print(streams, answer.content);
   return answer.holds ? 0 : 1;
 }
 

@@ -1,6 +1,4 @@
 // snapshot: prints what runs in a Swarm as one file.
-#include <ostream>
-
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -9,8 +7,8 @@
 namespace cli {
 
 int command(const SnapshotArguments& arguments, Streams& streams) {
-  const planner::live::Snapshot snapshot = ask_swarm(arguments.context, arguments.environment);
-  streams.out << snapshot.text;
+  const planner::emit::Snapshot snapshot = ask_swarm(arguments.context, arguments.environment);
+  print(streams, snapshot.text);
   streams.out.flush();
   const auto& [variables, options] = snapshot.left_out;
   tell(streams, "left out: secrets, contents of configs, join tokens{}{}. Commands and labels are included\n",

@@ -2,7 +2,6 @@
 #include "planner/pipeline/findings.hpp"
 
 #include <algorithm>
-#include <ostream>
 
 #include "cli/commands.hpp"
 
@@ -10,7 +9,8 @@ namespace cli {
 
 int report_invalid(std::span<const planner::text::Finding> findings, const planner::text::Sources& sources,
                    Streams& streams) {
-  streams.err << planner::pipeline::findings_as_text(findings, sources, streams.colour_err, true, streams.columns_err);
+  streams.err.write(
+      planner::pipeline::findings_as_text(findings, sources, streams.colour_err, true, streams.columns_err));
   return 2;
 }
 

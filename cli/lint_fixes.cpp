@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <filesystem>
 #include <map>
-#include <ostream>
 
 #include "cli/console/colours.hpp"
 #include "cli/one_file.hpp"

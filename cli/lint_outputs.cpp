@@ -6,24 +6,22 @@
 #include <cstdlib>
 #include <filesystem>
 #include <optional>
-#include <ostream>
 #include <system_error>
 #include <utility>
 
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
-#include "cli/console/links.hpp"
 #include "cli/input_files.hpp"
 #include "cli/lint_renamed.hpp"
 #include "cli/one_file.hpp"
 #include "planner/pipeline/findings.hpp"
-#include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
 
 namespace cli {
 namespace {
 
 namespace fs = std::filesystem;
+using planner::text::Terminal;
 
 /// The top of the repository: as the CI server names it, or the next folder above with .git; else the working folder.
 fs::path repository_folder() {
@@ -37,14 +35,14 @@ fs::path repository_folder() {
   return here;
 }
 
-std::string as_text(const planner::pipeline::Linted& linted, const planner::text::Sources& sources, bool colour,
-                    std::optional<int> columns, bool quiet) {
-  std::string text =
+Terminal as_text(const planner::pipeline::Linted& linted, const planner::text::Sources& sources, bool colour,
+                 std::optional<int> columns, bool quiet) {
+  Terminal text =
       planner::pipeline::findings_as_text(linted.findings, sources, colour, !quiet, columns, linted.allowed);
   if (quiet) return text;
-  for (const std::string& line : linted.looked_at) text += planner::text::visible_text(line) + '\n';
+  for (const std::string& line : linted.looked_at) text += Terminal("{}\n", line);
   if (linted.as_compose > 0)
-    text += fmt::format(
+    text += Terminal(
         "{} without anything for Swarm: judged as docker compose reads them. To judge one as a stack, name it.\n",
         planner::text::counted(linted.as_compose, "compose file"));
   return text;
@@ -84,11 +82,13 @@ void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pi
                     const planner::text::Sources& sources, bool quiet, Streams& streams) {
   std::optional<Renamed> renamed;
   for (const auto& [format, file] : outputs) {
+    if (format == "text" && file.empty()) {
+      print_with_links(streams, as_text(linted, sources, streams.colour_out, streams.columns_out, quiet));
+      continue;
+    }
     std::string text;
     if (format == "text") {
-      text = as_text(linted, sources, streams.colour_out && file.empty(),
-                     file.empty() ? streams.columns_out : std::nullopt, quiet);
-      if (file.empty() && streams.links_out) text = with_links(text);
+      text = as_text(linted, sources, false, std::nullopt, quiet).text();
     } else if (format == "json" || format == "markdown") {
       text = planner::pipeline::findings_for(format, linted.findings, sources, SWARMPLAN_VERSION, linted.allowed);
     } else {
@@ -96,7 +96,7 @@ void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pi
       text = planner::pipeline::findings_for(format, renamed->findings, renamed->sources, SWARMPLAN_VERSION);
     }
     if (file.empty())
-      streams.out << text;
+      print(streams, text);
     else
       write_file(file, text, false, true);
     if (const std::string less = planner::pipeline::left_out_by(format, linted.findings); !less.empty() && !quiet)

@@ -59,15 +59,16 @@ Message outdated_words(const Written& differences, Artifacts artifacts, const st
   return text;
 }
 
-std::string diff_of(const Written& written, Artifacts artifacts, const std::string& directory) {
-  std::string text;
+planner::text::Terminal diff_of(const Written& written, Artifacts artifacts, const std::string& directory) {
+  planner::text::Terminal text;
   for (const Difference& each : written.changed)
     if (each.before &&
         (each.was_secret || std::ranges::find(artifacts, each.path, &planner::model::Artifact::path)->secret))
-      text += planner::text::visible_text(directory + "/" + each.path) +
-              " differs; its lines are not shown, because it may hold passwords\n";
+      text += planner::text::Terminal("{}/{} differs; its lines are not shown, because it may hold passwords\n",
+                                      directory, each.path);
     else if (each.before)
-      text += planner::text::unified_diff(*each.before, new_content(artifacts, each), directory + "/" + each.path);
+      text += planner::text::terminal_lines(
+          planner::text::unified_diff(*each.before, new_content(artifacts, each), directory + "/" + each.path));
   return text;
 }
 

@@ -6,6 +6,7 @@
 #include "cli/console/message.hpp"
 #include "cli/output_files.hpp"
 #include "planner/model/artifact.hpp"
+#include "planner/text/terminal_text.hpp"
 
 namespace cli {
 
@@ -18,7 +19,7 @@ Message outdated_words(const Written& differences, std::span<const planner::mode
                        const std::string& directory);
 
 /// The changes to files that existed before, as `diff -u` prints them. New files are left out.
-std::string diff_of(const Written& written, std::span<const planner::model::Artifact> artifacts,
-                    const std::string& directory);
+planner::text::Terminal diff_of(const Written& written, std::span<const planner::model::Artifact> artifacts,
+                                const std::string& directory);
 
 }  // namespace cli

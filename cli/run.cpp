@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <new>
-#include <ostream>
 #include <string_view>
 #include <type_traits>
 
@@ -82,15 +81,14 @@ int dispatch(const Parsed& parsed, Streams& streams) {
 int run(const std::vector<std::string>& arguments, Streams streams) {
   try {
     const int code = dispatch(parse_arguments(arguments), streams);
-    streams.out.flush();
-    if (streams.out) return code;
-    streams.err << "swarmplan: standard output cannot be written\n";
+    if (streams.out.flush()) return code;
+    tell(streams, "swarmplan: standard output cannot be written\n");
     return 3;
   } catch (const Error& error) {
     tell(streams, "swarmplan: {}\n", Lines{error.what()});
     return error.exit_code;
   } catch (const std::bad_alloc&) {
-    streams.err << "swarmplan: out of memory\n";
+    streams.err.write_literal("swarmplan: out of memory\n");
     return 3;
   }
 }

@@ -2,8 +2,9 @@
 
 #include <algorithm>
 #include <cctype>
-#include <ostream>
 #include <utility>
+
+#include "cli/console/links.hpp"
 
 namespace cli::inline console {
 namespace {
@@ -139,17 +140,21 @@ void print(Streams& streams, std::string_view text, Look look) {
   // `fmt` and diffs copy a file's own lines: a pipe gets their bytes, a terminal shows them.
   const std::string shown = streams.columns_out ? with_visible_controls(text) : std::string();
   if (streams.columns_out) text = shown;
-  if (streams.colour_out)
-    streams.out << coloured(text, look);
+  if (streams.colour_out && look != Look::plain)
+    streams.out.put(coloured(text, look));
   else
-    streams.out << text;
+    streams.out.put(text);
+}
+
+void print_with_links(Streams& streams, const planner::text::Terminal& findings) {
+  streams.out.put(streams.links_out ? with_links(findings) : findings.text());
 }
 
 void tell(Streams& streams, const Message& message) {
   if (streams.colour_err)
-    streams.err << coloured(message.text(), Look::messages);
+    streams.err.put(coloured(message.text(), Look::messages));
   else
-    streams.err << message.text();
+    streams.err.write(message);
 }
 
 }  // namespace cli::inline console

@@ -9,6 +9,7 @@
 namespace cli::inline console {
 
 enum class Look {
+  plain,   // for programs: JSON, XML, Markdown
   report,  // of report, plan, simulate, rehearse
   source,  // YAML, TOML, shell, Mermaid
   diff,
@@ -22,8 +23,11 @@ bool wants_colour(const char* no_color, const char* force_color, bool terminal);
 
 std::string coloured(std::string_view text, Look look);
 
-/// Writes to standard output, in colours if it takes them.
-void print(Streams& streams, std::string_view text, Look look);
+/// Writes to standard output, in colours if it takes them. A terminal gets control characters spelled out.
+void print(Streams& streams, std::string_view text, Look look = Look::plain);
+
+/// Writes findings, which have their colours already, to standard output: with links if it knows them.
+void print_with_links(Streams& streams, const planner::text::Terminal& findings);
 
 /// Writes messages to standard error, in colours if it takes them.
 void tell(Streams& streams, const Message& message);

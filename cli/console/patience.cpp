@@ -1,8 +1,5 @@
 #include "cli/console/patience.hpp"
 
-#include <fmt/format.h>
-
-#include <ostream>
 #include <system_error>
 #include <utility>
 
@@ -32,10 +29,12 @@ void Patience::wait() {
   bool said = false;
   while (!ended_.wait_for(lock, interval_, [this] { return done_; })) {
     const auto passed = std::chrono::duration_cast<std::chrono::seconds>(std::chrono::steady_clock::now() - start);
-    streams_.err << fmt::format("\r{}: {} s", what_, passed.count()) << std::flush;
+    streams_.err.write(Message("\r{}: {} s", what_, passed.count()));
+    streams_.err.flush();
     said = true;
   }
-  if (said) streams_.err << "\r\x1b[K" << std::flush;
+  if (said) streams_.err.write(Message("\r\x1b[K"));
+  streams_.err.flush();
 }
 
 }  // namespace cli::inline console

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <ostream>
 
 #include "cli/process/process.hpp"
 
@@ -28,7 +27,7 @@ std::string clock_text(double seconds) {
   return fmt::format("{}:{:02}", whole / 60, whole % 60);
 }
 
-Progress::Progress(std::ostream& to, bool on_terminal, std::vector<double> parts)
+Progress::Progress(Stream& to, bool on_terminal, std::vector<double> parts)
     : err(to), terminal(on_terminal), expected(std::move(parts)), start(now()), part_start(start) {}
 
 void Progress::doing(int next, const std::string& what_next) {
@@ -39,19 +38,22 @@ void Progress::doing(int next, const std::string& what_next) {
   if (terminal)
     tick();
   else
-    err << fmt::format("{:>6}  {}\n", clock_text(now() - start), what) << std::flush;
+    err.write(Message("{:>6}  {}\n", clock_text(now() - start), what));
+  err.flush();
 }
 
 void Progress::tick() {
   if (!terminal) return;
   std::string line = fmt::format("{} (about {} left) {}", clock_text(now() - start), clock_text(left_of(*this)), what);
   if (line.size() > kColumns) line.resize(kColumns);
-  err << '\r' << line << std::string(width > line.size() ? width - line.size() : 0, ' ') << std::flush;
+  err.write(Message("\r{}{}", line, std::string(width > line.size() ? width - line.size() : 0, ' ')));
+  err.flush();
   width = line.size();
 }
 
 void Progress::end() {
-  if (terminal && width > 0) err << '\r' << std::string(width, ' ') << '\r' << std::flush;
+  if (terminal && width > 0) err.write(Message("\r{}\r", std::string(width, ' ')));
+  err.flush();
   width = 0;
 }
 

@@ -1,14 +1,15 @@
 #pragma once
 // Shows the current step, its elapsed time and an estimate of the remaining time: one updated line on a terminal,
 // otherwise one line for each new step.
-#include <iosfwd>
 #include <string>
 #include <vector>
+
+#include "cli/console/streams.hpp"
 
 namespace cli::inline rehearse {
 
 struct Progress {
-  std::ostream& err;
+  Stream& err;
   bool terminal = false;
   std::vector<double> expected;  // seconds for each part
   double start = 0;
@@ -17,7 +18,7 @@ struct Progress {
   std::string what = {};
   std::size_t width = 0;  // width of the current line on the terminal
 
-  Progress(std::ostream& to, bool on_terminal, std::vector<double> parts);
+  Progress(Stream& to, bool on_terminal, std::vector<double> parts);
 
   void doing(int next, const std::string& what_next);
   void tick();

@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <array>
-#include <ostream>
 #include <string_view>
 
 #include "cli/console/colours.hpp"
@@ -92,7 +91,7 @@ int conclude(const Ending& ending, const std::string& format, const std::string&
   if (format == "text")
     print(streams, result, Look::report);
   else
-    streams.out << result;
+    print(streams, result);
   if (!ending.trouble.empty()) return 3;
   return ending.as_predicted ? 0 : 1;
 }

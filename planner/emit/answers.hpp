@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/geodns/decision_table.hpp"
 
 namespace planner::emit {

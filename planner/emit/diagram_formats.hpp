@@ -4,7 +4,7 @@
 #include <string_view>
 
 #include "planner/diagram/diagram.hpp"
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 

@@ -4,7 +4,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/geodns/dns_zone.hpp"
 #include "planner/report/report.hpp"
 

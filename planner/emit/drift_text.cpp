@@ -4,9 +4,9 @@
 #include <algorithm>
 
 #include "planner/emit/drift_formats.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/shell_word.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::emit {

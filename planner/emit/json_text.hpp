@@ -3,7 +3,7 @@
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 

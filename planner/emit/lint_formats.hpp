@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/text/finding.hpp"
 
 namespace planner::emit {

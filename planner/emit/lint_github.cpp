@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include "planner/emit/lint_formats.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/text/path.hpp"
+#include "planner/text/terminal_text.hpp"
 
 namespace planner::emit {
 namespace {

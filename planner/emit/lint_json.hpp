@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/text/finding.hpp"
 
 namespace planner::emit {

@@ -6,9 +6,9 @@
 #include <map>
 
 #include "planner/emit/excerpt.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/byte_order_mark.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/text_index.hpp"
 #include "planner/text/text_layout.hpp"
 #include "planner/text/visible_text.hpp"

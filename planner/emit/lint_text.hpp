@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/text/finding.hpp"
 #include "planner/text/sources.hpp"
 

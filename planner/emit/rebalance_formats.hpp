@@ -2,7 +2,7 @@
 // The updates that spread the tasks of a running Swarm evenly again, as text and as a script.
 #include <string>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/failure/rebalance.hpp"
 
 namespace planner::emit {

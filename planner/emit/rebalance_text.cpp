@@ -4,8 +4,8 @@
 
 #include "planner/emit/rebalance_formats.hpp"
 #include "planner/emit/shell.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/report/story.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::emit {

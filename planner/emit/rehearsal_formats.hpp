@@ -4,7 +4,7 @@
 
 #include "planner/drills/network_rehearsal.hpp"
 #include "planner/drills/rehearsal.hpp"
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 

@@ -1,7 +1,7 @@
 
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/report/story.hpp"
+#include "planner/text/terminal_text.hpp"
 
 namespace planner::emit {
 

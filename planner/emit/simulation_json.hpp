@@ -2,7 +2,7 @@
 // The output of `simulate --format json`.
 #include <string>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/report/simulation_report.hpp"
 
 namespace planner::emit {

@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/stackfile/update_policy.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
 

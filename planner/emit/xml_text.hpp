@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 

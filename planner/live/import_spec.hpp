@@ -1,14 +1,13 @@
 #pragma once
-// Writes a running Swarm as a spec, in canonical form.
-#include <string>
-
+// Writes a running Swarm as a spec.
 #include "planner/live/dump.hpp"
 #include "planner/model/cluster.hpp"
+#include "planner/toml_text/print_toml.hpp"
 
 namespace planner::live {
 
 /// `running` is made of the dump (live_cluster.hpp). The spec describes the same places, nodes, labels and placement of
-/// services; its comments say what was concluded and what is missing.
-std::string import_spec(const Dump& dump, const model::Cluster& running);
+/// services; its comments say what was concluded and what is missing. layout::format_spec makes it canonical.
+toml_text::Toml import_spec(const Dump& dump, const model::Cluster& running);
 
 }  // namespace planner::live

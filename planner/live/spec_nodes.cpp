@@ -16,8 +16,6 @@
 namespace planner::live {
 namespace {
 
-using toml_text::toml_quote;
-
 constexpr std::int64_t kMebibyte = std::int64_t{1} << 20;
 constexpr model::Role kRoles[] = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
 constexpr std::size_t kAddressesOnLine = 6;
@@ -33,7 +31,8 @@ std::string version_of(const std::string& engine) {
 }
 
 bool is_sayable(const std::pair<std::string, std::string>& label) {
-  return docker::is_label_key("node.labels." + label.first) && docker::is_label_value(label.second);
+  return !label.first.empty() && docker::is_label_key("node.labels." + label.first) &&
+         docker::is_label_value(label.second);
 }
 
 model::Labels without(const model::Labels& labels, const model::Labels& known) {
@@ -66,27 +65,56 @@ std::optional<Counted> read_number(const std::string& name) {
 }
 
 /// Breaks a long list into lines.
-std::string list_of(const std::vector<std::string>& quoted) {
-  std::string list = "[";
-  for (std::size_t i = 0; i < quoted.size(); ++i) {
-    if (quoted.size() > kAddressesOnLine && i % kAddressesOnLine == 0) list += '\n';
-    list += quoted[i] + ", ";
+Toml list_of(const std::vector<std::string>& values) {
+  const bool broken = values.size() > kAddressesOnLine;
+  Toml list = "[";
+  for (std::size_t i = 0; i < values.size(); ++i) {
+    if (broken && i % kAddressesOnLine == 0) list += "\n";
+    list += Toml("{}, ", values[i]);
   }
-  return list + (quoted.size() > kAddressesOnLine ? "\n]" : "]");
+  if (broken) list += "\n";
+  return list + "]";
+}
+
+/// The shortest form: a count, a table, or a list of tables. The first entry of each pool is its count.
+Toml pools_value(const std::vector<Entries>& pools) {
+  if (pools.size() == 1) return pools[0].size() == 1 ? pools[0][0].second : inline_table(pools[0]);
+  Toml list = "[\n";
+  for (const Entries& pool : pools) list += inline_table(pool) + ",\n";
+  return list + "]";
+}
+
+/// What a spec assumes where it says nothing.
+Toml usual_availability(model::Role role, bool workers) {
+  return Toml::of(role == model::Role::manager && workers ? "drain" : "active");
+}
+
+/// "[us.west.az-1]"; a rack is in the table `racks` of its zone.
+Toml header_of(std::string_view id, bool in_racks) {
+  Toml header = "\n[";
+  for (std::size_t dot = 0; (dot = id.find('.')) != std::string_view::npos; id.remove_prefix(dot + 1))
+    header += toml_text::toml_key(id.substr(0, dot)) + ".";
+  if (in_racks) header += "racks.";
+  return header + toml_text::toml_key(id) + "]\n";
 }
 
 }  // namespace
 
-std::string inline_table(const Entries& entries) {
-  std::string table = "{ ";
-  for (const auto& [key, value] : entries)
-    table += fmt::format("{}{} = {}", table.size() > 2 ? ", " : "", toml_text::toml_key(key), value);
-  return table + " }";
+Toml lines_of(const Entries& entries) {
+  Toml lines;
+  for (const auto& [key, value] : entries) lines += Toml("{} = {}\n", toml_text::toml_key(key), value);
+  return lines;
 }
 
-std::string inline_labels(const model::Labels& labels) {
+Toml inline_table(const Entries& entries) {
+  std::vector<Toml> pairs;
+  for (const auto& [key, value] : entries) pairs.push_back(Toml("{} = {}", toml_text::toml_key(key), value));
+  return "{ " + Toml::join(pairs, ", ") + " }";
+}
+
+Toml inline_labels(const model::Labels& labels) {
   Entries entries;
-  for (const auto& [key, value] : labels) entries.emplace_back(key, toml_quote(value));
+  for (const auto& [key, value] : labels) entries.emplace_back(key, Toml::of(value));
   return inline_table(entries);
 }
 
@@ -120,20 +148,19 @@ NodeWriter::NodeWriter(const model::Topology& running, std::set<std::string, std
 /// All that a node's pool says but its labels.
 Entries NodeWriter::facts_of(const model::Pool& pool) const {
   Entries facts;
-  if (pool.cpus && *pool.cpus > 0) facts.emplace_back("cpus", fmt::format("{}", *pool.cpus));
+  if (pool.cpus && *pool.cpus > 0) facts.emplace_back("cpus", Toml("{}", *pool.cpus));
   if (pool.memory && *pool.memory >= kMebibyte)
-    facts.emplace_back("memory", toml_quote(size_text(*pool.memory / kMebibyte * kMebibyte)));
-  if (layout::kArchitecture.accepts(pool.arch)) facts.emplace_back("arch", toml_quote(pool.arch));
-  if (pool.os == "windows") facts.emplace_back("os", toml_quote(pool.os));
+    facts.emplace_back("memory", Toml::of(size_text(*pool.memory / kMebibyte * kMebibyte)));
+  if (layout::kArchitecture.accepts(pool.arch)) facts.emplace_back("arch", Toml::of(pool.arch));
+  if (pool.os == "windows") facts.emplace_back("os", Toml::of(pool.os));
   if (!pool.generic.empty()) {
-    std::string table = "{ ";
-    for (const auto& [kind, amount] : pool.generic)
-      table += fmt::format("{}{} = {}", table.size() > 2 ? ", " : "", toml_text::toml_key(kind), amount);
-    facts.emplace_back("generic", table + " }");
+    Entries kinds;
+    for (const auto& [kind, amount] : pool.generic) kinds.emplace_back(kind, Toml("{}", amount));
+    facts.emplace_back("generic", inline_table(kinds));
   }
-  facts.emplace_back("availability", toml_quote(model::name_of(pool.availability)));
+  facts.emplace_back("availability", Toml::of(model::name_of(pool.availability)));
   if (const std::string version = version_of(pool.engine); !version.empty())
-    facts.emplace_back("engine", toml_quote(version));
+    facts.emplace_back("engine", Toml::of(version));
   return facts;
 }
 
@@ -145,7 +172,7 @@ model::Labels NodeWriter::labels_of(const model::Pool& pool) const {
 
 /// A value is a default if every node of the role has some value, and most have this one.
 void NodeWriter::find_defaults() {
-  std::map<model::Role, std::map<std::string_view, std::map<std::string, int>>> counts;
+  std::map<model::Role, std::map<std::string_view, std::map<Toml, int>>> counts;
   bool workers = false;
   for (const model::Pool& pool : running_.pools) {
     workers = workers || pool.role == model::Role::worker;
@@ -158,8 +185,8 @@ void NodeWriter::find_defaults() {
   }
   for (auto& [role, defaults] : defaults_) {
     if (defaults.nodes < 2) defaults.labels.clear();
-    defaults.values["availability"] = role == model::Role::manager && workers ? "\"drain\"" : "\"active\"";
-    if (!engine_.empty()) defaults.values["engine"] = toml_quote(engine_);
+    defaults.values["availability"] = usual_availability(role, workers);
+    if (!engine_.empty()) defaults.values["engine"] = Toml::of(engine_);
     for (const auto& [key, values] : counts[role]) {
       int all = 0;
       for (const auto& [value, count] : values) all += count;
@@ -169,21 +196,20 @@ void NodeWriter::find_defaults() {
   }
 }
 
-std::string NodeWriter::defaults() const {
-  std::string text;
+Toml NodeWriter::defaults() const {
+  Toml text;
   const bool workers = defaults_.contains(model::Role::worker);
   for (const auto& [role, defaults] : defaults_) {
     Entries entries;
     for (const std::string_view key : {"cpus", "memory", "arch", "os", "generic", "availability", "engine"}) {
       const auto found = defaults.values.find(key);
       if (found == defaults.values.end()) continue;
-      const std::string_view without_saying =
-          key == "availability" ? (role == model::Role::manager && workers ? "\"drain\"" : "\"active\"") : "";
-      if (found->second != without_saying && !(key == "engine" && found->second == toml_quote(engine_)))
+      const Toml without_saying = key == "availability" ? usual_availability(role, workers) : Toml();
+      if (found->second != without_saying && !(key == "engine" && found->second == Toml::of(engine_)))
         entries.emplace_back(key, found->second);
     }
     if (!defaults.labels.empty()) entries.emplace_back("labels", inline_labels(defaults.labels));
-    if (!entries.empty()) text += fmt::format("{} = {}\n", key_of(role), inline_table(entries));
+    if (!entries.empty()) text += lines_of({{key_of(role), inline_table(entries)}});
   }
   return text.empty() ? text : "[defaults]\n" + text;
 }
@@ -225,17 +251,17 @@ NodeWriter::Own NodeWriter::own_of(model::NodeIndex node, const model::Labels& i
 }
 
 /// Host names that count up from 1 are pools, one for each run of nodes that are alike.
-std::string NodeWriter::nodes_in(const SpecPlace& place, const model::Labels& inherited) const {
+Toml NodeWriter::nodes_in(const SpecPlace& place, const model::Labels& inherited) const {
   using Names = std::pair<std::string, std::string>;
   std::map<model::Role, std::map<Names, std::map<int, model::NodeIndex>>> counted;
   for (const model::NodeIndex node : place.nodes) {
     const std::optional<Counted> name = read_number(running_.nodes[node].id);
     if (name) counted[model::role_of(running_, node)][{name->before, name->after}].emplace(name->number, node);
   }
-  std::string text;
+  Toml text;
   std::set<model::NodeIndex> in_pools;
   for (const model::Role role : kRoles) {
-    std::vector<std::string> pools;
+    std::vector<Entries> pools;
     for (const auto& [names, nodes] : counted[role]) {
       if (nodes.size() < 2 || nodes.rbegin()->first != static_cast<int>(nodes.size())) continue;
       struct Run {
@@ -251,49 +277,43 @@ std::string NodeWriter::nodes_in(const SpecPlace& place, const model::Labels& in
             !runs.empty() && runs.back().own == own && runs.back().addresses.empty() == address.empty();
         if (!goes_on) runs.push_back({std::move(own), {}, 0});
         ++runs.back().count;
-        if (!address.empty()) runs.back().addresses.push_back(toml_quote(address));
+        if (!address.empty()) runs.back().addresses.push_back(address);
       }
       if (runs.size() * 2 > nodes.size()) continue;
       for (const auto& [number, node] : nodes) in_pools.insert(node);
       std::string usual = place.id + "-" + std::string(model::name_of(role)) + "-";
       std::ranges::replace(usual, '.', '-');
       for (const Run& run : runs) {
-        Entries entries{{"count", std::to_string(run.count)}};
+        Entries entries{{"count", Toml("{}", run.count)}};
         if (names != Names{usual, ""})
-          entries.emplace_back("hostname", toml_quote(names.first + "{index}" + names.second));
+          entries.emplace_back("hostname", Toml::of(names.first + "{index}" + names.second));
         if (!run.addresses.empty()) entries.emplace_back("address", list_of(run.addresses));
         entries.insert(entries.end(), run.own.entries.begin(), run.own.entries.end());
-        pools.push_back(entries.size() == 1 ? entries[0].second : inline_table(entries));
+        pools.push_back(std::move(entries));
       }
     }
-    if (pools.size() == 1) text += fmt::format("{} = {}\n", key_of(role), pools[0]);
-    if (pools.size() > 1) {
-      for (std::string& pool : pools)
-        if (!pool.starts_with('{')) pool = fmt::format("{{ count = {} }}", pool);
-      text += fmt::format("{} = [\n{},\n]\n", key_of(role), fmt::join(pools, ",\n"));
-    }
+    if (!pools.empty()) text += lines_of({{key_of(role), pools_value(pools)}});
   }
-  std::string machines;
+  Toml machines;
   for (const model::NodeIndex node : place.nodes) {
     if (in_pools.contains(node)) continue;
-    Entries entries{{"hostname", toml_quote(running_.nodes[node].id)},
-                    {"role", toml_quote(model::name_of(model::role_of(running_, node)))}};
+    Entries entries{{"hostname", Toml::of(running_.nodes[node].id)},
+                    {"role", Toml::of(model::name_of(model::role_of(running_, node)))}};
     if (const std::string address = address_of(node); !address.empty())
-      entries.emplace_back("address", toml_quote(address));
+      entries.emplace_back("address", Toml::of(address));
     const Own own = own_of(node, inherited);
     entries.insert(entries.end(), own.entries.begin(), own.entries.end());
     machines += inline_table(entries) + ",\n";
   }
-  return text + (machines.empty() ? "" : "nodes = [\n" + machines + "]\n");
+  return machines.empty() ? text : text + Toml("nodes = [\n{}]\n", machines);
 }
 
-std::string NodeWriter::places(const SpecPlace& place, const model::Labels& inherited, bool in_racks) const {
+Toml NodeWriter::places(const SpecPlace& place, const model::Labels& inherited, bool in_racks) const {
   const model::Labels shared = common_labels(place), own = without(shared, inherited);
-  std::string text, id = place.id;
-  if (in_racks) id.insert(id.rfind('.'), ".racks");
-  if (!own.empty()) text += fmt::format("labels = {}\n", inline_labels(own));
+  Toml text;
+  if (!own.empty()) text += Toml("labels = {}\n", inline_labels(own));
   text += nodes_in(place, shared);
-  if (!text.empty()) text = fmt::format("\n[{}]\n", id) + text;
+  if (!text.empty()) text = header_of(place.id, in_racks) + text;
   for (const SpecPlace& inner : place.inner) text += places(inner, shared, inner.level == model::Level::rack);
   return text;
 }

@@ -9,17 +9,23 @@
 #include <vector>
 
 #include "planner/live/spec_places.hpp"
+#include "planner/toml_text/print_toml.hpp"
 
 namespace planner::live {
 
-/// A key of the spec and its value as TOML, in the order in which they are written.
-using Entries = std::vector<std::pair<std::string_view, std::string>>;
+using toml_text::Toml;
+
+/// A key of the spec and its value, in the order in which they are written.
+using Entries = std::vector<std::pair<std::string_view, Toml>>;
+
+/// "count = 3" and so on, a line each.
+Toml lines_of(const Entries& entries);
 
 /// "{ count = 3, cpus = 4 }"
-std::string inline_table(const Entries& entries);
+Toml inline_table(const Entries& entries);
 
 /// "{ disk = \"ssd\" }"
-std::string inline_labels(const model::Labels& labels);
+Toml inline_labels(const model::Labels& labels);
 
 /// "512MiB"; the largest unit that divides it.
 std::string size_text(std::int64_t bytes);
@@ -33,10 +39,10 @@ class NodeWriter {
   const std::string& engine() const { return engine_; }
 
   /// The table [defaults]; empty if there is nothing to say.
-  std::string defaults() const;
+  Toml defaults() const;
 
   /// The place and all below it, a header each.
-  std::string places(const SpecPlace& place, const model::Labels& inherited = {}, bool in_racks = false) const;
+  Toml places(const SpecPlace& place, const model::Labels& inherited = {}, bool in_racks = false) const;
 
   /// What a spec cannot say, as whole sentences.
   std::vector<std::string> left_out() const;
@@ -44,8 +50,8 @@ class NodeWriter {
  private:
   struct Defaults {
     int nodes = 0;
-    std::map<std::string_view, std::string> values;  // by key, as TOML
-    model::Labels labels;                            // that all nodes of the role have
+    std::map<std::string_view, Toml> values;  // by key
+    model::Labels labels;                     // that all nodes of the role have
   };
   /// What a node says itself.
   struct Own {
@@ -59,7 +65,7 @@ class NodeWriter {
   void find_defaults();
   Own own_of(model::NodeIndex node, const model::Labels& inherited) const;
   std::string address_of(model::NodeIndex node) const;
-  std::string nodes_in(const SpecPlace& place, const model::Labels& inherited) const;
+  Toml nodes_in(const SpecPlace& place, const model::Labels& inherited) const;
 
   const model::Topology& running_;
   std::set<std::string, std::less<>> place_keys_;

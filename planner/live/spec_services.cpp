@@ -18,8 +18,6 @@
 namespace planner::live {
 namespace {
 
-using toml_text::toml_quote;
-
 std::string most_common_stack(const Dump& dump) {
   std::map<std::string, int> stacks;
   for (const DumpedService& service : dump.services)
@@ -35,11 +33,8 @@ std::string written_image(const std::string& image) {
 }
 
 /// One text as it is, several as a list.
-std::string texts(const std::vector<std::string>& values) {
-  if (values.size() == 1) return toml_quote(values[0]);
-  std::string list = "[";
-  for (const std::string& value : values) list += (list.size() > 1 ? ", " : "") + toml_quote(value);
-  return list + "]";
+Toml texts(const std::vector<std::string>& values) {
+  return values.size() == 1 ? Toml::of(values[0]) : Toml("[{}]", Toml::join(values, ", "));
 }
 
 bool has_role(const model::Topology& topology, model::Role role) {
@@ -74,26 +69,27 @@ void add_scale(const model::Service& service, Entries& entries) {
     entries.emplace_back("global", "true");
     return;
   }
-  entries.emplace_back("replicas", std::to_string(service.count));
+  entries.emplace_back("replicas", Toml("{}", service.count));
   std::vector<std::string> spread = service.spread;
-  std::erase_if(spread, [](const std::string& key) { return !docker::is_label_key("node.labels." + key); });
+  std::erase_if(spread,
+                [](const std::string& key) { return key.empty() || !docker::is_label_key("node.labels." + key); });
   if (spread != std::vector<std::string>{"zone"}) entries.emplace_back("spread", texts(spread));
-  if (service.max_per_node) entries.emplace_back("max_per_node", std::to_string(*service.max_per_node));
+  if (service.max_per_node) entries.emplace_back("max_per_node", Toml("{}", *service.max_per_node));
 }
 
 void add_ports(const model::Service& service, Entries& entries) {
-  std::string list;
+  Toml list;
   for (const model::PortMapping& port : service.ports) {
     if (port.mode == "ingress" && port.published) {
-      list += toml_quote(fmt::format("{}:{}{}", *port.published, port.target,
-                                     port.protocol == "tcp" ? "" : "/" + port.protocol)) +
+      list += Toml::of(fmt::format("{}:{}{}", *port.published, port.target,
+                                   port.protocol == "tcp" ? "" : "/" + port.protocol)) +
               ", ";
       continue;
     }
-    Entries fields{{"target", std::to_string(port.target)}};
-    if (port.published) fields.emplace_back("published", std::to_string(*port.published));
-    if (port.protocol != "tcp") fields.emplace_back("protocol", toml_quote(port.protocol));
-    if (port.mode != "ingress") fields.emplace_back("mode", toml_quote(port.mode));
+    Entries fields{{"target", Toml("{}", port.target)}};
+    if (port.published) fields.emplace_back("published", Toml("{}", *port.published));
+    if (port.protocol != "tcp") fields.emplace_back("protocol", Toml::of(port.protocol));
+    if (port.mode != "ingress") fields.emplace_back("mode", Toml::of(port.mode));
     list += inline_table(fields) + ", ";
   }
   if (!list.empty()) entries.emplace_back("ports", "[" + list + "]");
@@ -101,10 +97,10 @@ void add_ports(const model::Service& service, Entries& entries) {
 
 void add_reservations(const model::Service& service, Entries& entries) {
   Entries fields;
-  if (service.reserve->cpus) fields.emplace_back("cpus", fmt::format("{}", *service.reserve->cpus));
-  if (service.reserve->memory) fields.emplace_back("memory", toml_quote(size_text(*service.reserve->memory)));
+  if (service.reserve->cpus) fields.emplace_back("cpus", Toml("{}", *service.reserve->cpus));
+  if (service.reserve->memory) fields.emplace_back("memory", Toml::of(size_text(*service.reserve->memory)));
   Entries kinds;
-  for (const auto& [kind, amount] : service.reserve->generic) kinds.emplace_back(kind, std::to_string(amount));
+  for (const auto& [kind, amount] : service.reserve->generic) kinds.emplace_back(kind, Toml("{}", amount));
   if (!kinds.empty()) fields.emplace_back("generic", inline_table(kinds));
   if (!fields.empty()) entries.emplace_back("reserve", inline_table(fields));
 }
@@ -112,12 +108,11 @@ void add_reservations(const model::Service& service, Entries& entries) {
 void add_policies(const model::Service& service, Entries& entries) {
   Entries restart, update;
   if (!service.restart->condition.empty() && service.restart->condition != "any")
-    restart.emplace_back("condition", toml_quote(service.restart->condition));
-  if (service.restart->max_attempts)
-    restart.emplace_back("max_attempts", std::to_string(*service.restart->max_attempts));
+    restart.emplace_back("condition", Toml::of(service.restart->condition));
+  if (service.restart->max_attempts) restart.emplace_back("max_attempts", Toml("{}", *service.restart->max_attempts));
   if (service.update->parallelism && *service.update->parallelism != 1)
-    update.emplace_back("parallelism", std::to_string(*service.update->parallelism));
-  if (service.update->order == "start-first") update.emplace_back("order", toml_quote(service.update->order));
+    update.emplace_back("parallelism", Toml("{}", *service.update->parallelism));
+  if (service.update->order == "start-first") update.emplace_back("order", Toml::of(service.update->order));
   if (!restart.empty()) entries.emplace_back("restart", inline_table(restart));
   if (!update.empty()) entries.emplace_back("update", inline_table(update));
 }
@@ -145,7 +140,7 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
       continue;
     }
     for (const std::string& each : dump.services[i].preferences)
-      if (!each.starts_with("node.labels.") || !docker::is_label_key(each))
+      if (!each.starts_with("node.labels.") || each == "node.labels." || !docker::is_label_key(each))
         result.left_out.push_back(
             fmt::format("{} spreads over {}: a spec spreads over labels that a constraint can ask for", service.name,
                         text::shortened(each)));
@@ -153,14 +148,13 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
       if (each.starts_with("node.id") || each.starts_with("engine.labels."))
         result.left_out.push_back(fmt::format("which nodes meet {} of {}: the spec counts all, so use a node label",
                                               text::shortened(each), service.name));
-    Entries entries{{"image", toml_quote(written_image(service.image))}};
+    Entries entries{{"image", Toml::of(written_image(service.image))}};
     add_scale(service, entries);
     add_placement(dump.services[i], running.topology, entries);
     add_reservations(service, entries);
     add_ports(service, entries);
     add_policies(service, entries);
-    result.text += fmt::format("\n[services.{}]\n", name);
-    for (const auto& [key, value] : entries) result.text += fmt::format("{} = {}\n", key, value);
+    result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
   }
   return result;
 }

@@ -5,12 +5,13 @@
 
 #include "planner/live/dump.hpp"
 #include "planner/model/cluster.hpp"
+#include "planner/toml_text/print_toml.hpp"
 
 namespace planner::live {
 
 struct SpecServices {
   std::string stack;                  // that most services are of; empty: none
-  std::string text;                   // a table each
+  toml_text::Toml text;               // a table each
   std::vector<std::string> left_out;  // what a spec cannot say
 };
 

@@ -16,8 +16,8 @@
 
 namespace planner::pipeline {
 
-std::string findings_as_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                             bool counted, std::optional<int> columns, int allowed) {
+text::Terminal findings_as_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+                                bool counted, std::optional<int> columns, int allowed) {
   return counted ? emit::emit_lint_text(findings, sources, colour, columns, allowed)
                  : emit::emit_findings_text(findings, sources, colour, columns);
 }

@@ -7,13 +7,14 @@
 
 #include "planner/text/finding.hpp"
 #include "planner/text/sources.hpp"
+#include "planner/text/terminal_text.hpp"
 
 namespace planner::pipeline {
 
 /// Prints findings with the lines that they refer to. `counted`: adds a summary line. Breaks longer lines at
 /// `columns`. `allowed`: how many comments silence.
-std::string findings_as_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
-                             bool counted, std::optional<int> columns = std::nullopt, int allowed = 0);
+text::Terminal findings_as_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+                                bool counted, std::optional<int> columns = std::nullopt, int allowed = 0);
 
 /// Prints findings for a program. `format`: json, sarif, junit, checkstyle, github, gitlab or markdown. `sources`: the
 /// files, so that a finding is recognized after unrelated edits. `version`: of swarmplan.

@@ -1,14 +1,19 @@
 #include "planner/pipeline/import_swarm.hpp"
 
+#include "planner/layout/format_spec.hpp"
+#include "planner/layout/read_cluster.hpp"
 #include "planner/live/import_spec.hpp"
 #include "planner/pipeline/assess.hpp"
 
 namespace planner::pipeline {
 
 Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs) {
-  const Opened opened = open_dump(dump, file, inputs);
+  Opened opened = open_dump(dump, file, inputs);
   if (!opened.cluster) return {{}, opened.errors};
-  return {live::import_spec(*opened.dump, *opened.cluster), {}};
+  Imported imported{layout::format_spec(live::import_spec(*opened.dump, *opened.cluster)), {}};
+  opened = {};  // its memory is needed
+  imported.to_mend = layout::read_cluster(imported.spec, kImportedSpec).findings;
+  return imported;
 }
 
 }  // namespace planner::pipeline

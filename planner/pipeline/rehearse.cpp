@@ -16,7 +16,6 @@
 #include "planner/emit/quorum_lost.hpp"
 #include "planner/emit/rehearsal_formats.hpp"
 #include "planner/emit/stack_changes.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/live/import_spec.hpp"
 #include "planner/pipeline/assess.hpp"
@@ -27,6 +26,7 @@
 #include "planner/report/rehearsal_report.hpp"
 #include "planner/stackfile/rehearsable.hpp"
 #include "planner/stackfile/stack.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
 

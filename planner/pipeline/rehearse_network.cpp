@@ -9,11 +9,11 @@
 #include "planner/emit/dns_text.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/rehearsal_formats.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/geodns/country_database.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/report/rehearsal_report.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::pipeline {

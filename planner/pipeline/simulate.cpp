@@ -7,7 +7,6 @@
 #include "planner/capacity/capacity_words.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/simulation_json.hpp"
-#include "planner/emit/terminal_text.hpp"
 #include "planner/failure/capacity_goals.hpp"
 #include "planner/failure/unaddressed.hpp"
 #include "planner/live/live_cluster.hpp"
@@ -15,6 +14,7 @@
 #include "planner/pipeline/stopped_update.hpp"
 #include "planner/report/simulation_report.hpp"
 #include "planner/text/nearest.hpp"
+#include "planner/text/terminal_text.hpp"
 #include "planner/text/visible_text.hpp"
 
 namespace planner::pipeline {

@@ -9,7 +9,7 @@
 
 namespace planner::toml_text {
 
-std::string toml_quote(std::string_view text) {
+std::string TomlLanguage::quote(std::string_view text) {
   std::string result = "\"";
   for (std::size_t at = 0; at < text.size();) {
     const char c = text[at];
@@ -28,10 +28,10 @@ std::string toml_quote(std::string_view text) {
   return result + '"';
 }
 
-std::string toml_key(std::string_view key) {
-  return !key.empty() && std::ranges::all_of(key, is_bare_key) ? std::string(key) : toml_quote(key);
+Toml TomlLanguage::key(std::string_view key) {
+  return !key.empty() && std::ranges::all_of(key, is_bare_key) ? Toml::unchecked(std::string(key)) : Toml::of(key);
 }
 
-std::string toml_comment(std::string_view text) { return text::visible_text(text); }
+Toml TomlLanguage::comment(std::string_view text) { return Toml::unchecked("# " + text::visible_text(text) + "\n"); }
 
 }  // namespace planner::toml_text

@@ -1,6 +1,4 @@
 // No emitter can print a string without its language's quoting: the compiler refuses it.
-#include "planner/emit/quoted.hpp"
-
 #include <doctest/doctest.h>
 
 #include "planner/emit/answers.hpp"
@@ -10,6 +8,7 @@
 #include "planner/emit/drift_formats.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/lint_formats.hpp"
 #include "planner/emit/lint_json.hpp"
 #include "planner/emit/lint_text.hpp"
@@ -17,13 +16,17 @@
 #include "planner/emit/rebalance_formats.hpp"
 #include "planner/emit/rehearsal_formats.hpp"
 #include "planner/emit/simulation_json.hpp"
-#include "planner/emit/terminal_text.hpp"
+#include "planner/emit/snapshot_json.hpp"
 #include "planner/emit/xml_text.hpp"
+#include "planner/live/import_spec.hpp"
+#include "planner/pipeline/findings.hpp"
+#include "planner/text/terminal_text.hpp"
 
 namespace planner::test::quoted_test {
 namespace {
 
 using namespace emit;
+using toml_text::Toml;
 
 template <class Text, class Raw>
 concept Takes = std::is_constructible_v<Text, Raw> || std::is_assignable_v<Text&, Raw> || requires(Text text, Raw raw) {
@@ -41,7 +44,8 @@ constexpr bool are_closed = (!(Takes<Texts, std::string> || Takes<Texts, std::st
                                Takes<Texts, const char*> || Takes<Texts, char (&)[4]> || Takes<Texts, char> ||
                                Opens<Texts>)&&...);
 
-static_assert(are_closed<Csv, Dot, Gdnsd, JsonText, Markdown, Mermaid, Shell, Terminal, Workflow, Xml, Yaml, Zone>);
+static_assert(
+    are_closed<Csv, Dot, Gdnsd, JsonText, Markdown, Mermaid, Shell, Terminal, Toml, Workflow, Xml, Yaml, Zone>);
 static_assert(!are_closed<std::string> && Takes<Shell, const char (&)[4]>);
 static_assert(!Takes<Markdown, Shell> && !Takes<Shell, Markdown>);
 
@@ -61,7 +65,8 @@ static_assert(quotes(answers_text) && quotes(answers_json) && quotes(draw_svg) &
               quotes(emit_findings_text) && quotes(emit_lint_json) && quotes(emit_rehearsal_json) &&
               quotes(emit_rehearsal_junit) && quotes(emit_network_rehearsal_json) &&
               quotes(emit_network_rehearsal_junit) && quotes(emit_simulation_json) && quotes(story_markdown) &&
-              quotes(terminal_lines));
+              quotes(terminal_lines) && quotes(live::import_spec) && quotes(pipeline::findings_as_text));
+static_assert(are_closed<decltype(Snapshot::text)>);
 
 }  // namespace
 
@@ -73,6 +78,8 @@ TEST_CASE("parts are quoted once, and text of another language counts as a value
   CHECK(JsonText("[{}]", name).text() == R"(["a; <b>,\""])");
   CHECK(Csv::of(name).text() == R"("a; <b>,""")");
   CHECK(Zone("{}. A", "*.a;\n@").text() == R"(*.a\059\010\064. A)");
+  CHECK(Toml("{} = {}", toml_text::toml_key("a.b"), "\"\n").text() == R"("a.b" = "\"\u000A")");
+  CHECK(toml_text::toml_comment("a\n[b]").text() == "# a<U+000A>[b]\n");
   CHECK(terminal_lines("a\x1b\nb\r").text() == "a<U+001B>\nb<U+000D>");
 }
 

@@ -17,6 +17,7 @@
 #include "planner/live/read_dump.hpp"
 #include "planner/pipeline/compare_swarm.hpp"
 #include "planner/stackfile/stack.hpp"
+#include "tests/cli/outcome.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 
@@ -30,7 +31,7 @@ model::Cluster running(const live::Dump& dump) { return live::make_cluster(dump,
 std::string import(const std::string& json) {
   const live::DumpReading reading = live::read_dump(json, "swarm.json");
   REQUIRE(reading.dump);
-  return live::import_spec(*reading.dump, running(*reading.dump));
+  return layout::format_spec(live::import_spec(*reading.dump, running(*reading.dump)));
 }
 
 model::Cluster read(const std::string& spec) {
@@ -88,7 +89,7 @@ std::string described(const stackfile::StackService& service) {
 void check_same(const std::string& json) {
   const live::Dump dump = *live::read_dump(json, "swarm.json").dump;
   const model::Cluster before = running(dump);
-  const std::string spec = live::import_spec(dump, before);
+  const std::string spec = layout::format_spec(live::import_spec(dump, before));
   CAPTURE(json);
   CAPTURE(spec);
   CHECK(layout::format_spec(spec) == spec);
@@ -246,6 +247,24 @@ Json random_dump(std::mt19937& random) {
     dump.push_back({{"ID", fmt::format("s{:024}", i)}, {"Spec", spec}});
   }
   return dump;
+}
+
+TEST_CASE("import prints a value that a spec does not allow, and says where it is") {
+  const std::string pools =
+      R"({"ID":"c","Spec":{"Orchestration":{}},"DefaultAddrPool":["10.20.0.0/16","10.20.0.0/17"]})";
+  const cli::test::Outcome outcome = cli::test::run({"import", "-"}, dump_of({{"m", true}}) + pools);
+  CHECK(outcome.code == 0);
+  CHECK(outcome.out.find(R"(address_pool = ["10.20.0.0/16", "10.20.0.0/17"])") != std::string::npos);
+  CHECK(outcome.err.starts_with("swarmplan: this Swarm has values that a spec does not allow"));
+  CHECK(outcome.err.find("overlap") != std::string::npos);
+  CHECK(cli::test::run({"import", "-"}, dump_of({{"m", true}})).err == "");
+}
+
+TEST_CASE("the label that names the places stays inside its comment") {
+  const std::string label = "a\n[services.x]";
+  const cli::test::Outcome outcome =
+      cli::test::run({"import", "-", "--by", "zone=" + label}, dump_of({{"m", true, {{label, "z"}}}}));
+  CHECK(outcome.out.find("zone from a<U+000A>[services.x].") != std::string::npos);
 }
 
 TEST_CASE("the layout of an imported spec is that of the dump") {

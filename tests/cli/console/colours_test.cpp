@@ -109,4 +109,25 @@ TEST_CASE("a terminal shows the hidden characters of a file, and a pipe gets its
   CHECK(out.str() == "+\ta\x1b[2J\r\n+\ta<U+001B>[2J<U+000D>b\r\n");
 }
 
+template <class Text, class To = Stream>  // Clang 14 heeds `private` only in a type that is a parameter
+concept Writable = requires(To stream, Text text) {
+  stream.write(text);
+}
+|| requires(To stream, Text text) { stream << text; }
+|| requires(To stream, Text text) { stream.put(text); }
+|| requires(To stream, Text text) { stream.write_literal(text); };
+
+// No command can write a plain string but through print and tell.
+static_assert(!Writable<std::string> && !Writable<std::string_view> && !Writable<const char*>);
+static_assert(Writable<Message> && Writable<planner::text::Terminal>);
+static_assert(std::is_same_v<decltype(Streams::out), Stream> && std::is_same_v<decltype(Streams::err), Stream>);
+
+TEST_CASE("what is printed for programs has no colours, and steers no terminal") {
+  std::stringstream in, out, err;
+  Streams streams{in, out, err, true};
+  streams.columns_out = 80;
+  print(streams, "a: \x1b[2J\n");
+  CHECK(out.str() == "a: <U+001B>[2J\n");
+}
+
 }  // namespace cli::test::colours_test

@@ -3,7 +3,9 @@
 #include <span>
 #include <string>
 
-namespace planner::live {
+#include "planner/emit/languages.hpp"
+
+namespace planner::emit {
 
 struct LeftOut {
   int variables = 0;  // environment variables whose values are left out
@@ -11,7 +13,7 @@ struct LeftOut {
 };
 
 struct Snapshot {
-  std::string text;  // a JSON array, one object on a line; empty if an answer is no JSON
+  JsonText text;  // a JSON array, one object on a line; empty if an answer is no JSON
   LeftOut left_out;
 };
 
@@ -19,4 +21,4 @@ struct Snapshot {
 /// environment variables. `options`: those of log and volume drivers too.
 Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false);
 
-}  // namespace planner::live
+}  // namespace planner::emit

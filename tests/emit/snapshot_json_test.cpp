@@ -1,5 +1,5 @@
 // What a snapshot keeps, what it leaves out, and that it can be read back.
-#include "planner/live/snapshot.hpp"
+#include "planner/emit/snapshot_json.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,7 +10,7 @@
 #include "planner/stackfile/stack.hpp"
 #include "tests/live/dumps.hpp"
 
-namespace planner::test::snapshot_test {
+namespace planner::test::snapshot_json_test {
 namespace {
 
 // As docker prints them, shortened.
@@ -55,21 +55,21 @@ constexpr std::string_view cluster =
     R"({ "ID": "swarm", "Spec": { "Orchestration": {}, "EncryptionConfig": { "AutoLockManagers": true } },
   "RootRotationInProgress": false, "DefaultAddrPool": [ "10.64.0.0/12" ], "JoinTokens": { "Worker": "hidden" } })";
 
-live::Snapshot taken(bool environment = false) {
+emit::Snapshot taken(bool environment = false) {
   const std::string nodes = dump_of({{"m", true, {{"zone", "a"}}}, {"w", false, {{"zone", "b"}}}});
   const std::string answers[] = {nodes, std::string(service), std::string(task), std::string(others),
                                  std::string(cluster)};
-  return live::make_snapshot(answers, environment);
+  return emit::make_snapshot(answers, environment);
 }
 
 TEST_CASE("no secret is in a snapshot, and what is left out is counted") {
-  const live::Snapshot snapshot = taken();
-  CHECK(snapshot.text.find("hidden") == std::string::npos);
-  CHECK(snapshot.text.find("aGlkZGVu") == std::string::npos);
-  CHECK(snapshot.text.find("\"PASSWORD\"") != std::string::npos);
+  const emit::Snapshot snapshot = taken();
+  CHECK(snapshot.text.text().find("hidden") == std::string::npos);
+  CHECK(snapshot.text.text().find("aGlkZGVu") == std::string::npos);
+  CHECK(snapshot.text.text().find("\"PASSWORD\"") != std::string::npos);
   CHECK(snapshot.left_out.variables == 1);
   CHECK(snapshot.left_out.options == 2);
-  CHECK(taken(true).text.find("PASSWORD=hidden") != std::string::npos);
+  CHECK(taken(true).text.text().find("PASSWORD=hidden") != std::string::npos);
 }
 
 TEST_CASE("a snapshot is read back") {
@@ -126,12 +126,17 @@ TEST_CASE("addresses are counted in the subnets that networks have, and only for
   CHECK(networks().empty());
 }
 
+TEST_CASE("a snapshot spells out the characters that steer a terminal or reverse a line") {
+  const std::vector<std::string> answers{R"([{"ID":"a\u009b2J\u202eb\u007f"}])"};
+  CHECK(emit::make_snapshot(answers, false).text.text() == "[\n{\"ID\":\"a\\u009b2J\\u202eb\\u007f\"}\n]\n");
+}
+
 TEST_CASE("an answer that is no JSON gives no snapshot") {
   const std::string answers[] = {"[{\"ID\":"};
-  CHECK(live::make_snapshot(answers, false).text.empty());
+  CHECK(emit::make_snapshot(answers, false).text.empty());
   const std::string nothing[] = {"[]"};
-  CHECK(live::make_snapshot(nothing, false).text == "[]\n");
+  CHECK(emit::make_snapshot(nothing, false).text.text() == "[]\n");
 }
 
 }  // namespace
-}  // namespace planner::test::snapshot_test
+}  // namespace planner::test::snapshot_json_test

@@ -8,13 +8,13 @@
 // return. The literal chooses the place of a value: put none inside quotes of your own.
 #include <fmt/format.h>
 
-#include <functional>
+#include <compare>
 #include <string>
 #include <string_view>
 #include <type_traits>
 #include <utility>
 
-namespace planner::emit {
+namespace planner::text {
 
 /// `Language` has `static std::string quote(std::string_view)`. Its members alone can call `unchecked`.
 template <class Language>
@@ -53,7 +53,7 @@ class Quoted {
     return *this;
   }
   friend Quoted operator+(Quoted first, const Quoted& second) { return std::move(first += second); }
-  bool operator==(const Quoted&) const = default;
+  auto operator<=>(const Quoted&) const = default;
 
   bool empty() const { return text_.empty(); }
   std::size_t size() const { return text_.size(); }
@@ -86,31 +86,4 @@ class Quoted {
   std::string text_;
 };
 
-using Csv = Quoted<struct CsvLanguage>;            // csv_text.hpp
-using Dot = Quoted<struct DotLanguage>;            // dot_text.hpp
-using Gdnsd = Quoted<struct GdnsdLanguage>;        // dns_text.hpp
-using JsonText = Quoted<struct JsonLanguage>;      // json_text.hpp
-using Markdown = Quoted<struct MarkdownLanguage>;  // markdown_text.hpp
-using Mermaid = Quoted<struct MermaidLanguage>;    // mermaid_text.hpp
-using Shell = Quoted<struct ShellLanguage>;        // shell.hpp
-using Terminal = Quoted<struct TerminalLanguage>;  // terminal_text.hpp
-using Workflow = Quoted<struct WorkflowLanguage>;  // lint_github.cpp
-using Xml = Quoted<struct XmlLanguage>;            // xml_text.hpp
-using Yaml = Quoted<struct YamlLanguage>;          // yaml_file.hpp
-using Zone = Quoted<struct ZoneLanguage>;          // dns_text.hpp
-
-/// A function in a table of formats. It must return quoted text, of any language.
-template <class Input>
-class Printer {
- public:
-  template <class Language>
-  Printer(Quoted<Language> (*print)(const Input&))
-      : print_([print](const Input& input) { return print(input).text(); }) {}
-
-  std::string operator()(const Input& input) const { return print_(input); }
-
- private:
-  std::function<std::string(const Input&)> print_;
-};
-
-}  // namespace planner::emit
+}  // namespace planner::text

@@ -1,14 +1,14 @@
 // Objects stay as docker prints them, without what no report reads and what may be a secret: values of configs, join
-// tokens, certificates of nodes, options of drivers (a volume may have a password there), old versions of services. Commands and
-// labels stay, because they show what a service is.
-#include "planner/live/snapshot.hpp"
+// tokens, certificates of nodes, options of drivers (a volume may have a password there), old versions of services.
+// Commands and labels stay, because they show what a service is.
+#include "planner/emit/snapshot_json.hpp"
 
 #include <nlohmann/json.hpp>
 
-namespace planner::live {
-namespace {
+#include "planner/emit/json_text.hpp"
 
-using Json = nlohmann::ordered_json;
+namespace planner::emit {
+namespace {
 
 /// The value at a path, or null. Never creates anything.
 Json* at_path(Json& value, std::initializer_list<const char*> path) {
@@ -83,12 +83,12 @@ struct Trimmer {
 
 Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options) {
   Trimmer trimmer{environment, options};
-  std::string text;
+  JsonText text;
   const auto add = [&](Json& value) {
     if (!value.is_object()) return;
     trimmer.trim(value);
-    text += text.empty() ? "[\n" : ",\n";
-    text += value.dump(-1, ' ', false, Json::error_handler_t::replace);
+    text += text.empty() ? JsonText("[\n") : JsonText(",\n");
+    text += json_text(value, -1);
   };
   for (const std::string& answer : answers) {
     Json json = Json::parse(answer, nullptr, false);
@@ -97,7 +97,8 @@ Snapshot make_snapshot(std::span<const std::string> answers, bool environment, b
     if (json.is_array())
       for (Json& value : json) add(value);
   }
-  return {text + (text.empty() ? "[]\n" : "\n]\n"), trimmer.left_out};
+  text += text.empty() ? JsonText("[]\n") : JsonText("\n]\n");
+  return {std::move(text), trimmer.left_out};
 }
 
-}  // namespace planner::live
+}  // namespace planner::emit

@@ -1,10 +1,10 @@
-#include "planner/emit/terminal_text.hpp"
+#include "planner/text/terminal_text.hpp"
 
 #include "planner/text/visible_text.hpp"
 
-namespace planner::emit {
+namespace planner::text {
 
-std::string TerminalLanguage::quote(std::string_view text) { return text::visible_text(text); }
+std::string TerminalLanguage::quote(std::string_view text) { return visible_text(text); }
 
 Terminal terminal_lines(std::string_view text) {
   Terminal lines;
@@ -13,4 +13,4 @@ Terminal terminal_lines(std::string_view text) {
   return lines + Terminal::of(text);
 }
 
-}  // namespace planner::emit
+}  // namespace planner::text

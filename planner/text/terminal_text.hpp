@@ -3,16 +3,18 @@
 #include <string>
 #include <string_view>
 
-#include "planner/emit/quoted.hpp"
+#include "planner/text/quoted.hpp"
 
-namespace planner::emit {
+namespace planner::text {
 
 struct TerminalLanguage {
   /// On one line.
   static std::string quote(std::string_view text);
 };
 
+using Terminal = Quoted<TerminalLanguage>;
+
 /// Quotes each line of a text that is laid out already.
 Terminal terminal_lines(std::string_view text);
 
-}  // namespace planner::emit
+}  // namespace planner::text
