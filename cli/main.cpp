@@ -13,7 +13,7 @@
 
 namespace {
 
-// Sanitizers look for leaks by ptrace, and run a program that names the lines.
+// Sanitizers look for leaks by ptrace, run a program that names the lines, and map terabytes.
 #ifdef SWARMPLAN_SANITIZED
 constexpr bool kMayGiveUpRights = false;
 #else

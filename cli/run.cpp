@@ -1,6 +1,7 @@
 #include "cli/run.hpp"
 
 #include <algorithm>
+#include <cstdlib>
 #include <new>
 #include <string_view>
 #include <type_traits>
@@ -11,6 +12,7 @@
 #include "cli/console/error.hpp"
 #include "cli/give_up_rights.hpp"
 #include "cli/input_files.hpp"
+#include "cli/process/memory_limit.hpp"
 #include "planner/text/text_layout.hpp"
 
 namespace cli {
@@ -71,6 +73,8 @@ int dispatch(const Parsed& parsed, Streams& streams) {
     tell(streams, parsed.err);
     return parsed.exit_code;
   }
+  if (streams.may_give_up_rights && !std::holds_alternative<RehearseArguments>(*parsed.arguments))
+    limit_memory(std::getenv("SWARMPLAN_MEMORY_MB"));
   if (streams.may_give_up_rights && !runs_programs(*parsed.arguments)) give_up_rights();
   std::visit([](const auto& arguments) { refuse_links_out(arguments); }, *parsed.arguments);
   return std::visit([&](const auto& arguments) { return command(arguments, streams); }, *parsed.arguments);
@@ -88,6 +92,7 @@ int run(const std::vector<std::string>& arguments, Streams streams) {
     tell(streams, "swarmplan: {}\n", Lines{error.what()});
     return error.exit_code;
   } catch (const std::bad_alloc&) {
+    if (const std::new_handler at_limit = std::get_new_handler()) at_limit();  // C libraries do not call it
     streams.err.write_literal("swarmplan: out of memory\n");
     return 3;
   }

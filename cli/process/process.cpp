@@ -15,6 +15,7 @@
 #include <cstring>
 
 #include "cli/console/error.hpp"
+#include "cli/process/memory_limit.hpp"
 
 namespace cli::inline process {
 namespace {
@@ -38,6 +39,7 @@ std::vector<char*> pointers(const std::vector<std::string>& words) {
                          int in, int out, int err) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   setpgid(0, 0);
+  lift_memory_limit();
   for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGPIPE, SIGQUIT}) ::signal(signal, SIG_DFL);
   sigset_t none;
   sigemptyset(&none);

@@ -49,6 +49,9 @@ class Builder {
   Builder(const model::Cluster& cluster, const Failure& failure, const Simulation& simulation)
       : topology_(cluster.topology), failure_(failure), levels_(layout::level_labels(topology_)) {
     find_leaders_side(simulation);
+    std::size_t count = 0;
+    for (const model::Pool& pool : topology_.pools) count += at(pool.count);
+    nodes_.reserve(count);  // what a growing vector leaves unused counts towards the limit of memory
     for (const model::PoolIndex pool : topology_.pools.indices()) add_pool(pool);
   }
 

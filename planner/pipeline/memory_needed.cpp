@@ -27,7 +27,7 @@ constexpr std::int64_t kLink = 1'000;
 constexpr std::int64_t kRoundTrip = 16;  // from a zone with managers to any zone
 constexpr std::int64_t kTunnel = 250;    // from a region to another
 constexpr std::int64_t kService = 20'000, kByteOfSetting = 9;
-constexpr std::int64_t kServiceInZone = 3'200;  // simulate --format json lists every zone for every service
+constexpr std::int64_t kServiceInZone = 600;  // simulate --format json takes five times as much: cli stops that
 constexpr std::int64_t kTask = 250, kDumpedTask = 400;
 constexpr std::int64_t kRegionInDns = 16'000, kDnsName = 80'000, kDnsAnswer = 3'000;
 

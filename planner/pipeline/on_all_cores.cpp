@@ -11,6 +11,7 @@ namespace planner::pipeline {
 namespace {
 
 constexpr std::size_t kLeastAThread = 8;  // for fewer parts a thread costs more than it saves
+constexpr unsigned kMostThreads = 8;      // the stack of each counts 8 MB towards the limit of memory
 
 }  // namespace
 
@@ -26,7 +27,7 @@ void on_all_cores(std::size_t count, const std::function<void(std::size_t number
       if (!failed.exchange(true)) failure = std::current_exception();
     }
   };
-  const std::size_t cores = std::max(1U, std::thread::hardware_concurrency());
+  const std::size_t cores = std::clamp(std::thread::hardware_concurrency(), 1U, kMostThreads);
   std::vector<std::thread> threads;
   threads.reserve(cores);
   try {

@@ -41,6 +41,8 @@ State start(const Layout& layout, std::uint64_t seed) {
   state.random = Random(seed);
   state.node_order = map_order(static_cast<int>(layout.nodes.size()), state.random);
   state.random.shuffle(state.node_order.keys);  // the order in which nodes joined is unknown
+  state.nodes.reserve(layout.nodes.size());
+  state.uses.reserve(layout.nodes.size());
   for (const Node& node : layout.nodes) {
     state.nodes.push_back({node.status, node.availability, 0});
     NodeUse fresh{node.nano_cpus.value_or(kUnbounded), node.memory.value_or(kUnbounded), {}, {}, {}};

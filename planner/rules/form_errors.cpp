@@ -39,13 +39,15 @@ constexpr std::array kErrors{
               "10,000 errors. A spec or a dump: 10,000 services, where per_zone and strict_zone count once for each "
               "zone; 1,200,000 tasks; and an estimate of 400 MB for all parts together, in which a node counts about 1 "
               "kB, a label on it 0.1 kB, a pool or link 1 kB, a place or domain 1.5 kB, a task 0.25 kB, a service 20 "
-              "kB, 3.2 kB more for each zone and 1 kB for each item of its lists, and a DNS record 80 kB and 3 kB for "
+              "kB, 0.6 kB more for each zone and 1 kB for each item of its lists, and a DNS record 80 kB and 3 kB for "
               "each region and load balancer. A dump: 32 MiB; 100,000 nodes; 300,000 objects, each of 300,000 values; "
               "400,000 labels, options and items of lists. A stack or compose file: 4 MiB; 400,000 keys and values, "
               "aliases expanded; 30,000 services, whose names take 40 MB if counted for each of their values; 100,000 "
               "entries that deploy refuses. The compose files of a spec: 100 files; 30 MB with aliases, variables and "
               "env files expanded, where a value counts 100 bytes more than its text. An env file: 1 MiB. lint lists "
-              "30,000 findings of a file. The limits hold for each file with those that it names.",
+              "30,000 findings of a file. The limits hold for each file with those that it names. Whatever else needs "
+              "more than 512 MB, such as many large files at once, ends the command with one line and exit code 2; "
+              "SWARMPLAN_MEMORY_MB sets another number of megabytes for that.",
               "Do what the message says: most often, check a number, write counts (workers = 1000) instead of single "
               "nodes, or split the file."},
     FormError{"missing-file", "A file that the spec or a compose file names cannot be read.",

@@ -3,7 +3,8 @@
 
 For each kind of large input, runs the command that needs most for it, on one size that is admitted and on sizes that
 are refused. The sizes lie on either side of a limit of planner/text/size_limits.hpp, or within a few per cent of where
-the estimate of planner/pipeline/memory_needed.cpp reaches its limit. Only the release build means anything here.
+the estimate of planner/pipeline/memory_needed.cpp reaches its limit. What these limits do not foresee is stopped
+by cli/process/memory_limit.cpp. Only the release build means anything here.
 --all adds the kinds that take long.
 """
 import json
@@ -68,6 +69,11 @@ PLAN, FORMAT, REPORT = "plan in.toml -o out", "fmt in.toml", "report in.json"
 SIMULATE = "simulate in.toml --seeds 1 --format json --fail r0.z0"
 LINT, SARIF = "lint in.yml", "lint in.yml --format sarif"
 LABELS = "[defaults.workers]\nlabels = {" + each(30, lambda i: f'k{i} = "value{i}"', ", ") + "}\n"
+# Every list has one id, and the nodes are the file. It fails if it has inherited the limit.
+FAKE_DOCKER = """#!/bin/sh
+[ "$(ulimit -d)" = unlimited ] || exit 1
+case "$1 $2" in "node inspect") cat answer ;; *ls | *ps) echo id ;; *) echo "[]" ;; esac
+"""
 VOLUMES = "x-a: &a [" + each(200, lambda i: f"./v{i}:/d{i}", ", ") + "]\n"
 
 # name: command, the files for a size, the size that is admitted, those that are refused
@@ -80,14 +86,15 @@ KINDS = {
                                          + "]\n" + ONE), 149_980, [150_000]),
     "nodes-and-tasks": (PLAN, lambda n: spec(zones(3, 99_999) + services(n, "global = true")), 1, [2, 4]),
     "labels": (PLAN, lambda n: spec(LABELS + zones(3, n) + ONE), 28_500, [30_000]),
-    "zones": (PLAN, lambda n: spec(zones(n, 2) + ONE), 49_500, [52_500, 100_001]),
+    "zones": (PLAN, lambda n: spec(zones(n, 2) + ONE), 70_000, [78_000, 100_001]),
     "managers": (PLAN, lambda n: spec(each(10, lambda i: f"[r.z{i}]\nmanagers = {n}\n") + ONE), 1_000, [1_001]),
     "members": (PLAN, lambda n: spec(zones(3, 999) + ONE + "[domains]\n" + each(n, lambda i: f'd{i} = ["r0"]\n')),
                 999, [1_000]),
     "tasks": (PLAN, lambda n: spec(SMALL + services(2, f"replicas = {n}")), 600_000, [600_001]),
     "services": (PLAN, lambda n: spec(SMALL + services(n)), 10_000, [10_001]),
-    "services-in-zones": (SIMULATE, lambda n: spec(zones(200, 1) + services(n, "replicas = 3")), 590, [610]),
-    "split-services": ("stack in.toml", lambda n: spec(zones(20, 2) + services(n, "per_zone = 1")), 225, [235, 2_000]),
+    "services-in-zones": (PLAN, lambda n: spec(zones(2_000, 1) + services(n, "replicas = 3")), 310, [330]),
+    "zones-in-json": (SIMULATE, lambda n: spec(zones(200, 1) + services(n, "replicas = 3")), 590, [1_000]),
+    "split-services": ("stack in.toml", lambda n: spec(zones(20, 2) + services(n, "per_zone = 1")), 500, [501, 2_000]),
     "words": (PLAN, lambda n: spec(SMALL + ONE + "command = [" + '"a",' * n + "]\n"), 435_000, [445_000, 3_000_000]),
     "shared-env-file": (PLAN, lambda n: composed(stack(n, "image: a, env_file: env"),
                                                  env=each(100, lambda i: f"K{i}={'v' * 10_000}\n")), 29, [30, 1_000]),
@@ -106,6 +113,14 @@ KINDS = {
     "dumped-tasks": (REPORT, lambda n: dump(n, lambda i: f'{{"ServiceID":"{i}"}}'), 299_999, [300_000]),
     "dumped-mounts": (REPORT, lambda n: dump(n, lambda i: dumped_service(i, '"Mounts":[' + "{}," * 999 + "{}]")),
                       105, [115, 400, 401]),
+    "many-stacks": ("lint .", lambda n: {f"s{i}.yml": stack(1, "image: a, deploy: {}", "x-a: [" + "a," * 100_000 + "]\n")
+                                         for i in range(n)}, 5, [60]),
+    "many-specs": ("lint .", lambda n: {f"s{i}.toml": zones(3, 99_000) for i in range(n)}, 2, [20]),
+    "stack-on-layout": ("lint in.toml in.yml", lambda n: {"in.toml": zones(10_000, 1), "in.yml": stack(n, "image: a")},
+                        100, [10_000]),
+    "places": (REPORT + " --places in.csv", lambda n: {"in.json": f"[{MANAGER}}}]", "in.csv": "host,zone\nm,a\n"
+                                                       + each(n, lambda i: f"{i:x},a\n")}, 100_000, [3_500_000]),
+    "snapshot": ("snapshot", lambda n: {"docker": FAKE_DOCKER, "answer": "[" + "{}," * n + "{}]"}, 100_000, [12_000_000]),
 }
 SLOW_KINDS = {
     "long-names": (PLAN, lambda n: spec(f'[cluster]\nhostname = "{"h" * 44}-{{zone}}-{{role}}{{index}}"\n'
@@ -124,7 +139,7 @@ SLOW_KINDS = {
 }
 
 
-def measure(binary, command, files):
+def measure(binary, command, files, **variables):
     """Returns the exit code, whether too-large was reported, the peak in bytes, and the seconds of processor time."""
     folder = tempfile.mkdtemp()
     try:
@@ -133,8 +148,11 @@ def measure(binary, command, files):
             with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
                 file.write(text)
             del text
+            if name == "docker":
+                os.chmod(os.path.join(folder, name), 0o755)
         with open(os.path.join(folder, "said"), "w+b") as said:
             process = subprocess.Popen([binary, *command.split()], cwd=folder, stdout=said, stderr=said,
+                                       env={"PATH": f"{folder}:{os.environ['PATH']}", **variables},
                                        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_AS, (8 * MOST_BYTES,) * 2))
             _, status, usage = os.wait4(process.pid, 0)
             process.returncode = os.waitstatus_to_exitcode(status)
@@ -143,6 +161,19 @@ def measure(binary, command, files):
         return process.returncode, refused, usage.ru_maxrss * 1024, usage.ru_utime + usage.ru_stime
     finally:
         shutil.rmtree(folder)
+
+
+def check_variable(binary):
+    """Returns for how many values of SWARMPLAN_MEMORY_MB the program does not do as they say."""
+    command, make, *_ = KINDS["places"]
+    failures = 0
+    for value, size, expected in (("64", 600_000, (2, True)), ("", 600_000, (0, False)), ("2000", 3_500_000, (0, False)),
+                                  ("1G", 1, (2, False)), ("63", 1, (2, False))):
+        code, refused, peak, _ = measure(binary, command, make(size), SWARMPLAN_MEMORY_MB=value)
+        wrong = (code, refused) != expected
+        failures += wrong
+        print(f"SWARMPLAN_MEMORY_MB={value:5} {size:9,} exit {code} {peak / 1e6:5.0f} MB" + "  FAILED" * wrong, flush=True)
+    return failures
 
 
 def main():
@@ -161,6 +192,8 @@ def main():
             failures += bool(wrong)
             print(f"{name:20} {size:11,} {'refused' if refused else 'admitted':8} {peak / 1e6:5.0f} MB {seconds:5.1f} s"
                   + (f"  FAILED: it {wrong}" if wrong else ""), flush=True)
+    if len(sys.argv) == 2 or "--all" in sys.argv:
+        failures += check_variable(binary)
     sys.exit(1 if failures else 0)
 
 

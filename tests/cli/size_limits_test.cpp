@@ -74,6 +74,14 @@ TEST_CASE("limits: pools and other records") {
   check_refused(decoder.findings, "more than 150000 places, pools");
 }
 
+TEST_CASE("limits: keys that are given twice in one statement, below a long name") {
+  const Findings findings =
+      open("[" + std::string(5000, 'k') + "]\nx = {" + times(3000, "a.b = 1, a = 1, ") + "c = 1}\n");
+  CHECK(findings.size() == 100);
+  for (const text::Finding& finding : open("[" + std::string(5000, 'k') + "]\na = 1\na = 1\n"))
+    CHECK(finding.message.size() < 200);
+}
+
 TEST_CASE("limits: errors in a spec") {
   const Findings findings = open(kZone + "nodes = [" + times(6000, "{},\n") + "]\n");
   CHECK(findings.size() == text::kMostSpecErrors + 1);
@@ -108,9 +116,9 @@ TEST_CASE("limits: a service that is split counts for each zone") {
 }
 
 TEST_CASE("limits: the estimate of the memory names its largest part") {
-  CHECK(open(zones(200) + services(590, "replicas = 1")).empty());
-  check_refused(open(zones(200) + services(610, "replicas = 1")),
-                "for 610 services in 200 zones, and the limit is 400");
+  CHECK(open(zones(2000) + services(310, "replicas = 1")).empty());
+  check_refused(open(zones(2000) + services(330, "replicas = 1")),
+                "for 330 services in 2000 zones, and the limit is 400");
   check_refused(open("[r.a]\nworkers = 4000\nlabels = {" + numbered(999, "k", " = 'v', ") + "k = 'v'}\n"),
                 "4000000 labels");
   check_refused(open(zones(100) + services(1, "per_zone = 1\ncommand = [" + times(5000, "'a',") + "]")), "settings");
@@ -121,7 +129,7 @@ TEST_CASE("limits: the estimate of the memory names its largest part") {
 TEST_CASE("limits: the estimate adds up parts that are admitted alone") {
   const std::string tasks = "[services.a]\nimage = 'a'\nreplicas = 1000000\n";
   CHECK(open(zones(200) + tasks).empty());
-  check_refused(open(zones(200) + tasks + services(300, "replicas = 1")), "1000300 tasks");
+  check_refused(open(zones(200) + tasks + services(1500, "replicas = 1")), "1001500 tasks");
 }
 
 TEST_CASE("limits: compose files") {
