@@ -200,8 +200,8 @@ if(SWARMPLAN_FUZZ)
   endforeach()
   file(GLOB FUZZER_FILES CONFIGURE_DEPENDS tests/fuzz/*.cpp)
   list(FILTER FUZZER_FILES EXCLUDE REGEX "_test[.]cpp$")
-  add_executable(fuzzer ${FUZZER_FILES} tests/compose/compose_case.cpp tests/layout.cpp tests/quorum/brute_force.cpp
-    tests/repository.cpp tests/yaml/yaml_at.cpp)
+  add_executable(fuzzer ${FUZZER_FILES} tests/compose/compose_case.cpp tests/layout.cpp tests/live/dumps.cpp
+    tests/quorum/brute_force.cpp tests/repository.cpp tests/yaml/yaml_at.cpp)
   target_compile_definitions(fuzzer PRIVATE DOCTEST_CONFIG_DISABLE)
   target_link_options(fuzzer PRIVATE -fsanitize=fuzzer)
   target_link_libraries(fuzzer PRIVATE cli planner own_warnings third_party nlohmann_json::nlohmann_json)

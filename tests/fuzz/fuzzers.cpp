@@ -6,6 +6,7 @@
 #include "tests/fuzz/made_inputs.hpp"
 #include "tests/fuzz/made_spec.hpp"
 #include "tests/fuzz/plan_properties.hpp"
+#include "tests/fuzz/side_file_properties.hpp"
 #include "tests/fuzz/spec_text_properties.hpp"
 #include "tests/fuzz/stack_text_properties.hpp"
 #include "tests/fuzz/whole_spec_properties.hpp"
@@ -15,18 +16,30 @@ namespace {
 
 std::string same_bytes(std::string_view bytes) { return std::string(bytes); }
 std::string broken_spec(std::string_view text) { return broken_on_the_way(text); }
+std::string broken_real_dump(std::string_view text) { return broken_by_dump(text, false); }
+std::string broken_dump(std::string_view text) {
+  const std::string broken = broken_dump_property(text);
+  return broken.empty() ? broken_by_dump(text, true) : broken;
+}
 
 constexpr Fuzzer kFuzzers[] = {
     {"toml", "*.toml", same_bytes, broken_property},
     {"spec", "*.toml", same_bytes, broken_spec},
     {"stack", "*.yml", same_bytes, broken_stack_property},
     {"compose", "*.yml", same_bytes, broken_compose_property},
-    {"dump", "*.json", same_bytes, broken_dump_property},
+    {"fixes", "*.yml", same_bytes, broken_by_fixes},
+    {"dump", "*/live/*.json", same_bytes, broken_dump},
+    {"places", "*.csv", same_bytes, broken_by_places},
+    {"env", "*.env", same_bytes, broken_by_env_file},
+    {"lint-files", "*.lint", same_bytes, broken_by_lint_files},
+    {"certificate", "*.pem", same_bytes, broken_by_certificate},
+    {"database", "", same_bytes, broken_by_database},
     {"manifest", "", same_bytes, broken_by_manifest},
     {"arguments", "", same_bytes, broken_by_arguments},
     {"made-spec", "", made_spec, broken_spec},
     {"made-compose", "", made_compose_set, broken_compose_set},
-    {"made-dump", "", made_dump, broken_by_dump},
+    {"made-dump", "", made_dump, broken_real_dump},
+    {"changed-dump", "", changed_dump, broken_dump},
     {"brute-force", "", made_spec, broken_against_brute_force},
     {"scripts", "", made_spec, broken_against_stubs},
 };

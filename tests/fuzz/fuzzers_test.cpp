@@ -44,10 +44,23 @@ TEST_CASE("inputs that once broke a property keep all of them") {
     }
 }
 
+TEST_CASE("the examples that fuzzers begin with keep their properties") {
+  const std::pair<const char*, const char*> examples[] = {
+      {"dump", "live/shop.json"},      {"places", "racks.csv"},
+      {"places", "zones.csv"},         {"env", "web.env"},
+      {"lint-files", "ignored.lint"},  {"lint-files", "settings.lint"},
+      {"lint-files", "baseline.lint"}, {"certificate", "authority.pem"}};
+  for (const auto& [name, file] : examples) {
+    const std::string path = repository("tests/fuzz/examples/") + file;
+    CAPTURE(path);
+    CHECK(named(name).broken(read_file(path)) == "");
+  }
+}
+
 TEST_CASE("inputs made of random choices keep their properties") {
   std::mt19937 random(20260501);
-  const std::pair<const char*, int> rounds[] = {
-      {"made-dump", 150}, {"made-spec", 20}, {"made-compose", 40}, {"brute-force", 20}, {"scripts", 4}};
+  const std::pair<const char*, int> rounds[] = {{"made-dump", 100},   {"changed-dump", 30}, {"made-spec", 20},
+                                                {"made-compose", 40}, {"brute-force", 20},  {"scripts", 4}};
   for (const auto& [name, count] : rounds)
     for (int round = 0; round < count; ++round) {
       const std::string input = named(name).make(random_bytes(random, 300));

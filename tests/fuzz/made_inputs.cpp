@@ -9,11 +9,16 @@
 
 #include "cli/arguments.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/emit/snapshot_json.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/pipeline/compare_swarm.hpp"
 #include "planner/pipeline/import_swarm.hpp"
+#include "planner/pipeline/rebalance_swarm.hpp"
 #include "planner/pipeline/simulate.hpp"
+#include "planner/pipeline/write_live_stack.hpp"
+#include "planner/yaml/yaml_tree.hpp"
 #include "tests/fuzz/choices.hpp"
+#include "tests/repository.hpp"
 
 namespace planner::test {
 namespace {
@@ -73,6 +78,17 @@ bool steers_a_terminal(std::string_view text) {
   return std::ranges::any_of(text, [](char c) { return (c >= 0 && c < 0x20 && c != '\n') || c == 0x7F; });
 }
 
+/// snapshot, stack --from-live and rebalance.
+std::string broken_by_other_commands(std::string_view dump) {
+  const std::string snapshot = emit::make_snapshot(std::array{std::string(dump)}, false).text;
+  if (steers_a_terminal(snapshot) || !(snapshot.empty() || Json::accept(snapshot))) return "a snapshot that is no JSON";
+  const std::string stack = pipeline::write_live_stack(dump, "dump.json", "shop").content;
+  if (steers_a_terminal(stack) || !(stack.empty() || yaml::read_yaml(stack, "stack.yml").root))
+    return "a stack that is no YAML";
+  return steers_a_terminal(pipeline::rebalance(dump, "dump.json", "text").content) ? "a control character in rebalance"
+                                                                                   : "";
+}
+
 }  // namespace
 
 std::string made_dump(std::string_view bytes) {
@@ -93,11 +109,40 @@ std::string made_dump(std::string_view bytes) {
   return dump.dump();
 }
 
-std::string broken_by_dump(std::string_view text) {
-  const pipeline::Assessed assessed = pipeline::assess(text, "dump.json");
+std::string changed_dump(std::string_view bytes) {
+  static const Json kWhole = Json::parse(read_file(repository("tests/fuzz/examples/live/shop.json")));
+  static const Json kValues =
+      Json::parse(R"([null, 0, -1, 1, 65536, 2147483648, 9223372036854775807, 1e300, 0.5, true, [], {},
+      "", "a", "A", "a.b", "a b", "$x", "{{x}}", "{index}", "\"", "#", "a\nb", "\u001b[2J", "\u202e", "\u00e4", "n1", "s1", "down",
+      "manager", "host", "0.0.0.0/0", "10.20.0.1", "::1", "9999-12-31T23:59:59Z", "node.labels.", "node.id == n4", "1.13"])");
+  Choices choices(bytes);
+  Json dump = kWhole;
+  for (int changes = 0; changes < 8 && !choices.ended(); ++changes) {
+    Json* value = &dump[choices.below(dump.size())];
+    while (value->is_structured() && !value->empty() && choices.below(16) != 0)
+      value = &*std::next(value->begin(), static_cast<std::ptrdiff_t>(choices.below(value->size())));
+    const Json& other = kValues[choices.below(kValues.size())];
+    if (value->is_object() && other.is_string())
+      (*value)[other.get<std::string>()] = choices.of(kNames);
+    else if (value->is_array() && !value->empty() && other.is_string())
+      value->push_back(Json(value->front()));
+    else
+      *value = other;
+  }
+  return dump.dump();
+}
+
+std::string broken_by_dump(std::string_view text, bool any_values) {
+  constexpr int kMostReplicas = 1000;  // more take minutes with sanitizers
+  pipeline::Opened opened = pipeline::open_dump(text, "dump.json", {});
+  const auto is_large = [](const model::Service& service) { return service.count > kMostReplicas; };
+  if (opened.cluster && std::ranges::any_of(opened.cluster->services, is_large)) return "";
+  const pipeline::Assessed assessed = pipeline::assess(std::move(opened), "dump.json", {}, {});
   if (!assessed.report) return assessed.errors.empty() ? "a dump was refused without a word" : "";
   const std::string report = emit::emit_report_text(*assessed.report);
-  if (report != emit::emit_report_text(*pipeline::assess(text, "dump.json").report).text())
+  if (report !=
+      emit::emit_report_text(*pipeline::assess(pipeline::open_dump(text, "dump.json", {}), "dump.json", {}, {}).report)
+          .text())
     return "not the same bytes twice";
   if (steers_a_terminal(report)) return "a control character in the report";
   if (!Json::accept(emit::emit_report_json(*assessed.report).text())) return "report.json is no JSON";
@@ -107,10 +152,14 @@ std::string broken_by_dump(std::string_view text) {
     question.seeds = 2;
     if (pipeline::simulate(text, "dump.json", question, "text", {}).content.empty()) return "simulate prints nothing";
   }
+  if (const std::string broken = broken_by_other_commands(text); !broken.empty()) return broken;
   const pipeline::Imported imported = pipeline::import_swarm(text, "dump.json", {});
   if (!imported.findings.empty()) return "";
-  const layout::Reading again = layout::read_cluster(imported.spec, "spec.toml");
-  return again.cluster ? "" : "import prints a spec that is refused: " + again.findings.front().message;
+  for (const text::Finding& finding : imported.to_mend)
+    if (!any_values || finding.rule == "invalid-syntax")
+      return "import prints a spec that is refused: " + finding.message;
+  const pipeline::DriftAnswer drift = pipeline::find_drift({"spec.toml", imported.spec}, {"dump.json", text}, "text");
+  return steers_a_terminal(drift.content) ? "a control character in drift" : "";
 }
 
 std::string broken_by_arguments(std::string_view bytes) {

@@ -1,0 +1,111 @@
+#include "tests/fuzz/side_file_properties.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/geodns/address_country.hpp"
+#include "planner/layout/read_cluster.hpp"
+#include "planner/live/certificate.hpp"
+#include "planner/pipeline/baseline.hpp"
+#include "planner/pipeline/given_variables.hpp"
+#include "planner/pipeline/import_swarm.hpp"
+#include "planner/pipeline/lint.hpp"
+#include "planner/pipeline/lint_settings.hpp"
+#include "planner/pipeline/mend_file.hpp"
+#include "planner/text/gitignore.hpp"
+#include "planner/yaml/yaml_tree.hpp"
+#include "tests/compose/compose_case.hpp"
+#include "tests/live/dumps.hpp"
+
+namespace planner::test {
+namespace {
+
+model::InputFiles every_file_holds(std::string_view text) {
+  return {[text](const std::string&) { return model::FileReading{std::string(text), {}}; }, std::nullopt};
+}
+
+pipeline::Linted lint_stack(std::string_view text, const model::InputFiles& inputs = {}) {
+  return pipeline::lint({{"stack.yml", std::string(text)}}, std::vector<std::string>{"stack.yml"}, inputs);
+}
+
+std::string broken_by_baseline(std::string_view text) {
+  static const text::Sources kSources{
+      {"stack.yml", "services:\n  web:\n    image: a\n    restart: always\n    cpus: 1\n"}};
+  static const std::vector<text::Finding> kFindings = lint_stack(kSources.begin()->second).findings;
+  if (pipeline::wrong_line(text) != 0) return "";
+  const pipeline::Compared compared = pipeline::compare_with_baseline(kFindings, kSources, text);
+  return std::ssize(compared.fresh) + compared.known == std::ssize(kFindings) ? "" : "a baseline loses a finding";
+}
+
+std::string broken_by_gitignore(std::string_view text) {
+  const std::vector<text::IgnorePattern> patterns = text::read_gitignore(text);
+  for (const std::string& path :
+       {std::string("deploy/prod/stack.yml"), std::string(40, 'a') + "/a/a/a/a/a/a/a/a/a/a/b"}) {
+    const text::IgnorePattern* match = text::match_gitignore(patterns, path, false);
+    if (match != nullptr && match->folders_only) return "a pattern for folders matches a file";
+  }
+  return "";
+}
+
+}  // namespace
+
+std::string broken_by_database(std::string_view bytes) {
+  for (const std::string_view address : {"20.0.1.1", "20.1.1.1", "128.0.0.1", "2001:db8::1"}) {
+    const geodns::AddressCountry found = geodns::country_of_address(bytes, *docker::parse_subnet(address));
+    if (!found.readable && !found.country.empty()) return "a country from a file that is no database";
+    if (bytes.find(found.country) == std::string_view::npos) return "a country that the file does not hold";
+  }
+  return "";
+}
+
+std::string broken_by_places(std::string_view text) {
+  static const std::string kDump = dump_of({{"a", true}, {"b", true}, {"c", true}, {"d"}});
+  model::InputFiles inputs = every_file_holds(text);
+  inputs.places.file = "places.csv";
+  const pipeline::Imported imported = pipeline::import_swarm(kDump, "dump.json", inputs);
+  if (imported.spec.empty() == imported.findings.empty()) return "neither a spec nor a finding, or both";
+  if (imported.spec.empty()) return "";
+  const layout::Reading again = layout::read_cluster(imported.spec, "spec.toml");
+  if (!again.cluster) return "import prints a spec that is refused: " + again.findings.front().message;
+  return again.cluster->topology.nodes.size() == 4 ? "" : "the spec has other nodes than the Swarm";
+}
+
+std::string broken_by_env_file(std::string_view text) {
+  constexpr std::string_view kCompose =
+      "services:\n  web:\n    image: web:${TAG:-1}\n    command: [\"${A:-}\"]\n    env_file: web.env\n";
+  lint_stack(kCompose, every_file_holds(text));
+  model::Variables variables;
+  if (!pipeline::add_variables(text, variables).empty()) variables.clear();
+  const ComposeResult result = run({std::string(kCompose), "", {{"web.env", std::string(text)}}, std::move(variables)});
+  if (result.stack.empty()) return result.findings.empty() ? "neither a stack nor a finding" : "";
+  const yaml::YamlReading reading = yaml::read_yaml(result.stack, "stack.yml");
+  if (!reading.root) return "a stack that is no YAML";
+  return reading.root->find("services")->value.entries.size() == 1 ? "" : "a variable added a service";
+}
+
+std::string broken_by_lint_files(std::string_view text) {
+  const pipeline::SettingsReading settings = pipeline::read_lint_settings(text, "swarmplan.toml");
+  if (!pipeline::applies(settings.choices, "invalid-syntax", "deploy/stack.yml")) return "settings hide errors of form";
+  pipeline::applies(settings.choices, "port-clash", "deploy/stack.yml");
+  return broken_by_baseline(text) + broken_by_gitignore(text);
+}
+
+std::string broken_by_certificate(std::string_view text) {
+  const bool has_one = text.find("-----BEGIN CERTIFICATE-----") != std::string_view::npos;
+  return live::certificate_end(text) == 0 || has_one ? "" : "the end of a certificate that is not there";
+}
+
+std::string broken_by_fixes(std::string_view text) {
+  const pipeline::Linted before = lint_stack(text);
+  if (before.invalid) return "";
+  const pipeline::Mended mended = pipeline::mend_file(text, "stack.yml", before.findings, {.unsafe = true});
+  if (mended.text == text) return "";
+  const pipeline::Linted after = lint_stack(mended.text);
+  if (after.invalid) return "a fix made the file unreadable";
+  const auto errors = [](const pipeline::Linted& linted) {
+    return std::ranges::count(linted.findings, text::Severity::error, &text::Finding::severity);
+  };
+  return errors(after) <= errors(before) ? "" : "a fix brought an error";
+}
+
+}  // namespace planner::test
