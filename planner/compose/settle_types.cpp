@@ -59,6 +59,8 @@ void Settler::unknown(const yaml::YamlField& entry, std::string_view table, cons
 void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const std::string& path) {
   const auto fits = [&] { return (docker::shapes_of(value, key) & key.value.shapes) != 0 || make_fit(value, key); };
   if (!fits()) conversion_.use_default(value, path);
+  if (!fits() && key.value.has(docker::kNoReal) && docker::shapes_of(value, key) == docker::kNumber)
+    return conversion_.error(value, path, "it must be a whole number, without a point or an exponent", "");
   if (!fits())
     return conversion_.error(
         value, path,

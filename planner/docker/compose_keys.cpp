@@ -54,7 +54,8 @@ Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key) {
   }
   switch (yaml::type_of(value)) {
     case yaml::ScalarType::integer: return kInteger | kNumber;
-    case yaml::ScalarType::real: return is_whole_number(value) ? kInteger | kNumber : kNumber;
+    case yaml::ScalarType::real:
+      return is_whole_number(value) && !key.value.has(kNoReal) ? kInteger | kNumber : kNumber;
     case yaml::ScalarType::boolean: return kBoolean;
     case yaml::ScalarType::timestamp:  // the reader makes a time of it, which becomes a text again only where numbers
                                        // do

@@ -35,7 +35,8 @@ constexpr Traits kCast = 1,  // the client converts a text with a variable to a 
     kPlainName = 4,          // the name (`*`) must match [a-zA-Z0-9._-]+; otherwise it must not be empty
     kEmptyName = 8,          // the name (`*`) may be empty
     kSourced = 16,           // engines refuse the mapping without `source`
-    kOneKey = 32;            // engines refuse the mapping if it has several keys
+    kOneKey = 32,            // engines refuse the mapping if it has several keys
+    kNoReal = 64;            // the client refuses 2.0 and 1e3, or crashes: transformUlimits in loader/loader.go
 
 struct Value {
   Shapes shapes = kAny;

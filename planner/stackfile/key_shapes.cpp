@@ -143,6 +143,8 @@ void Walk::value(const yaml::YamlValue& value, const Place& place, const docker:
     if (have == docker::kText && (key.value.shapes & (docker::kInteger | docker::kNumber | docker::kBoolean)) != 0 &&
         value.is_text)
       expected += key.path.ends_with(".mode") ? ", with a leading 0 and without quotes" : ", without quotes";
+    else if (have == docker::kNumber && key.value.has(docker::kNoReal))
+      expected = "a whole number, without a point or an exponent";
     else if (value.is_scalar() && (key.value.shapes & docker::kText) != 0)
       expected += fmt::format(": \"{}\" with quotes", text::shortened(value.text));
     dollars(value, place);

@@ -133,7 +133,7 @@ SLOW_KINDS = {
     "domains": (PLAN, lambda n: spec(SMALL + ONE + each(4, lambda k: f"[domains.k{k}]\n"
                                                         + each(n, lambda i: f'd{i} = ["r.a"]\n'))), 5_000, [5_001]),
     "zones-with-managers": (PLAN, lambda n: spec(each(n, lambda i: f"[r{i}]\nlocation = {{ lat = {i % 80}, lon = {i % 170} }}\n"
-                                                      "a.managers = 1\n") + ONE), 4_650, [4_800]),
+                                                      "a.managers = 1\n") + ONE), 4_750, [4_900]),
     "tunnels": (PLAN, lambda n: spec("[network]\nwireguard_port = 51820\n" + regions(n) + ONE), 1_220, [1_260]),
     "findings": (SARIF, lambda n: {"in.yml": stack(n, "image: a" + "".join(f", key{i}: 1" for i in range(20)))}, 1_450, [1_550]),
 }

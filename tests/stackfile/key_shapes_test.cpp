@@ -61,6 +61,8 @@ TEST_CASE("values: types as in Docker's parser, syntax, lists without duplicates
                             "ports: [{target: -1, published: 80}]",
                             "ports: [{target: 80, published: -1}]",
                             "ulimits: {nofile: {soft: 1}}",
+                            "ulimits: {nofile: 1e3}",
+                            "ulimits: {nofile: {soft: 2.0, hard: 3}}",
                             "volumes: [{target: /a}]",
                             "volumes: [':/a']",
                             "volumes: [{type: tmpfs, target: /a, tmpfs: {size: 1m}}]",
