@@ -9,7 +9,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <cstdlib>
 #include <iostream>
 #include <sstream>
 
@@ -50,7 +49,6 @@ int rights_after_command(const std::vector<std::string>& arguments, bool may_giv
     std::ostringstream out, err;
     Streams streams{in, out, err};
     streams.may_give_up_rights = may_give_up_rights;
-    setenv("SWARMPLAN_MEMORY_MB", "1000000000", 1);  // AddressSanitizer maps terabytes
     run(arguments, streams);
   });
 }

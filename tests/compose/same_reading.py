@@ -35,7 +35,6 @@ FORMS = ['"0"', "+10s", "1.s", "2000µs", "2.0", "80.0", '"${UNSET_HERE:-5}"', "
 ON_PURPOSE = ("cannot be read: there is no such file",  # conversion reads what deploy will read later
               "contains a variable",  # a list of K=V becomes a mapping, in whose keys deploy replaces nothing
               "the mode is known only at deploy time", "it has no services",  # nothing to plan
-              "is not one of no, always",  # the default of a variable in restart, which deploy never looks at
               )
 
 

@@ -59,7 +59,7 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
 
 TEST_CASE("inputs made of random choices keep their properties") {
   std::mt19937 random(20260501);
-  const std::pair<const char*, int> rounds[] = {{"made-dump", 100},   {"changed-dump", 30}, {"made-spec", 20},
+  const std::pair<const char*, int> rounds[] = {{"made-dump", 150},   {"changed-dump", 30}, {"made-spec", 20},
                                                 {"made-compose", 40}, {"brute-force", 20},  {"scripts", 4}};
   for (const auto& [name, count] : rounds)
     for (int round = 0; round < count; ++round) {
