@@ -15,9 +15,9 @@ namespace {
 
 // Sanitizers look for leaks by ptrace, run a program that names the lines, and map terabytes.
 #ifdef SWARMPLAN_SANITIZED
-constexpr bool kMayGiveUpRights = false;
+constexpr bool kMayRestrict = false;
 #else
-constexpr bool kMayGiveUpRights = true;
+constexpr bool kMayRestrict = true;
 #endif
 
 /// Between 60 and 120: narrower, tables fall apart; wider, lines are hard to read.
@@ -38,6 +38,6 @@ int main(int argc, char** argv) {
   };
   return cli::run({argv + 1, argv + argc},
                   {std::cin, std::cout, std::cerr, colour(columns_out.has_value()), colour(columns_err.has_value()),
-                   columns_err.has_value(), columns_out, columns_err, kMayGiveUpRights,
-                   columns_out && cli::knows_links(std::getenv)});
+                   columns_err.has_value(), columns_out, columns_err, kMayRestrict,
+                   columns_out && cli::knows_links(std::getenv), kMayRestrict});
 }

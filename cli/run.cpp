@@ -73,7 +73,7 @@ int dispatch(const Parsed& parsed, Streams& streams) {
     tell(streams, parsed.err);
     return parsed.exit_code;
   }
-  if (streams.may_give_up_rights && !std::holds_alternative<RehearseArguments>(*parsed.arguments))
+  if (streams.may_limit_memory && !std::holds_alternative<RehearseArguments>(*parsed.arguments))
     limit_memory(std::getenv("SWARMPLAN_MEMORY_MB"));
   if (streams.may_give_up_rights && !runs_programs(*parsed.arguments)) give_up_rights();
   std::visit([](const auto& arguments) { refuse_links_out(arguments); }, *parsed.arguments);

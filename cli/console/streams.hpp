@@ -26,6 +26,8 @@ class Stream {
   void write_literal(const char (&literal)[size]) {
     put(literal);
   }
+  template <std::size_t size>
+  void write_literal(char (&buffer)[size]) = delete;
 
   /// Returns whether all was written.
   bool flush();
@@ -51,6 +53,7 @@ struct Streams {
   std::optional<int> columns_err = {};
   bool may_give_up_rights = false;  // the process does nothing else
   bool links_out = false;           // a terminal that knows links
+  bool may_limit_memory = false;    // the process does nothing else, and has no sanitizer
 };
 
 }  // namespace cli::inline console

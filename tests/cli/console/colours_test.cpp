@@ -4,6 +4,7 @@
 
 #include <sstream>
 
+#include "cli/rehearse/progress.hpp"
 #include "cli/run.hpp"
 #include "planner/text/text_layout.hpp"
 #include "tests/cli/outcome.hpp"
@@ -118,9 +119,17 @@ concept Writable = requires(To stream, Text text) {
 || requires(To stream, Text text) { stream.write_literal(text); };
 
 // No command can write a plain string but through print and tell.
-static_assert(!Writable<std::string> && !Writable<std::string_view> && !Writable<const char*>);
+static_assert(!Writable<std::string> && !Writable<std::string_view> && !Writable<const char*> &&
+              !Writable<char (&)[4]>);
 static_assert(Writable<Message> && Writable<planner::text::Terminal>);
 static_assert(std::is_same_v<decltype(Streams::out), Stream> && std::is_same_v<decltype(Streams::err), Stream>);
+
+TEST_CASE("the progress of a rehearsal steers no terminal") {
+  std::stringstream err;
+  Stream stream(err);
+  Progress(stream, false, {1}).doing(0, "a\x1b[2J\nb");
+  CHECK(err.str().ends_with("  a<U+001B>[2J<U+000A>b\n"));
+}
 
 TEST_CASE("what is printed for programs has no colours, and steers no terminal") {
   std::stringstream in, out, err;
