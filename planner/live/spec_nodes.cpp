@@ -31,8 +31,7 @@ std::string version_of(const std::string& engine) {
 }
 
 bool is_sayable(const std::pair<std::string, std::string>& label) {
-  return !label.first.empty() && docker::is_label_key("node.labels." + label.first) &&
-         docker::is_label_value(label.second);
+  return is_sayable_key(label.first) && docker::is_label_value(label.second);
 }
 
 model::Labels without(const model::Labels& labels, const model::Labels& known) {
@@ -116,6 +115,10 @@ Toml inline_labels(const model::Labels& labels) {
   Entries entries;
   for (const auto& [key, value] : labels) entries.emplace_back(key, Toml::of(value));
   return inline_table(entries);
+}
+
+bool is_sayable_key(std::string_view key) {
+  return !key.empty() && docker::is_label_key("node.labels." + std::string(key));
 }
 
 std::string size_text(std::int64_t bytes) {

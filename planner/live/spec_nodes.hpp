@@ -27,6 +27,9 @@ Toml inline_table(const Entries& entries);
 /// "{ disk = \"ssd\" }"
 Toml inline_labels(const model::Labels& labels);
 
+/// Whether a spec can have a label with this key, and spread over it.
+bool is_sayable_key(std::string_view key);
+
 /// "512MiB"; the largest unit that divides it.
 std::string size_text(std::int64_t bytes);
 

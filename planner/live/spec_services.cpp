@@ -18,6 +18,8 @@
 namespace planner::live {
 namespace {
 
+constexpr std::string_view kOfLabels = "node.labels.";
+
 std::string most_common_stack(const Dump& dump) {
   std::map<std::string, int> stacks;
   for (const DumpedService& service : dump.services)
@@ -71,8 +73,7 @@ void add_scale(const model::Service& service, Entries& entries) {
   }
   entries.emplace_back("replicas", Toml("{}", service.count));
   std::vector<std::string> spread = service.spread;
-  std::erase_if(spread,
-                [](const std::string& key) { return key.empty() || !docker::is_label_key("node.labels." + key); });
+  std::erase_if(spread, [](const std::string& key) { return !is_sayable_key(key); });
   if (spread != std::vector<std::string>{"zone"}) entries.emplace_back("spread", texts(spread));
   if (service.max_per_node) entries.emplace_back("max_per_node", Toml("{}", *service.max_per_node));
 }
@@ -140,7 +141,7 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
       continue;
     }
     for (const std::string& each : dump.services[i].preferences)
-      if (!each.starts_with("node.labels.") || each == "node.labels." || !docker::is_label_key(each))
+      if (!each.starts_with(kOfLabels) || !is_sayable_key(each.substr(kOfLabels.size())))
         result.left_out.push_back(
             fmt::format("{} spreads over {}: a spec spreads over labels that a constraint can ask for", service.name,
                         text::shortened(each)));
