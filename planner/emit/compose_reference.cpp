@@ -89,6 +89,7 @@ std::string words_of(const docker::Value& value) {
   }
   if (!value.required.empty()) words += fmt::format("; with {}", value.required);
   if (value.has(docker::kSourced)) words += "; with source";
+  if (value.has(docker::kNoReal)) words += "; no point or exponent";
   if (value.has(docker::kOneKey)) words += "; of one key";
   if (value.has(docker::kOnce)) words += "; no item twice";
   if (value.has(docker::kCast)) words += "; or a text with a variable";

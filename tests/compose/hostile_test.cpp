@@ -4,6 +4,7 @@
 #include <array>
 #include <string>
 
+#include "tests/compose/compose_case.hpp"
 #include "tests/fuzz/compose_text_properties.hpp"
 #include "tests/fuzz/mutation.hpp"
 
@@ -51,6 +52,13 @@ TEST_CASE("damaged compose files give a valid stack or findings") {
     FAIL_CHECK(broken);
     break;
   }
+}
+
+TEST_CASE("ulimits that are real numbers, at which the client fails, reach no stack") {
+  const std::string service = "services:\n  web:\n    image: a\n    ulimits: {nofile: ";
+  for (const std::string_view limit : {"1e3", "{soft: 2.0, hard: 3}"})
+    CHECK(wrong(run({service + std::string(limit) + "}\n"})).ends_with("without a point or an exponent"));
+  CHECK(wrong(run({service + "1000}\n"})) == "");
 }
 
 }  // namespace planner::test::hostile_test
