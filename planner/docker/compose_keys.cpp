@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <unordered_map>
 
 #include "planner/docker/compose_key_tables.hpp"
 #include "planner/docker/docker_values.hpp"
@@ -20,29 +19,67 @@ std::span<const std::span<const ComposeKey>> compose_keys() {
   return tables;
 }
 
-const ComposeKey* find_compose_key(std::string_view path) {
-  static const auto by_path = [] {
-    std::unordered_map<std::string_view, const ComposeKey*> keys;
-    for (const std::span<const ComposeKey> table : compose_keys())
-      for (const ComposeKey& key : table) keys.emplace(key.path, &key);
-    return keys;
-  }();
-  const auto found = by_path.find(path);
-  return found == by_path.end() ? nullptr : found->second;
+namespace {
+
+constexpr std::string_view kItems = "[]";
+
+/// Removes the first part of a path and returns it.
+std::string_view take_part(std::string_view& path) {
+  const std::string_view part = path.substr(0, path.find('.'));
+  path.remove_prefix(std::min(part.size() + 1, path.size()));
+  return part;
 }
 
+const KeyBranch* named(const KeyBranch& parent, std::string_view name) {
+  for (const KeyBranch& branch : parent.below)
+    if (branch.name.size() == name.size() && branch.name[0] == name[0] && branch.name == name) return &branch;
+  return nullptr;
+}
+
+void add_row(KeyBranch& top, const ComposeKey& key) {
+  KeyBranch* branch = &top;
+  for (std::string_view path = key.path; !path.empty();) {
+    const std::string_view name = take_part(path);
+    std::vector<KeyBranch>& below = branch->below;
+    const auto found = std::ranges::find(below.rbegin(), below.rend(), name, &KeyBranch::name);  // tables are sorted
+    branch = found != below.rend() ? &*found : &below.emplace_back(KeyBranch{name});
+  }
+  branch->key = &key;
+}
+
+const KeyBranch* branch_at(std::string_view path) {
+  const KeyBranch* branch = path.ends_with('.') ? nullptr : &compose_key_tree();
+  while (branch != nullptr && !path.empty()) branch = named(*branch, take_part(path));
+  return branch;
+}
+
+const ComposeKey* key_of(const KeyBranch* branch) { return branch == nullptr ? nullptr : branch->key; }
+
+}  // namespace
+
+const KeyBranch* KeyBranch::entry(std::string_view written) const {
+  if (const KeyBranch* own = written == kItems ? nullptr : named(*this, written)) return own;
+  if (const KeyBranch* extension = written.starts_with("x-") ? named(*this, "x-*") : nullptr) return extension;
+  return named(*this, "*");
+}
+
+const KeyBranch* KeyBranch::items() const { return named(*this, kItems); }
+
+const KeyBranch& compose_key_tree() {
+  static const KeyBranch tree = [] {
+    KeyBranch top;
+    for (const std::span<const ComposeKey> table : compose_keys())
+      for (const ComposeKey& key : table) add_row(top, key);
+    return top;
+  }();
+  return tree;
+}
+
+const ComposeKey* find_compose_key(std::string_view path) { return key_of(branch_at(path)); }
+
 const ComposeKey* find_compose_key(std::string_view parent, std::string_view key) {
-  const auto below = [&](std::string_view name) {
-    if (parent.empty()) return find_compose_key(name);
-    fmt::memory_buffer path;
-    for (const std::string_view part : {parent, std::string_view("."), name}) path.append(part);
-    return find_compose_key(std::string_view(path.data(), path.size()));
-  };
-  if (std::ranges::none_of(key, [](char c) { return c == '.' || c == '*' || c == '['; }))
-    if (const ComposeKey* own = below(key)) return own;
-  if (key.starts_with("x-"))
-    if (const ComposeKey* extension = below("x-*")) return extension;
-  return below("*");
+  const KeyBranch* branch = branch_at(parent);
+  return branch == nullptr ? nullptr : key_of(branch->entry(key));
 }
 
 Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key) {

@@ -6,6 +6,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "planner/docker/value_forms.hpp"
 
@@ -76,6 +77,22 @@ bool may_be_named(const ComposeKey& key, std::string_view name);
 
 /// Returns the whole table: the file and its objects, connections, deploy, process. Each part is sorted by path.
 std::span<const std::span<const ComposeKey>> compose_keys();
+
+/// A row of the table with the rows below it, for those who walk down a file.
+struct KeyBranch {
+  std::string_view name;            // the last part of the path
+  const ComposeKey* key = nullptr;  // null at the top
+  std::vector<KeyBranch> below = {};
+
+  /// Returns the branch for a key of this mapping: its own, else that of "x-…", else that of names (`*`), else null.
+  const KeyBranch* entry(std::string_view written) const;
+
+  /// Returns the branch for the items of this list; null if the table says nothing of them.
+  const KeyBranch* items() const;
+};
+
+/// Returns the branch of the whole file.
+const KeyBranch& compose_key_tree();
 
 const ComposeKey* find_compose_key(std::string_view path);
 

@@ -59,7 +59,7 @@ struct Place {
   }
   std::string path() const {
     const std::string above = parent == nullptr ? "" : parent->path();
-    return above.empty() ? std::string(name) : fmt::format("{}.{}", above, name);
+    return above.empty() ? text::shortened(name) : fmt::format("{}.{}", above, text::shortened(name));
   }
 };
 
@@ -67,18 +67,19 @@ class Walk {
  public:
   explicit Walk(int version) : version_(version) {}
 
-  void mapping(const yaml::YamlValue& map, const Place& place) {
-    for (const yaml::YamlField& entry : map.entries) field(entry, place);
+  void mapping(const yaml::YamlValue& map, const Place& place, const docker::KeyBranch& keys) {
+    for (const yaml::YamlField& entry : map.entries) field(entry, place, keys);
   }
   std::vector<StackTrouble> take();
 
  private:
   void add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
                    const docker::ComposeKey* key = nullptr);
-  void field(const yaml::YamlField& entry, const Place& parent);
-  void value(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key, text::SourceRange where);
+  void field(const yaml::YamlField& entry, const Place& parent, const docker::KeyBranch& keys);
+  void value(const yaml::YamlValue& value, const Place& place, const docker::KeyBranch& branch,
+             text::SourceRange where);
   void scalar(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key);
-  void list(const yaml::YamlValue& list, const Place& place, const docker::ComposeKey& key);
+  void list(const yaml::YamlValue& list, const Place& place, const docker::KeyBranch& branch);
   void dollars(const yaml::YamlValue& value, const Place& place);
   void required(const yaml::YamlValue& map, const Place& place, const docker::ComposeKey& key, text::SourceRange where);
 
@@ -92,7 +93,7 @@ void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, s
   if (troubles_.size() > kMostTroubles) return;
   troubles_.push_back({.kind = kind,
                        .path = place.path(),
-                       .service = std::string(place.service),
+                       .service = text::shortened(place.service),
                        .where = where,
                        .pattern = key != nullptr ? key->path : std::string_view(),
                        .instead = key != nullptr ? key->instead : std::string_view(),
@@ -100,25 +101,18 @@ void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, s
                        .detail = std::move(detail)});
 }
 
-bool has_children(std::string_view pattern) {
-  const std::string prefix = std::string(pattern) + ".";
-  return std::ranges::any_of(docker::compose_keys(), [&](std::span<const docker::ComposeKey> table) {
-    const auto first = std::ranges::lower_bound(table, std::string_view(prefix), {}, &docker::ComposeKey::path);
-    return first != table.end() && first->path.starts_with(prefix);
-  });
-}
-
-void Walk::field(const yaml::YamlField& entry, const Place& parent) {
-  const docker::ComposeKey* key = docker::find_compose_key(parent.pattern, entry.key);
-  const std::string name = text::shortened(entry.key);
-  if (key == nullptr) {
-    const Place here = parent.below({}, name);
+void Walk::field(const yaml::YamlField& entry, const Place& parent, const docker::KeyBranch& keys) {
+  const docker::KeyBranch* branch = keys.entry(entry.key);
+  if (branch == nullptr) {
+    const std::string name = text::shortened(entry.key);
+    const Place here = parent.below({}, entry.key);
     return add_trouble(Kind::unknown, here, entry.where,
                        guesses_++ < kMostGuesses ? docker::cure_of_unknown_key(
                                                        {std::string(parent.pattern), parent.path()}, name, entry.value)
                                                  : "");
   }
-  const Place here = parent.below(key->path, name);
+  const docker::ComposeKey* key = branch->key;
+  const Place here = parent.below(key->path, entry.key);
   if (key->path.ends_with('*') && !key->path.ends_with("x-*") && !docker::may_be_named(*key, entry.key))
     return add_trouble(Kind::misshapen, here, entry.where, "named with one or more of A-Z a-z 0-9 . _ -");
   if (key->path == "networks.*" && !docker::may_be_named(*docker::find_compose_key("volumes.*"), entry.key) &&
@@ -126,16 +120,15 @@ void Walk::field(const yaml::YamlField& entry, const Place& parent) {
     return;  // not checked
   if (key->since == docker::kNever) return add_trouble(Kind::refused, here, entry.where, "", key);
   if (key->since > version_) return add_trouble(Kind::too_new, here, entry.where, "", key);
-  if (key->treatment != docker::Treatment::taken) {
-    const docker::ComposeKey* around = docker::find_compose_key(parent.pattern);
-    if (around == nullptr || around->treatment == docker::Treatment::taken)
-      add_trouble(kind_of(key->treatment), here, entry.where, "", key);
-  }
-  value(entry.value, here, *key, entry.where);
+  if (key->treatment != docker::Treatment::taken &&
+      (keys.key == nullptr || keys.key->treatment == docker::Treatment::taken))
+    add_trouble(kind_of(key->treatment), here, entry.where, "", key);
+  value(entry.value, here, *branch, entry.where);
 }
 
-void Walk::value(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key,
+void Walk::value(const yaml::YamlValue& value, const Place& place, const docker::KeyBranch& branch,
                  text::SourceRange where) {
+  const docker::ComposeKey& key = *branch.key;
   const text::SourceRange at = value.is_scalar() ? value.where : where;
   const docker::Shapes have = docker::shapes_of(value, key);
   if ((have & key.value.shapes) == 0) {
@@ -150,11 +143,11 @@ void Walk::value(const yaml::YamlValue& value, const Place& place, const docker:
     dollars(value, place);
     return add_trouble(Kind::misshapen, place, at, std::move(expected), &key);
   }
-  if (key.value.shapes == docker::kAny || (value.is_mapping() && !has_children(key.path))) return dollars(value, place);
+  if (key.value.shapes == docker::kAny || (value.is_mapping() && branch.below.empty())) return dollars(value, place);
   if (value.is_scalar()) return scalar(value, place, key);
-  if (value.is_sequence()) return list(value, place, key);
+  if (value.is_sequence()) return list(value, place, branch);
   required(value, place, key, where);
-  mapping(value, place);
+  mapping(value, place, branch);
 }
 
 void Walk::scalar(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key) {
@@ -168,11 +161,11 @@ void Walk::scalar(const yaml::YamlValue& value, const Place& place, const docker
                          fmt::format("{}, not \"{}\"", check.expected, text::shortened(value.text)));
 }
 
-void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::ComposeKey& key) {
-  const bool once = key.value.has(docker::kOnce);
+void Walk::list(const yaml::YamlValue& list, const Place& place, const docker::KeyBranch& branch) {
+  const bool once = list.items.size() > 1 && branch.key->value.has(docker::kOnce);
   std::set<std::string> seen;
-  const std::string pattern = std::string(place.pattern) + ".[]";
-  const docker::ComposeKey* of_items = docker::find_compose_key(pattern);
+  const docker::KeyBranch* of_items = branch.items();
+  const std::string_view pattern = of_items == nullptr ? "" : of_items->key->path;
   for (std::size_t i = 0; i < list.items.size(); ++i) {
     const yaml::YamlValue& item = list.items[i];
     const std::string number = std::to_string(i);
@@ -244,7 +237,7 @@ std::optional<int> format_version(const yaml::YamlValue& root) {
 
 std::vector<StackTrouble> find_key_troubles(const yaml::YamlValue& root, int version) {
   Walk walk(version);
-  walk.mapping(root, {});
+  walk.mapping(root, {}, docker::compose_key_tree());
   return walk.take();
 }
 

@@ -16,23 +16,23 @@ namespace planner::stackfile {
 namespace {
 
 /// Returns the newest format version that a key inside requires.
-int newest_key(const yaml::YamlValue& value, std::string_view parent) {
+int newest_key(const yaml::YamlValue& value, const docker::KeyBranch& keys) {
   int newest = 0;
-  const auto count = [&](const docker::ComposeKey* key, const yaml::YamlValue& below) {
-    if (key != nullptr) newest = std::max({newest, key->since, newest_key(below, key->path)});
+  const auto count = [&](const docker::KeyBranch* branch, const yaml::YamlValue& below) {
+    if (branch != nullptr) newest = std::max({newest, branch->key->since, newest_key(below, *branch)});
   };
-  for (const yaml::YamlField& entry : value.entries) count(docker::find_compose_key(parent, entry.key), entry.value);
-  for (const yaml::YamlValue& item : value.items) count(docker::find_compose_key(std::string(parent) + ".[]"), item);
+  for (const yaml::YamlField& entry : value.entries) count(keys.entry(entry.key), entry.value);
+  for (const yaml::YamlValue& item : value.items) count(keys.items(), item);
   return newest;
 }
 
 /// Returns the oldest version that has all keys, but at least 3.8, which added max_replicas_per_node.
 std::string version_of(const yaml::YamlValue& document) {
-  return fmt::format("3.{}", std::max(8, newest_key(document, "")));
+  return fmt::format("3.{}", std::max(8, newest_key(document, docker::compose_key_tree())));
 }
 
 yaml::YamlValue policy(const model::UpdatePolicy& update) {
-  yaml::YamlValue map = yaml::new_mapping();
+  yaml::YamlValue map = yaml::new_mapping_for(5);
   yaml::add_if_any(map, "parallelism", update.parallelism);
   yaml::add_if_any(map, "delay", update.delay);
   yaml::add_if_any(map, "failure_action", update.failure_action);
@@ -69,7 +69,7 @@ yaml::YamlValue restart(const model::RestartPolicy& given) {
 }
 
 yaml::YamlValue placement(const StackService& each) {
-  yaml::YamlValue map = yaml::new_mapping();
+  yaml::YamlValue map = yaml::new_mapping_for(2);
   yaml::add_if_any(map, "constraints", texts(each.constraints));
   yaml::YamlValue preferences = yaml::new_sequence();
   for (const std::string& preference : each.preferences) {
@@ -84,7 +84,7 @@ yaml::YamlValue placement(const StackService& each) {
 
 yaml::YamlValue deploy(const StackService& each) {
   const model::Service& service = each.service;
-  yaml::YamlValue map = yaml::new_mapping();
+  yaml::YamlValue map = yaml::new_mapping_for(6);
   const bool global = service.scale == model::Scale::global;
   yaml::add(map, "mode",
             yaml::new_text(fmt::format("{}{}", global ? "global" : "replicated", service.job ? "-job" : "")));
@@ -129,7 +129,7 @@ void add_ports(yaml::YamlValue& map, const model::Service& service) {
                                                       port.target, ports[i].target, port.protocol)));
       continue;
     }
-    yaml::YamlValue item = yaml::new_mapping();
+    yaml::YamlValue item = yaml::new_mapping_for(4);
     yaml::add(item, "target", yaml::new_integer(port.target));
     yaml::add_if_any(item, "published", port.published);
     yaml::add(item, "protocol", yaml::new_text(port.protocol));
@@ -168,7 +168,7 @@ void add_grants(yaml::YamlValue& map, std::string_view key, const std::vector<mo
 }
 
 yaml::YamlValue service_map(const StackService& each) {
-  yaml::YamlValue map = yaml::new_mapping();
+  yaml::YamlValue map = yaml::new_mapping_for(4);
   add_process(map, each.service);
   add_ports(map, each.service);
   add_networks(map, each);
@@ -244,7 +244,7 @@ void locate(yaml::YamlValue& value, const yaml::YamlValue* written, const text::
 /// A service that is split into zones has the positions of the one that the user wrote.
 yaml::YamlValue service_section(const Stack& stack, const yaml::YamlValue& compose) {
   const yaml::YamlField* written = compose.find("services");
-  yaml::YamlValue services = yaml::new_mapping();
+  yaml::YamlValue services = yaml::new_mapping_for(stack.services.size());
   for (const StackService& each : stack.services) {
     yaml::YamlValue& service =
         yaml::add(services, each.name, with_deploy_env(service_map(each), each), placeholder_lines(each));

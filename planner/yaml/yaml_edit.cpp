@@ -8,14 +8,18 @@
 namespace planner::yaml {
 namespace {
 
-YamlValue made(YamlValue::Kind kind, std::string text, bool is_text, const YamlValue& at) {
-  YamlValue value;
-  value.kind = kind;
-  value.text = std::move(text);
-  value.is_text = is_text;
-  value.where = at.where;
-  value.tag = at.tag;
-  return value;
+YamlValue made(YamlValue::Kind kind, std::string&& text, bool is_text, const YamlValue& at) {
+  return {.kind = kind, .text = std::move(text), .is_text = is_text, .where = at.where, .tag = at.tag};
+}
+
+/// Moves the value once: entries are large, and a stack has forty for each service.
+YamlField& append(YamlValue& map, std::string_view key, YamlValue&& value) {
+  const text::SourceRange where = value.where;
+  YamlField& entry = map.entries.emplace_back();
+  entry.key = key;
+  entry.where = where;
+  entry.value = std::move(value);
+  return entry;
 }
 
 }  // namespace
@@ -29,7 +33,13 @@ YamlValue new_plain(std::string text, const YamlValue& at) {
 YamlValue new_mapping(const YamlValue& at) { return made(YamlValue::Kind::mapping, {}, false, at); }
 YamlValue new_sequence(const YamlValue& at) { return made(YamlValue::Kind::sequence, {}, false, at); }
 
-YamlValue new_integer(std::int64_t value) { return new_plain(fmt::format("{}", value)); }
+YamlValue new_mapping_for(std::size_t entries) {
+  YamlValue map{.kind = YamlValue::Kind::mapping};
+  map.entries.reserve(entries);
+  return map;
+}
+
+YamlValue new_integer(std::int64_t value) { return {.kind = YamlValue::Kind::scalar, .text = std::to_string(value)}; }
 YamlValue new_real(double value) { return new_plain(fmt::format("{}", value)); }
 YamlValue new_flag(bool value) { return new_plain(value ? "true" : "false"); }
 
@@ -38,21 +48,21 @@ bool is_empty(const YamlValue& value) {
 }
 
 YamlValue& add(YamlValue& map, std::string_view key, YamlValue value, std::vector<std::string> comment) {
-  const text::SourceRange where = value.where;
-  map.entries.push_back({std::string(key), where, std::move(value), std::move(comment)});
-  return map.entries.back().value;
+  YamlField& entry = append(map, key, std::move(value));
+  entry.comment = std::move(comment);
+  return entry.value;
 }
 
 void add_if_any(YamlValue& map, std::string_view key, YamlValue value) {
-  if (!is_empty(value)) add(map, key, std::move(value));
+  if (!is_empty(value)) append(map, key, std::move(value));
 }
 
 void add_if_any(YamlValue& map, std::string_view key, std::string_view text) {
-  if (!text.empty()) add(map, key, new_text(std::string(text)));
+  if (!text.empty()) append(map, key, {.kind = YamlValue::Kind::scalar, .text = std::string(text), .is_text = true});
 }
 
 void add_if_any(YamlValue& map, std::string_view key, const std::optional<int>& value) {
-  if (value) add(map, key, new_integer(*value));
+  if (value) append(map, key, new_integer(*value));
 }
 
 YamlValue* value_in(YamlValue& map, std::string_view key) {

@@ -13,6 +13,7 @@ namespace planner::yaml {
 YamlValue new_text(std::string text, const YamlValue& at = {});   // always a string
 YamlValue new_plain(std::string text, const YamlValue& at = {});  // a number or boolean
 YamlValue new_mapping(const YamlValue& at = {});
+YamlValue new_mapping_for(std::size_t entries);  // with room for them, where thousands of mappings are made
 YamlValue new_sequence(const YamlValue& at = {});
 YamlValue new_integer(std::int64_t value);
 YamlValue new_real(double value);

@@ -15,6 +15,7 @@ TEST_CASE("the table of keys is sorted, has no duplicates, and every key has a s
     for (const docker::ComposeKey& key : table) {
       CAPTURE(key.path);
       CHECK(seen.insert(key.path).second);
+      CHECK(docker::find_compose_key(key.path) == &key);
       CHECK((key.since == docker::kNever) ==
             (key.treatment == docker::Treatment::forbidden || key.treatment == docker::Treatment::refused));
       const std::size_t dot = key.path.rfind('.');
@@ -36,6 +37,10 @@ TEST_CASE("a key is found by its own name, as an x- key, or as an arbitrary name
   CHECK(docker::find_compose_key("services", "web")->path == "services.*");
   CHECK(docker::find_compose_key("services.*.labels", "*")->path == "services.*.labels.*");
   CHECK(docker::find_compose_key("services.*", "restrat") == nullptr);
+  CHECK(docker::find_compose_key("services.*", "") == nullptr);
+  CHECK(docker::find_compose_key("services.*", "deploy.mode") == nullptr);
+  CHECK(docker::find_compose_key("services.*.ports", "[]") == nullptr);
+  CHECK(docker::find_compose_key("services.*.") == nullptr);
   CHECK(docker::find_compose_key("services.*.deploy", "x-shared") == nullptr);
   CHECK(docker::find_compose_key("services.*.deploy.placement", "max_replicas_per_node")->since == 8);
 }
