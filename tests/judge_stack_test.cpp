@@ -139,7 +139,8 @@ TEST_CASE("a service with the Docker socket is reported when the plan holds it t
 
 TEST_CASE("placeholder services and plans without a Swarm are not judged") {
   CHECK(pipeline::assess(layout, "cluster.toml").compose.empty());
-  CHECK(pipeline::judge_stack(*pipeline::assess(layout, "cluster.toml").report, {}).refused.empty());
+  pipeline::Assessed assessed = pipeline::assess(layout, "cluster.toml");
+  CHECK(pipeline::judge_stack(*assessed.report, {}).refused.empty());
 }
 
 }  // namespace

@@ -2,6 +2,7 @@
 // Declares a field of the spec once. The decoder, the JSON
 // Schema and the reference page all use the declaration.
 #include <cstdint>
+#include <deque>
 #include <span>
 #include <string_view>
 #include <type_traits>
@@ -124,6 +125,10 @@ void* open(std::optional<R>& to, std::string_view key, text::SourceRange where) 
 }
 template <class R>
 void* open(std::vector<R>& to, std::string_view key, text::SourceRange where) {
+  return start(to.emplace_back(), key, where);
+}
+template <class R>
+void* open(std::deque<R>& to, std::string_view key, text::SourceRange where) {
   return start(to.emplace_back(), key, where);
 }
 

@@ -135,6 +135,7 @@ void check_case(Resolver& resolver) {
 
 void resolve_services(Resolver& resolver) {
   check_case(resolver);
+  resolver.cluster.services.reserve(resolver.spec.services.size());
   for (const ServiceSpec& spec : resolver.spec.services)
     resolver.cluster.services.push_back(make_service(resolver, spec));
   if (!resolver.spec.stack) return;

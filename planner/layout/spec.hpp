@@ -1,5 +1,6 @@
 #pragma once
 // The spec as the user wrote it: references are names, defaults are missing, every value has its position.
+#include <deque>
 #include <optional>
 #include <string>
 #include <vector>
@@ -239,8 +240,8 @@ struct Spec {
   std::optional<DefaultsSpec> defaults;
   std::optional<GoalsSpec> goals;
   std::optional<AvailabilitySpec> availability;
-  std::vector<LinkSpec> links;
-  std::vector<ServiceSpec> services;
+  std::deque<LinkSpec> links;  // these two are many and large: a vector would move them as it grows
+  std::deque<ServiceSpec> services;
   std::optional<StackSpec> stack;
   std::optional<NetworkSpec> network;
   std::optional<DnsSpec> dns;

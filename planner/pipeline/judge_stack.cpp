@@ -47,7 +47,7 @@ std::vector<stackfile::StackFile> comments_of(const model::ComposeSource& source
   return files;
 }
 
-StackJudged judge_stack(const report::Report& report, const std::vector<stackfile::StackFile>& comments,
+StackJudged judge_stack(report::Report& report, const std::vector<stackfile::StackFile>& comments,
                         const model::FileSize& size_of, bool only_refused) {
   const model::Cluster& cluster = report.facts.cluster;
   const bool own = std::ranges::all_of(cluster.services, &model::Service::placeholder);
@@ -60,7 +60,7 @@ StackJudged judge_stack(const report::Report& report, const std::vector<stackfil
   facts.cluster.engines = cluster.engines;
   facts.cluster.dns = cluster.dns;
   facts.stack_files = comments;
-  facts.stack_files.push_back(stackfile::read_stack(report.facts.stack.tree, name));
+  facts.stack_files.push_back(stackfile::read_stack(std::move(report.facts.stack.tree), name));
   facts.stack_files.back().planned = !cluster.live;
   stackfile::look_up_sizes(facts.stack_files.back(), size_of);
   if (cluster.live || !only_refused) {  // what deploy refuses does not depend on the nodes
@@ -71,6 +71,7 @@ StackJudged judge_stack(const report::Report& report, const std::vector<stackfil
   std::vector<text::Finding> found = cluster.live   ? rules::check_running(facts)
                                      : only_refused ? rules::check_refused(facts)
                                                     : rules::check_alone(facts);
+  report.facts.stack.tree = std::move(facts.stack_files.back().root);
   for (text::Finding& finding : found)
     if (finding.file == name)
       finding.file = finding.where.file == 0

@@ -21,8 +21,8 @@ std::vector<stackfile::StackFile> comments_of(const model::ComposeSource& source
 
 /// Each finding has the position in the compose file or spec that causes it, one for each line. Allow comments there
 /// silence it. Empty for a plan without a Swarm or with placeholder services. `size_of` finds files of secrets and
-/// configs that are absent.
-StackJudged judge_stack(const report::Report& report, const std::vector<stackfile::StackFile>& comments,
+/// configs that are absent. It borrows the tree of the report's stack, which is too large to copy, and gives it back.
+StackJudged judge_stack(report::Report& report, const std::vector<stackfile::StackFile>& comments,
                         const model::FileSize& size_of = {}, bool only_refused = false);
 
 }  // namespace planner::pipeline

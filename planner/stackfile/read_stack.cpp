@@ -81,6 +81,7 @@ StackFile read_stack(yaml::YamlValue root, std::string_view file) {
     return stack;
   }
   read_version(stack);
+  stack.services.reserve(written_services(stack).size());
   for (const yaml::YamlField& entry : written_services(stack)) stack.services.push_back(read_service(entry));
   stack.networks = read_objects(stack.root, "networks");
   stack.volumes = read_objects(stack.root, "volumes");

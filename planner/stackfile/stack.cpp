@@ -102,6 +102,7 @@ void add_services(const model::Cluster& cluster, Stack& stack) {
     for (const model::PlaceIndex zone : zones[i]) parts.push_back({i, zone});
   }
   const std::vector<std::string> names = part_names(cluster, parts);
+  stack.services.reserve(cluster.services.size() + parts.size());
   std::size_t next = 0;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
     const model::Service& service = cluster.services[i];

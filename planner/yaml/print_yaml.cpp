@@ -18,15 +18,22 @@ namespace {
 constexpr std::size_t kLongestKey = 1000;  // YAML requires "? " before a key of more than 1024 characters
 constexpr char32_t kReplacement = 0xFFFD;
 
+/// For each byte, whether a text without quotes may hold it.
+constexpr std::array<bool, 256> kIsPlain = [] {
+  std::array<bool, 256> plain{};
+  for (char c = ' '; c <= '~'; ++c)
+    plain[static_cast<unsigned char>(c)] =
+        text::is_ascii_alnum(c) || std::string_view("_./:-").find(c) != std::string_view::npos;
+  return plain;
+}();
+
 bool is_plain(std::string_view text) {
-  constexpr std::array<std::string_view, 13> kWords = {"y",     "n",    "yes",  "no",  "on",  "off",      "true",
-                                                       "false", "null", "none", "nan", "inf", "undefined"};
-  constexpr std::string_view kAlso = "_./:-";
+  static constexpr std::array<std::string_view, 13> kWords = {"y",     "n",    "yes",  "no",  "on",  "off",      "true",
+                                                              "false", "null", "none", "nan", "inf", "undefined"};
   if (text.empty() || text.size() > 200 || text.back() == ':') return false;
-  const bool letter = text::is_ascii_alnum(text[0]) && !(text[0] >= '0' && text[0] <= '9');
+  const bool letter = text::is_ascii_alnum(text[0]) && !text::is_digit(text[0]);
   if (!letter && text[0] != '/') return false;
-  if (!std::all_of(text.begin(), text.end(),
-                   [&](char c) { return text::is_ascii_alnum(c) || kAlso.find(c) != std::string_view::npos; }))
+  if (!std::all_of(text.begin(), text.end(), [](char c) { return kIsPlain[static_cast<unsigned char>(c)]; }))
     return false;
   return std::ranges::none_of(
       kWords, [&](std::string_view word) { return word.size() == text.size() && text::same_word(word, text); });
@@ -76,72 +83,97 @@ std::string escaped(char32_t code) {
   return code < 0x10000 ? fmt::format("\\u{:04x}", value) : fmt::format("\\U{:08x}", value);
 }
 
-std::string with_escapes(std::string_view text, std::string_view backslashed) {
-  std::string result;
+void append_escaped(std::string_view text, std::string_view backslashed, std::string& out) {
   while (!text.empty()) {
     const std::string_view before = text;
     const char32_t code = next_character(text);
     if (code == kReplacement) {
-      result += "\xEF\xBF\xBD";
+      out += "\xEF\xBF\xBD";
     } else if (needs_escape(code)) {
-      result += escaped(code);
+      out += escaped(code);
     } else {
-      if (code < 0x80 && backslashed.find(static_cast<char>(code)) != std::string_view::npos) result += '\\';
-      result += before.substr(0, before.size() - text.size());
+      if (code < 0x80 && std::ranges::count(backslashed, static_cast<char>(code)) > 0) out += '\\';
+      for (const char byte : before.substr(0, before.size() - text.size())) out += byte;
     }
   }
-  return result;
 }
 
-/// Prints a scalar or an empty collection, which fit on the line of their key or "-".
-std::string inline_text(const YamlValue& value) {
-  if (value.is_mapping()) return "{}";
-  if (value.is_sequence()) return "[]";
-  if (value.is_null()) return "null";
-  const ScalarType type = type_of(value);
-  const bool plain = type == ScalarType::integer || type == ScalarType::real || type == ScalarType::boolean;
-  return plain ? value.text : yaml_quote(value.text);
+void append_quoted(std::string_view text, std::string& out) {
+  if (is_plain(text)) {
+    out += text;
+    return;
+  }
+  out += '"';
+  append_escaped(text, "\"\\", out);
+  out += '"';
+}
+
+bool needs_no_quotes(const YamlValue& scalar) {
+  const ScalarType type = type_of(scalar);
+  return type == ScalarType::integer || type == ScalarType::real || type == ScalarType::boolean;
+}
+
+/// Prints a scalar or an empty collection, which fit on the line of their key or "-", and ends that line.
+void print_inline(const YamlValue& value, std::string& out) {
+  if (!value.is_scalar())
+    out += value.is_mapping() ? "{}" : value.is_sequence() ? "[]" : "null";
+  else if (needs_no_quotes(value))
+    out += value.text;
+  else
+    append_quoted(value.text, out);
+  out += '\n';
+}
+
+void print_key(std::string_view key, std::size_t indent, std::string& out) {
+  const std::size_t begin = out.size();
+  append_quoted(key, out);
+  if (out.size() - begin > kLongestKey) out.insert(begin, "? ").append("\n").append(indent, ' ');
+  out += ':';
 }
 
 bool is_block(const YamlValue& value) { return !value.items.empty() || !value.entries.empty(); }
 
 void print_collection(const YamlValue& value, std::size_t indent, bool first_line_begun, std::string& out) {
-  const std::string margin(indent, ' ');
   for (const YamlValue& item : value.items) {
-    if (!std::exchange(first_line_begun, false)) out += margin;
+    if (!std::exchange(first_line_begun, false)) out.append(indent, ' ');
     out += "- ";
     if (is_block(item))
       print_collection(item, indent + 2, true, out);
     else
-      out += inline_text(item) + "\n";
+      print_inline(item, out);
   }
   for (const YamlField& entry : value.entries) {
-    for (const std::string& line : entry.comment) out += margin + "# " + yaml_comment(line) + "\n";
-    if (!std::exchange(first_line_begun, false)) out += margin;
-    const std::string key = yaml_quote(entry.key);
-    out += key.size() > kLongestKey ? "? " + key + "\n" + margin + ":" : key + ":";
-    if (is_block(entry.value)) {
-      out += "\n";
+    for (const std::string& line : entry.comment) out.append(indent, ' ') += "# " + yaml_comment(line) + "\n";
+    if (!std::exchange(first_line_begun, false)) out.append(indent, ' ');
+    print_key(entry.key, indent, out);
+    out += is_block(entry.value) ? '\n' : ' ';
+    if (is_block(entry.value))
       print_collection(entry.value, indent + 2, false, out);
-    } else {
-      out += " " + inline_text(entry.value) + "\n";
-    }
+    else
+      print_inline(entry.value, out);
   }
 }
 
 }  // namespace
 
 std::string yaml_quote(std::string_view text) {
-  if (is_plain(text)) return std::string(text);
-  return "\"" + with_escapes(text, "\"\\") + "\"";
+  std::string out;
+  append_quoted(text, out);
+  return out;
 }
 
-std::string yaml_comment(std::string_view text) { return with_escapes(text, ""); }
+std::string yaml_comment(std::string_view text) {
+  std::string out;
+  append_escaped(text, "", out);
+  return out;
+}
 
 std::string print_yaml(const YamlValue& document) {
-  if (!is_block(document)) return inline_text(document) + "\n";
   std::string out;
-  print_collection(document, 0, false, out);
+  if (is_block(document))
+    print_collection(document, 0, false, out);
+  else
+    print_inline(document, out);
   return out;
 }
 

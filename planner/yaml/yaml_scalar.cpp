@@ -70,20 +70,23 @@ bool is_timestamp(std::string_view text) {
   return text.empty() || text[0] == 'T' || text[0] == 't' || text[0] == ' ';
 }
 
-}  // namespace
-
-ScalarType type_of(const YamlValue& scalar) {
+ScalarType type_of_word(std::string_view word) {
   constexpr std::array<std::string_view, 6> booleans{"true", "True", "TRUE", "false", "False", "FALSE"};
   constexpr std::array<std::string_view, 16> old_ones{"y",  "Y",  "yes", "Yes", "YES", "n",   "N",   "no",
                                                       "No", "NO", "on",  "On",  "ON",  "off", "Off", "OFF"};
+  if (word.size() > std::string_view("false").size()) return ScalarType::text;
+  if (std::ranges::find(booleans, word) != booleans.end()) return ScalarType::boolean;
+  return std::ranges::find(old_ones, word) != old_ones.end() ? ScalarType::old_boolean : ScalarType::text;
+}
+
+}  // namespace
+
+ScalarType type_of(const YamlValue& scalar) {
   if (scalar.is_text || scalar.text.empty()) return ScalarType::text;
-  if (scalar.text.size() <= std::string_view("false").size()) {
-    if (std::ranges::find(booleans, scalar.text) != booleans.end()) return ScalarType::boolean;
-    if (std::ranges::find(old_ones, scalar.text) != old_ones.end()) return ScalarType::old_boolean;
-  }
-  if (is_timestamp(scalar.text)) return ScalarType::timestamp;
   const char first = without_sign(scalar.text).empty() ? '\0' : without_sign(scalar.text)[0];
-  if (!text::is_digit(first) && first != '.') return ScalarType::text;
+  if (!text::is_digit(first) && first != '.') return type_of_word(scalar.text);
+  if (first != '0' && digits(scalar.text) == scalar.text.size()) return ScalarType::integer;  // most numbers
+  if (is_timestamp(scalar.text)) return ScalarType::timestamp;
   std::string plain = scalar.text;
   std::erase(plain, '_');
   if (is_integer(plain)) return ScalarType::integer;
