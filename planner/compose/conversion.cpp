@@ -48,10 +48,12 @@ void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where
     changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation)});
 }
 
-void Conversion::use_default(yaml::YamlValue& value, const std::string& path) {
+void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {
   if (!value.is_scalar() || !docker::holds_variable(value.text)) return;
   const std::optional<std::string> text = docker::default_of(value.text);
   if (!text) return;
+  for (const docker::FormCheck& check : docker::checks_of(form))
+    if (!check.fits({.kind = yaml::YamlValue::Kind::scalar, .text = *text, .is_text = true})) return;
   rewritten(value, path,
             fmt::format("{} counts as its default, {}; --env-file FILE or --interpolate sets another", value.text,
                         text->empty() ? "an empty text" : *text));

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/docker/value_forms.hpp"
 #include "planner/model/compose.hpp"
 #include "planner/model/input_files.hpp"
 #include "planner/text/finding.hpp"
@@ -51,8 +52,9 @@ struct Conversion {
   }
   void change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path, std::string explanation);
   /// Replaces variables by their defaults and reports it. For values that decide how the stack is written, and for keys
-  /// where deploy accepts no variable. Keeps a value with a variable that has no default.
-  void use_default(yaml::YamlValue& value, const std::string& path);
+  /// where deploy accepts no variable. Keeps a value with a variable that has no default, or one that is not
+  /// of the `form`: deploy takes such a file only if the variable is set.
+  void use_default(yaml::YamlValue& value, const std::string& path, docker::Form form = docker::Form::any);
   const std::string& file_of(const text::SourceRange& where) const {
     return source.files[static_cast<std::size_t>(where.file)];
   }

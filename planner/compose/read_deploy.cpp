@@ -62,12 +62,13 @@ std::optional<int> integer_of_text(const std::string& text) {
 void read_mode(Conversion& conversion, yaml::YamlValue& deploy, model::Service& service, const std::string& path) {
   if (const yaml::YamlField* field = deploy.find("mode")) {
     yaml::YamlValue mode = field->value;
-    conversion.use_default(mode, path + ".mode");
+    conversion.use_default(mode, path + ".mode", docker::Form::service_mode);
     if (mode.text.empty()) mode.text = "replicated";
     constexpr std::array<std::string_view, 4> modes{"replicated", "global", "replicated-job", "global-job"};
     if (docker::holds_variable(mode.text))
-      conversion.error(mode, path + ".mode", "the mode is known only at deploy time, and the plan depends on it",
-                       "give the variable a default, or set it now with --env-file FILE or --interpolate");
+      conversion.error(
+          mode, path + ".mode", "the mode is known only at deploy time, and the plan depends on it",
+          "give the variable a default that is a mode, or set it now with --env-file FILE or --interpolate");
     else if (std::ranges::find(modes, mode.text) == modes.end())
       conversion.error(mode, path + ".mode", fmt::format("\"{}\" is not one of {}", mode.text, fmt::join(modes, ", ")));
     if (mode.text.starts_with("global")) service.scale = model::Scale::global;

@@ -24,7 +24,7 @@ struct Rewriter {
   std::string path;
 
   std::optional<yaml::YamlValue> take_scalar(std::string_view key);
-  std::optional<yaml::YamlValue> take_settled(std::string_view key);
+  std::optional<yaml::YamlValue> take_settled(std::string_view key, docker::Form form = docker::Form::any);
   void put(yaml::YamlValue& map, std::string_view key, yaml::YamlValue value, std::string_view from,
            std::string_view place);
   yaml::YamlValue& resources(std::string_view part) {
@@ -54,10 +54,10 @@ std::optional<yaml::YamlValue> Rewriter::take_scalar(std::string_view key) {
 }
 
 /// The same for a value that must be known now: the default counts. Returns nullopt if that is empty.
-std::optional<yaml::YamlValue> Rewriter::take_settled(std::string_view key) {
+std::optional<yaml::YamlValue> Rewriter::take_settled(std::string_view key, docker::Form form) {
   std::optional<yaml::YamlValue> value = take_scalar(key);
   if (!value) return std::nullopt;
-  conversion.use_default(*value, fmt::format("{}.{}", path, key));
+  conversion.use_default(*value, fmt::format("{}.{}", path, key), form);
   if (value->text.empty()) return std::nullopt;
   return value;
 }
@@ -92,7 +92,7 @@ void Rewriter::move_to_resources(std::string_view from, std::string_view part, s
 
 /// no, always, unless-stopped, on-failure[:TIMES]
 void Rewriter::rewrite_restart() {
-  const std::optional<yaml::YamlValue> value = take_settled("restart");
+  const std::optional<yaml::YamlValue> value = take_settled("restart", docker::Form::restart);
   if (!value) return;
   const std::string here = path + ".restart";
   const std::string& text = value->text;

@@ -31,7 +31,7 @@ worked example.
   them swarmplan reads every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
 - If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is judged;
   rule `value-known-at-deploy` reports it. A `deploy.mode` that is a variable without a default is an error, as are compose files
-  without any service: there is nothing to plan.
+  without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
 - Compose reads `.env` in the directory of the compose files; deploy and swarmplan do not. Rule `dot-env-unread` names the variables
   that it would set; `--env-file .env` sets them.
 - Paths in compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the

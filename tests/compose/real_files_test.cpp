@@ -88,6 +88,15 @@ TEST_CASE("restart with a variable counts as its default") {
   CHECK(policy("${R}") == "(none)");
 }
 
+TEST_CASE("a default that deploy refuses counts as no default") {
+  const ComposeResult restart = run({service("    restart: ${R:-5}\n")});
+  CHECK(wrong(restart) == "");
+  CHECK(reported(restart, "services.a.restart").starts_with("left out: the value of ${R:-5} is not known now"));
+  CHECK(wrong(run({service("    restart: '5'\n")})).find("is not one of no, always") != std::string::npos);
+  CHECK(wrong(run({service("    deploy: {mode: '${M:-5}'}\n")})).find("known only at deploy time") !=
+        std::string::npos);
+}
+
 TEST_CASE("a variable counts as its default where deploy takes none, or where it decides how the stack is written") {
   const auto converted = [](const std::string& lines, const std::string& path) {
     const ComposeResult result = run({service("    " + lines + "\n")});
