@@ -76,18 +76,17 @@ struct Shelf {
   }
 };
 
-/// Every path outside of the bounds gets the same answer, one that no rule objects to: no size would mean no file.
-std::optional<std::uintmax_t> size_of(const std::string& path, const Bounds& bounds) {
-  constexpr std::uintmax_t kHarmlessSize = 1;
-  if (!is_inside(real_path(path), bounds)) return kHarmlessSize;
-  std::error_code failed;
-  if (!std::filesystem::is_regular_file(path, failed)) return std::nullopt;
-  const std::uintmax_t size = std::filesystem::file_size(path, failed);
-  return failed ? std::nullopt : std::optional(size);
-}
-
 std::string outside(const Bounds& bounds) {
   return fmt::format("it is outside of {}; --root DIR allows all files in DIR", bounds.name);
+}
+
+/// Every path outside of the bounds gets the same answer, whether there is a file or not.
+planner::model::FileFound size_of(const std::string& path, const Bounds& bounds) {
+  if (!is_inside(real_path(path), bounds)) return {.barred = outside(bounds)};
+  std::error_code failed;
+  if (!std::filesystem::is_regular_file(path, failed)) return {};
+  const std::uintmax_t size = std::filesystem::file_size(path, failed);
+  return {.bytes = failed ? std::nullopt : std::optional(size)};
 }
 
 planner::model::Variables environment() {

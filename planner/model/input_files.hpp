@@ -18,8 +18,15 @@ struct FileReading {
 /// Reads a file. `path` is relative to the working directory, as in messages.
 using FileLookup = std::function<FileReading(const std::string& path)>;
 
-/// The size of a regular file in bytes; nullopt for anything else. Does not open it.
-using FileSize = std::function<std::optional<std::uintmax_t>(const std::string& path)>;
+struct FileFound {
+  std::optional<std::uintmax_t> bytes = {};  // of a regular file; nullopt for anything else, or if it is barred
+  std::string barred = {};                   // why nobody looked: "it is outside of the repository; …"
+
+  bool is_absent() const { return !bytes && barred.empty(); }
+};
+
+/// Looks for a file, and does not open it.
+using FileSize = std::function<FileFound(const std::string& path)>;
 
 using Variables = std::map<std::string, std::string, std::less<>>;
 

@@ -18,10 +18,10 @@ constexpr std::size_t kMostNames = 3;
 
 /// Reads the file; the caller fills in the service and the position.
 StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
-  const std::optional<std::uintmax_t> size = inputs.size(path);
-  StackEnvFile file{.there = size.has_value()};
-  if (size > text::kLargestEnvFile) return file;
-  const model::FileReading reading = file.there && inputs.read ? inputs.read(path) : model::FileReading{};
+  const model::FileFound found = inputs.size(path);
+  StackEnvFile file{.absent = found.is_absent(), .barred = found.barred};
+  if (found.bytes > text::kLargestEnvFile) return file;
+  const model::FileReading reading = found.bytes && inputs.read ? inputs.read(path) : model::FileReading{};
   if (!reading.text || reading.text->size() > text::kLargestEnvFile) return file;
   const docker::EnvFile deployed = docker::read_raw_env_file(*reading.text);
   if (deployed.trouble) {
@@ -49,7 +49,7 @@ std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::Inpu
     const std::string place = text::path_from(folder, *path);
     if (!known.contains(place)) {
       known.emplace(place, read(place, inputs));
-      if (const std::optional<std::uintmax_t> size = inputs.size(place); size > text::kLargestEnvFile)
+      if (const std::optional<std::uintmax_t> size = inputs.size(place).bytes; size > text::kLargestEnvFile)
         findings.push_back({.rule = "too-large",
                             .message = fmt::format("{} has {} bytes, at most {} MiB of an env file are read",
                                                    text::shortened(*path), *size, text::kLargestEnvFile >> 20),

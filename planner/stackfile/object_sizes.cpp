@@ -12,8 +12,10 @@ void look_up_sizes(StackFile& stack, const model::FileSize& size_of) {
     for (StackObject& object : *objects) {
       const std::optional<std::string> path = object.file ? docker::without_escapes(object.file->text) : std::nullopt;
       if (object.external || !path || path->empty() || path->starts_with('~')) continue;
-      object.bytes = size_of(text::path_from(folder, *path));
-      object.absent = !object.bytes;
+      const model::FileFound found = size_of(text::path_from(folder, *path));
+      object.bytes = found.bytes;
+      object.absent = found.is_absent();
+      object.barred = found.barred;
     }
 }
 

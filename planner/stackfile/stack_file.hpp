@@ -82,6 +82,7 @@ struct StackObject {
   std::optional<WrittenText> file{};      // its path as written
   std::optional<std::uintmax_t> bytes{};  // of that file; nullopt if unknown
   bool absent = false;                    // there is no such plain file
+  std::string barred{};                   // why nobody looked for it
 };
 
 /// An env file of a service.
@@ -89,7 +90,8 @@ struct StackEnvFile {
   std::string service{};
   std::string path{};  // as written
   text::SourceRange where{};
-  bool there = false;
+  bool absent = false;                 // there is no such plain file
+  std::string barred{};                // why nobody looked for it
   int refused_line = 0;                // the first line that deploy refuses; 0: none
   std::string refused{};               // "is no NAME=value"
   std::vector<std::string> literal{};  // variables whose value deploy keeps literally, unlike Compose:

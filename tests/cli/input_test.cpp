@@ -188,7 +188,7 @@ TEST_CASE("files of the kernel, and env files with NUL bytes, are never read") {
   CHECK(contains(run({"stack", spec, "--env-file", copy}).err, "line 2 has a NUL byte"));
 }
 
-TEST_CASE("lint says nothing about a file outside of its bounds, not even whether it is there") {
+TEST_CASE("lint says that it did not read a file outside of its bounds, and not whether it is there") {
   const TemporaryFolder folder;
   folder.write("repository/.git/HEAD", "");
   folder.write("empty", "");
@@ -204,10 +204,13 @@ TEST_CASE("lint says nothing about a file outside of its bounds, not even whethe
     CAPTURE(file);
     CHECK(!contains(findings(file), "content-refused"));
     CHECK(!contains(findings(file), "file-not-there"));
+    CHECK(contains(findings(file), "secrets.s: " + std::string(file) + " was not read"));
+    CHECK(contains(findings(file), "services.api.env_file: " + std::string(file) + " was not read"));
   }
   folder.write("repository/empty", "");
   CHECK(contains(findings("empty"), "content-refused"));
   CHECK(contains(findings("absent"), "file-not-there"));
+  CHECK(!contains(findings("absent") + findings("empty"), "file-not-read"));
 }
 
 TEST_CASE("the name of a file begins no line of a message") {

@@ -151,7 +151,8 @@ TEST_CASE("limits: env files") {
   const std::string stack = "services:\n  a: {image: a, env_file: e}\n  b: {image: a, env_file: e}\n";
   const std::string large(text::kLargestEnvFile + 1, '\n');
   check_refused(run({.compose = stack, .files = {{"e", large}}}).findings, "e has 1048577 bytes, at most 1 MiB");
-  const model::InputFiles inputs{.read = {}, .variables = {}, .size = [&](const std::string&) { return large.size(); }};
+  const model::InputFiles inputs{
+      .read = {}, .variables = {}, .size = [&](const std::string&) { return model::FileFound{large.size()}; }};
   Findings findings = pipeline::lint({{"x.yml", stack}}, std::vector<std::string>{"x.yml"}, inputs).findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.rule != "too-large"; });
   check_refused(findings, "e has 1048577 bytes, at most 1 MiB");

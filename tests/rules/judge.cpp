@@ -33,9 +33,10 @@ model::InputFiles input_files_of(std::span<const text::SourceFile> files) {
     if (found == files.end()) return {std::nullopt, "there is no such file"};
     return {std::string(found->text), {}};
   };
-  inputs.size = [files](const std::string& path) -> std::optional<std::uintmax_t> {
+  inputs.size = [files](const std::string& path) -> model::FileFound {
+    if (path.starts_with("../")) return {.barred = "it is outside of the repository"};
     const auto found = std::ranges::find(files, path, &text::SourceFile::name);
-    return found == files.end() ? std::nullopt : std::optional<std::uintmax_t>(found->text.size());
+    return {.bytes = found == files.end() ? std::nullopt : std::optional<std::uintmax_t>(found->text.size())};
   };
   return inputs;
 }

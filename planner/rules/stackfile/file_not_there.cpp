@@ -35,7 +35,7 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackEnvFile& file : stack.env_files)
-    if (!file.there)
+    if (file.absent)
       findings.push_back(
           {.severity = text::Severity::info,
            .message = fmt::format("services.{}.env_file: there is no plain file {}: docker stack deploy stops "
