@@ -94,9 +94,8 @@ Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key) {
     case yaml::ScalarType::real:
       return is_whole_number(value) && !key.value.has(kNoReal) ? kInteger | kNumber : kNumber;
     case yaml::ScalarType::boolean: return kBoolean;
-    case yaml::ScalarType::timestamp:  // the reader makes a time of it, which becomes a text again only where numbers
-                                       // do
-      if ((key.value.shapes & (kText | kNumber)) != (kText | kNumber)) return 0;
+    case yaml::ScalarType::timestamp:  // the reader makes a time of it, which most keys for texts refuse
+      if ((key.value.shapes & (kText | kNumber)) != (kText | kNumber) && !key.value.has(kTimeAsText)) return 0;
       break;
     default: break;
   }

@@ -37,7 +37,8 @@ constexpr Traits kCast = 1,  // the client converts a text with a variable to a 
     kEmptyName = 8,          // the name (`*`) may be empty
     kSourced = 16,           // engines refuse the mapping without `source`
     kOneKey = 32,            // engines refuse the mapping if it has several keys
-    kNoReal = 64;            // the client refuses 2.0 and 1e3, or crashes: transformUlimits in loader/loader.go
+    kNoReal = 64,            // the client refuses 2.0 and 1e3, or crashes: transformUlimits in loader/loader.go
+    kTimeAsText = 128;       // the client makes a text of 2024-01-01, though it takes no number: seen with client 28
 
 struct Value {
   Shapes shapes = kAny;

@@ -37,7 +37,7 @@ constexpr ComposeKey kConnectionKeys[] = {
     {"services.*.external_links.[]", 0, kText},
     {"services.*.extra_hosts", 0, {kList | kMap, kOnce}},
     {"services.*.extra_hosts.*", 0, kText | kNumber | kNull},
-    {"services.*.extra_hosts.[]", 0, kText},
+    {"services.*.extra_hosts.[]", 0, {kText, kTimeAsText}},
     {"services.*.hostname", 0, {kText, 0, Form::task_template}},
     {"services.*.links",
      0,

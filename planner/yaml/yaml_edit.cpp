@@ -14,10 +14,10 @@ YamlValue made(YamlValue::Kind kind, std::string&& text, bool is_text, const Yam
 
 /// Moves the value once: entries are large, and a stack has forty for each service.
 YamlField& append(YamlValue& map, std::string_view key, YamlValue&& value) {
-  const text::SourceRange where = value.where;
+  std::string name(key);  // it may be a view of an entry that is about to move
   YamlField& entry = map.entries.emplace_back();
-  entry.key = key;
-  entry.where = where;
+  entry.key = std::move(name);
+  entry.where = value.where;
   entry.value = std::move(value);
   return entry;
 }

@@ -76,6 +76,7 @@ TEST_CASE("values: types as in Docker's parser, syntax, lists without duplicates
                             "deploy: {replicas: 0x10}",
                             "deploy: {replicas: '${R}'}",
                             "environment: {A: 2024-01-01}",
+                            "extra_hosts: [2024-01-01]",
                             "stop_grace_period: 1.5h",
                             "ports: ['1.2.3.4::80', 22:22, 81]",
                             "command: [a, a]",
