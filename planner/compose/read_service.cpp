@@ -123,7 +123,9 @@ void take_networks(yaml::YamlValue& tree, model::Service& service) {
   yaml::YamlValue* networks = yaml::value_in(tree, "networks");
   if (networks == nullptr) return;
   for (const yaml::YamlField& entry : networks->entries) service.networks.push_back(entry.key);
-  std::erase_if(networks->entries, [](const yaml::YamlField& entry) { return entry.value.entries.empty(); });
+  std::erase_if(networks->entries, [](const yaml::YamlField& entry) {
+    return std::ranges::all_of(entry.value.entries, yaml::is_empty, &yaml::YamlField::value);
+  });
   if (networks->entries.empty()) yaml::take(tree, "networks");
 }
 

@@ -88,6 +88,14 @@ TEST_CASE("restart with a variable counts as its default") {
   CHECK(policy("${R}") == "(none)");
 }
 
+TEST_CASE("an empty list of aliases is no setting of a network") {
+  const auto stack = [](const std::string& network) {
+    return run({service("    networks: {n: " + network + "}\n") + "networks: {n: {}}\n"}).stack;
+  };
+  CHECK(stack("{aliases: []}") == stack("{}"));
+  CHECK(stack("{aliases: [b]}") != stack("{}"));
+}
+
 TEST_CASE("a default that deploy refuses counts as no default") {
   const ComposeResult restart = run({service("    restart: ${R:-5}\n")});
   CHECK(wrong(restart) == "");
