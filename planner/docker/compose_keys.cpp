@@ -103,6 +103,18 @@ Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key) {
   return becomes_any ? kText | kInteger | kNumber | kBoolean : kText;
 }
 
+Shapes cast_of(const ComposeKey& key) {
+  if ((key.value.shapes & kBoolean) != 0) return kBoolean;
+  return key.value.form == Form::ratio ? kNumber : kInteger;  // also where the schema says number
+}
+
+bool can_be_cast(std::string_view text, Shapes cast) {
+  if (cast == kBoolean) return docker_boolean(text).has_value();
+  if (cast == kNumber) return docker_number(text).has_value();
+  if (text.starts_with('+') || text.starts_with('-')) text.remove_prefix(1);
+  return !text.empty() && std::ranges::all_of(text, text::is_digit);
+}
+
 std::string words_of_shapes(Shapes shapes) {
   std::vector<std::string_view> words;
   if ((shapes & kText) != 0) words.push_back("a text");

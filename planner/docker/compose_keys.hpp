@@ -70,6 +70,12 @@ struct ComposeKey {
 /// client can convert it. Returns 0 for a timestamp, which the client's YAML parser changes.
 Shapes shapes_of(const yaml::YamlValue& value, const ComposeKey& key);
 
+/// For a key with kCast: kBoolean, kNumber or kInteger, whichever the client makes of the value of a variable.
+Shapes cast_of(const ComposeKey& key);
+
+/// True if the client can make that of the text. It reads decimal numbers only.
+bool can_be_cast(std::string_view text, Shapes cast);
+
 /// Names the types for messages: "a whole number or a text".
 std::string words_of_shapes(Shapes shapes);
 

@@ -25,6 +25,24 @@ Rules errors(const std::string& lines, const std::string& version = "3.13") {
   return rules;
 }
 
+TEST_CASE("the default of a number or boolean is judged as the client converts it") {
+  const auto messages = [](const std::string& lines) {
+    std::string all;
+    const std::string text = "services: { s: { image: box:1, " + lines + " } }\n";
+    for (const text::Finding& finding : only(judge_file({"s.yml", text}), "default-unusable")) all += finding.message;
+    return all;
+  };
+  CHECK(messages("ports: [{target: '${N:-1.5}'}]") ==
+        "unless its variable is set, services.s.ports.0.target has to be a whole number, not \"1.5\": docker stack "
+        "deploy refuses the file");
+  for (const char* lines : {"tty: '${T:-5}'", "healthcheck: {retries: '${N:-1.5}'}", "deploy: {replicas: '${N:-0x10}'}",
+                            "deploy: {replicas: '${N:--1}'}"})
+    CHECK_MESSAGE(messages(lines).ends_with("refuses the file"), lines);
+  for (const char* lines : {"tty: '${T:-yes}'", "deploy: {replicas: '${N:-+3}'}", "deploy: {replicas: '${N}'}",
+                            "deploy: {update_config: {max_failure_ratio: '${R:-.5}'}}", "user: '${U:-5}'"})
+    CHECK_MESSAGE(messages(lines) == "", lines);
+}
+
 TEST_CASE("keys: unknown, refused, too new; each is reported once, without the keys below it") {
   CHECK(errors("enviroment: {a: {b: c}}") == Rules{"stack-key-unknown"});
   CHECK(errors("deploy: {x-any: {a: b}}") == Rules{"stack-key-unknown"});

@@ -123,13 +123,20 @@ def mutated(base, rng):
     return dump(tree) + "\n"
 
 
+def is_refusal(finding):
+    """No variable is set here, so the client meets every default."""
+    if finding["rule"] == "default-unusable":
+        return finding["message"].endswith("refuses the file")
+    return finding["severity"] == "error" and finding["rule"] in CLIENT_RULES
+
+
 def judge(binary, folder, number, text):
     name = os.path.join(folder, f"{number}.yml")
     with open(name, "w", encoding="utf-8") as file:
         file.write(text)
     theirs = subprocess.run(["docker", "stack", "config", "-c", name], capture_output=True, text=True, check=False)
     ours = subprocess.run([binary, "lint", "--format", "json", name], capture_output=True, text=True, check=False)
-    errors = [f for f in json.loads(ours.stdout)["findings"] if f["severity"] == "error" and f["rule"] in CLIENT_RULES]
+    errors = [f for f in json.loads(ours.stdout)["findings"] if is_refusal(f)]
     if theirs.returncode != 0 and (theirs.stderr.startswith(("panic", "runtime", "fatal"))
                                    or "no such file or directory" in theirs.stderr):  # lint looks at no other file
         return None
@@ -156,6 +163,7 @@ def main():
               "########## NOT compared with what the client refuses\n", file=sys.stderr)
         return 77
     rng, base = random.Random(seed), yaml.safe_load(BASE)
+    WORDS.extend(['"${UNSET_HERE:-5}"', '"${UNSET_HERE-a}"', '"${UNSET_HERE:-5s}"', '"${UNSET_HERE:-yes}"'])
     texts = [BASE] + [mutated(base, rng) for _ in range(rounds)]
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(4) as pool:
         results = list(pool.map(lambda pair: judge(binary, folder, *pair), enumerate(texts)))
