@@ -115,7 +115,12 @@ constexpr ComposeKey kProcessKeys[] = {
      "deploy.resources.limits.memory"},
     {"services.*.models", kNever, kAny, Treatment::refused, Outcome::refused},
     {"services.*.oom_kill_disable", kNever, kAny, Treatment::refused, Outcome::left_out},
-    {"services.*.oom_score_adj", 13, {kInteger, kCast}},
+    {"services.*.oom_score_adj",
+     13,
+     {kInteger, kCast},
+     Treatment::ignored,
+     Outcome::left_out,  // seen with client 28.5.2
+     "nothing: run docker service update --oom-score-adj after each deploy"},
     {"services.*.pid", 0, kText | kNull, Treatment::warned, Outcome::left_out},
     {"services.*.pids_limit", kNever, kAny, Treatment::refused, Outcome::rewritten, "deploy.resources.limits.pids"},
     {"services.*.platform", kNever, kAny, Treatment::refused, Outcome::rewritten,
