@@ -47,7 +47,7 @@ bool judge(Conversion& conversion, yaml::YamlField& entry, const docker::Compose
     conversion.error(at, path, explanation_of(key), "remove it, or write it in the form that Swarm has");
     return false;  // the stack is not printed, and later steps see that the key was present
   }
-  if (key.treatment != docker::Treatment::taken) {
+  if (key.treatment != docker::Treatment::taken && key.outcome != docker::Outcome::kept) {
     if (!asks_nothing(entry.value)) conversion.left_out(at, path, explanation_of(key));
     return true;
   }

@@ -118,8 +118,8 @@ constexpr ComposeKey kProcessKeys[] = {
     {"services.*.oom_score_adj",
      13,
      {kInteger, kCast},
-     Treatment::ignored,
-     Outcome::left_out,  // seen with client 28.5.2
+     Treatment::ignored,  // seen with client 28.5.2
+     Outcome::kept,       // a later client may send it
      "nothing: run docker service update --oom-score-adj after each deploy"},
     {"services.*.pid", 0, kText | kNull, Treatment::warned, Outcome::left_out},
     {"services.*.pids_limit", kNever, kAny, Treatment::refused, Outcome::rewritten, "deploy.resources.limits.pids"},

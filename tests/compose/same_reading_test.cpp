@@ -30,8 +30,7 @@ TEST_CASE("syntax that lint and Docker accept is converted, and the resulting st
       {"healthcheck: {test: ls, interval: 2000\xC2\xB5s}", "services.web.healthcheck.interval", "2000\xC2\xB5s"},
       {"deploy: {replicas: 2.0}", "services.web.deploy.replicas", "2"},
       {"ports: [{target: 80.0}]", "services.web.ports.0.target", "80"},
-      {"ulimits: {nproc: \"${X:-5}\"}", "services.web.ulimits.nproc", "${X:-5}"},
-      {"oom_score_adj: \"${X:-5}\"", "services.web.oom_score_adj", "(none)"},
+      {"oom_score_adj: \"${X:-5}\"", "services.web.oom_score_adj", "${X:-5}"},
   };
   for (const Form& form : forms) {
     CAPTURE(form.lines);
@@ -55,7 +54,7 @@ TEST_CASE("a config named by a variable is not defined by an entry of that name"
 TEST_CASE("syntax that Docker refuses is refused by lint and by the conversion") {
   for (const std::string& lines : std::vector<std::string>{
            "stop_grace_period: \"5\"", "stop_grace_period: 1d", "deploy: {replicas: 2.5}", "ports: [{target: 80.5}]",
-           "ulimits: {nproc: some}", "deploy: {resources: {limits: {memory: 12q}}}"}) {
+           "oom_score_adj: some", "deploy: {resources: {limits: {memory: 12q}}}"}) {
     CAPTURE(lines);
     const std::string compose = "version: \"3.13\"\nservices: { web: { image: box:1, " + lines + " } }\n";
     CHECK(errors_of(compose) == 1);

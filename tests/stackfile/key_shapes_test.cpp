@@ -43,6 +43,11 @@ TEST_CASE("the default of a number or boolean is judged as the client converts i
     CHECK_MESSAGE(messages(lines) == "", lines);
 }
 
+TEST_CASE("oom_score_adj is reported as ignored") {
+  const std::string text = "services: { s: { image: box:1, oom_score_adj: 5 } }\n";
+  CHECK(only(judge_file({"s.yml", text}), "stack-key-ignored").size() == 1);
+}
+
 TEST_CASE("keys: unknown, refused, too new; each is reported once, without the keys below it") {
   CHECK(errors("enviroment: {a: {b: c}}") == Rules{"stack-key-unknown"});
   CHECK(errors("deploy: {x-any: {a: b}}") == Rules{"stack-key-unknown"});
