@@ -9,7 +9,6 @@ set(CMAKE_EXPORT_COMPILE_COMMANDS ON)
 
 option(SWARMPLAN_WERROR "Treat warnings as errors" OFF)
 option(SWARMPLAN_STATIC "Link one file that runs anywhere (static-pie)" OFF)
-option(SWARMPLAN_TIDY "Run clang-tidy on every file" OFF)
 
 find_package(CLI11 2.1 CONFIG REQUIRED)
 find_package(nlohmann_json 3.11 CONFIG REQUIRED)
@@ -32,9 +31,6 @@ if(CCACHE)
   add_compile_options($<$<CXX_COMPILER_ID:GNU>:-fpch-preprocess>)
 endif()
 add_compile_options($<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=600000>)  # kB that GCC uses before it collects garbage
-if(SWARMPLAN_TIDY)
-  set(CMAKE_CXX_CLANG_TIDY clang-tidy --warnings-as-errors=*)
-endif()
 
 # LLVM's linker, where there is one, takes a tenth of the time on debug information.
 include(CheckLinkerFlag)

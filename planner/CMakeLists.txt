@@ -48,7 +48,7 @@ endfunction()
 set(FMT_CODE planner/text/fmt_code.cpp)
 set(TOML_CODE planner/toml_text/toml_code.cpp)
 set_source_files_properties(${FMT_CODE} ${TOML_CODE} PROPERTIES
-  COMPILE_OPTIONS -w SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON CXX_CLANG_TIDY "")
+  COMPILE_OPTIONS -w SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
 # The schemas of what the program prints are written by hand; it prints them too.
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS

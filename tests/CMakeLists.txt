@@ -1,4 +1,7 @@
 include(doctest)
+# Debian's own interpreter: it is the one that sees Debian's python3-jsonschema and python3-yaml.
+set(PYTHON /usr/bin/python3 -B)
+
 # All but programs of their own.
 file(GLOB_RECURSE UNIT_FILES CONFIGURE_DEPENDS tests/*.cpp)
 list(FILTER UNIT_FILES EXCLUDE REGEX "/(print_[a-z_]+|fuzz_[a-z_]+|bench_[a-z_]+|mutants|report_samples|foretell|steered_switch|wrong_prediction|output_failures)[.]cpp$")
@@ -14,16 +17,15 @@ set_source_files_properties(tests/chance/exact_states.cpp tests/placement/brute_
 target_compile_definitions(unit_tests PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
 precompile(unit_tests ${PRECOMPILED} <filesystem> <fstream> <random> <sstream>
   <doctest/doctest.h>)
-# In parts of about the same length, so that they may run side by side; the last takes what no other names.
-set(UNIT_ROOMS chance cli edges emit failure fuzz golden links quorum stackfile)
-foreach(room ${UNIT_ROOMS})
-  add_test(NAME unit_${room} COMMAND unit_tests -sf=*tests/${room}*)
-  list(APPEND UNIT_OTHERS *tests/${room}*)
+# One test for each folder, and one for each file beside them. What needs a server or docker's client: unit_with_servers.
+file(GLOB_RECURSE UNIT_PARTS RELATIVE ${CMAKE_SOURCE_DIR}/tests tests/*_test.cpp)
+list(TRANSFORM UNIT_PARTS REPLACE "/.*" "/")
+list(REMOVE_DUPLICATES UNIT_PARTS)
+foreach(part ${UNIT_PARTS})
+  string(REGEX REPLACE "/$|_test.cpp$" "" name ${part})
+  add_test(NAME unit_${name} COMMAND unit_tests -sf=*tests/${part}* "-tce=HAProxy reads*")
+  set_tests_properties(unit_${name} PROPERTIES FAIL_REGULAR_EXPRESSION "test cases: +0 ")
 endforeach()
-list(JOIN UNIT_OTHERS "," UNIT_OTHERS)
-add_test(NAME unit_others COMMAND unit_tests -sfe=${UNIT_OTHERS})
-list(TRANSFORM UNIT_ROOMS PREPEND unit_)
-set_tests_properties(${UNIT_ROOMS} unit_others PROPERTIES COST 1000 FAIL_REGULAR_EXPRESSION "test cases: +0 ")
 
 # A program that prints what the planner computes, for an oracle or a benchmark. Arguments as of add_executable.
 function(add_planner_program name)
@@ -38,28 +40,28 @@ target_link_libraries(output_failures PRIVATE cli own_warnings doctest::doctest 
 target_compile_options(output_failures PRIVATE -U_FORTIFY_SOURCE)
 add_test(NAME output_failures COMMAND output_failures)
 
-# add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [AGAIN] [COST number])
+# add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [SLOW] [COST number])
 # A test that asks something which is not ours, and may be absent: then it is skipped, loudly, and in CI it fails
-# (tests/oracle). ENGINE: it starts Docker engines; NEWER: the newer one, in NEWER_ENGINE; CLIENT: it asks docker's client.
-# COST: the higher, the earlier it starts.
-# AGAIN: it repeats on one engine what another test shows on the other; only `./dev test engines` runs it.
-# The newer engine is one for all presets, for it may have to be downloaded.
+# (tests/oracle). ENGINE: it starts Docker engines or other servers; NEWER: the newer engine, in NEWER_ENGINE; CLIENT: it asks
+# docker's client. COST: the higher, the earlier it starts.
+# Labels choose the tier: none for `./dev test`; engine (ENGINE, NEWER, CLIENT) for `./dev test engines`; slow (SLOW) for
+# `./dev test full` alone. The newer engine is one for all presets, for it may have to be downloaded.
 set(NEWER_ENGINE ${CMAKE_SOURCE_DIR}/build/newer_engine)
 function(add_oracle_test)
-  cmake_parse_arguments(PARSE_ARGV 0 ORACLE "ENGINE;NEWER;CLIENT;AGAIN" "NAME;COST" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 0 ORACLE "ENGINE;NEWER;CLIENT;SLOW" "NAME;COST" "COMMAND")
   set(words ${CMAKE_SOURCE_DIR}/tests/oracle)
   if(ORACLE_CLIENT)
     list(APPEND words --client ${NEWER_ENGINE})
   endif()
   add_test(NAME ${ORACLE_NAME} COMMAND ${words} ${ORACLE_COMMAND})
   set_tests_properties(${ORACLE_NAME} PROPERTIES SKIP_RETURN_CODE 77)
-  if(ORACLE_ENGINE OR ORACLE_NEWER)
-    set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS engine TIMEOUT 3600)
+  if(ORACLE_ENGINE OR ORACLE_NEWER OR ORACLE_CLIENT)
+    set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS engine TIMEOUT 7200)
   endif()
-  if(ORACLE_AGAIN)
-    set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS "engine;again")
+  if(ORACLE_SLOW)
+    set_property(TEST ${ORACLE_NAME} APPEND PROPERTY LABELS slow)
   endif()
-  if(ORACLE_NEWER)
+  if(ORACLE_NEWER OR ORACLE_CLIENT)
     set_tests_properties(${ORACLE_NAME} PROPERTIES FIXTURES_REQUIRED newer_engine)
   endif()
   if(ORACLE_COST)
@@ -70,23 +72,28 @@ endfunction()
 add_oracle_test(NAME newer_engine ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/swarm/newer_engine ${NEWER_ENGINE})
 set_tests_properties(newer_engine PROPERTIES FIXTURES_SETUP newer_engine)
 set(SWARM ${CMAKE_SOURCE_DIR}/tests/swarm)
+# What CI runs on Debian's own engine: bootstrap.sh, a deploy, the loss of one zone.
+add_oracle_test(NAME one_drill ENGINE COMMAND ${SWARM}/one_drill $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME unit_with_servers CLIENT
+  COMMAND $<TARGET_FILE:unit_tests> -sf=*/haproxy_text_test.cpp,*/stack_yaml_test.cpp,*/leftovers_test.cpp)
 add_oracle_test(NAME bootstrap_on_engines ENGINE
   COMMAND ${SWARM}/bootstrap_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/bootstrap.toml)
 add_oracle_test(NAME wireguard_in_namespaces ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/network/wireguard_in_namespaces
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/network/tunnels.toml)
 set(STACK_ON_ENGINE ${SWARM}/stack_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-add_oracle_test(NAME stack_on_engine ENGINE AGAIN COMMAND ${STACK_ON_ENGINE})
+add_oracle_test(NAME stack_on_engine ENGINE SLOW COMMAND ${STACK_ON_ENGINE})
 add_oracle_test(NAME stack_on_newer_engine NEWER COMMAND ${STACK_ON_ENGINE} ${NEWER_ENGINE})
 set(APPWRITE_ON_ENGINE ${SWARM}/appwrite_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples/appwrite)
-add_oracle_test(NAME appwrite_on_engine ENGINE AGAIN COMMAND ${APPWRITE_ON_ENGINE})
+add_oracle_test(NAME appwrite_on_engine ENGINE SLOW COMMAND ${APPWRITE_ON_ENGINE})
 add_oracle_test(NAME appwrite_on_newer_engine NEWER COMMAND ${APPWRITE_ON_ENGINE} ${NEWER_ENGINE})
 set(CONVERSION_ON_ENGINE ${SWARM}/conversion_on_engine $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME conversion_on_engine ENGINE COMMAND ${CONVERSION_ON_ENGINE})
 add_oracle_test(NAME conversion_on_newer_engine NEWER COMMAND ${CONVERSION_ON_ENGINE} ${NEWER_ENGINE})
-foreach(test deploy restart_attempts)
-  add_oracle_test(NAME ${test}_on_engine ENGINE AGAIN COMMAND ${SWARM}/${test}_on_engine)
-  add_oracle_test(NAME ${test}_on_newer_engine NEWER COMMAND ${SWARM}/${test}_on_engine ${NEWER_ENGINE})
-endforeach()
+add_oracle_test(NAME restart_attempts_on_engine ENGINE SLOW COMMAND ${SWARM}/restart_attempts_on_engine)
+add_oracle_test(NAME restart_attempts_on_newer_engine NEWER COMMAND ${SWARM}/restart_attempts_on_engine ${NEWER_ENGINE})
+add_oracle_test(NAME deploy_on_engine ENGINE SLOW COMMAND ${SWARM}/deploy_on_engine)
+add_oracle_test(NAME deploy_on_newer_engine NEWER SLOW COMMAND ${SWARM}/deploy_on_engine ${NEWER_ENGINE})
+add_oracle_test(NAME deploy_differs_on_newer_engine NEWER COMMAND ${SWARM}/deploy_on_engine ${NEWER_ENGINE} differing)
 add_oracle_test(NAME deploy_differs_on_engine ENGINE COMMAND ${SWARM}/deploy_on_engine system differing)
 add_oracle_test(NAME simulate_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/simulate_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/simulate.toml)
@@ -117,7 +124,21 @@ target_link_libraries(wrong_prediction PRIVATE cli own_warnings)
 add_oracle_test(NAME rehearse_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/rehearse_on_engines $<TARGET_FILE:swarmplan> $<TARGET_FILE:wrong_prediction>)
 
-add_oracle_test(NAME rehearse_autolocked ENGINE AGAIN COMMAND $<TARGET_FILE:swarmplan> rehearse ${SWARM}/rehearse_locked.toml)
+add_oracle_test(NAME rehearse_autolocked ENGINE SLOW COMMAND $<TARGET_FILE:swarmplan> rehearse ${SWARM}/rehearse_locked.toml)
+
+# The runbook's steps after a permanent loss, on locked managers and with expired certificates; random layouts. Two of these
+# scripts continue from stored results, so a test begins without them.
+set(ANEW ${CMAKE_SOURCE_DIR}/tests/without_results)
+add_oracle_test(NAME recovery_on_engines ENGINE SLOW COST 3000
+  COMMAND env RUNS=1 ${ANEW} recovery ${SWARM}/recovery_on_engines recovery/results /)
+add_oracle_test(NAME recovery_on_newer_engines NEWER SLOW COST 3000
+  COMMAND env RUNS=1 ${ANEW} newer_recovery ${SWARM}/recovery_on_engines newer_recovery/results ${NEWER_ENGINE})
+foreach(trouble autolock promoted expired)
+  add_oracle_test(NAME ${trouble}_on_newer_engines NEWER SLOW
+    COMMAND ${SWARM}/locked_on_engines ${CMAKE_SOURCE_DIR}/tests/golden/three-zones/NEXT.md ${trouble} ${NEWER_ENGINE})
+endforeach()
+add_oracle_test(NAME rehearse_random ENGINE SLOW COST 3000
+  COMMAND ${ANEW} rehearsed ${PYTHON} ${SWARM}/rehearse_random.py $<TARGET_FILE:swarmplan> rehearsed 4 1)
 
 # For tests/distance/measure.py.
 add_executable(steered_switch EXCLUDE_FROM_ALL tests/distance/steered_switch.cpp cli/rehearse/packet_switch.cpp)
@@ -131,8 +152,6 @@ add_oracle_test(NAME rehearse_network ENGINE COST 2000 COMMAND ${CMAKE_SOURCE_DI
 
 # The chance of a loss against SCRAM, a tool for fault trees.
 add_planner_program(print_loss tests/chance/print_loss.cpp)
-# Debian's own interpreter: it is the one that sees Debian's python3-jsonschema and python3-yaml.
-set(PYTHON /usr/bin/python3 -B)
 add_oracle_test(NAME scram
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/chance/scram_test.py $<TARGET_FILE:print_loss>)
 
@@ -152,7 +171,7 @@ add_oracle_test(NAME yaml_readers
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/yaml_readers_test.py $<TARGET_FILE:print_yaml>)
 
 # The table of compose keys before docker's own client.
-add_planner_program(print_compose_keys tests/swarm/print_compose_keys.cpp)
+add_planner_program(print_compose_keys EXCLUDE_FROM_ALL tests/swarm/print_compose_keys.cpp)
 add_oracle_test(NAME compose_keys_on_client CLIENT
   COMMAND ${PYTHON} ${SWARM}/compose_keys_on_client.py $<TARGET_FILE:print_compose_keys>)
 
@@ -162,9 +181,9 @@ add_planner_program(foretell EXCLUDE_FROM_ALL tests/placement/foretell.cpp)
 # tests/swarm/scheduler_on_engines build/release/foretell system 100 7
 set(SCHEDULER_ON_ENGINES ${SWARM}/scheduler_on_engines $<TARGET_FILE:foretell>)
 add_oracle_test(NAME scheduler_on_engines_random ENGINE COST 1000 COMMAND ${SCHEDULER_ON_ENGINES} system 5 1)
-add_oracle_test(NAME scheduler_on_newer_engines_random NEWER AGAIN COST 1000
+add_oracle_test(NAME scheduler_on_newer_engines_random NEWER SLOW COST 1000
   COMMAND ${SCHEDULER_ON_ENGINES} ${NEWER_ENGINE} 8 2)
-add_oracle_test(NAME scheduler_on_engines ENGINE AGAIN COMMAND ${SCHEDULER_ON_ENGINES})
+add_oracle_test(NAME scheduler_on_engines ENGINE SLOW COMMAND ${SCHEDULER_ON_ENGINES})
 add_oracle_test(NAME scheduler_on_newer_engines NEWER COMMAND ${SCHEDULER_ON_ENGINES} ${NEWER_ENGINE})
 
 # What lint calls refused before docker's own client.
@@ -173,7 +192,7 @@ add_oracle_test(NAME lint_against_client CLIENT
 add_oracle_test(NAME lint_fixes_against_client CLIENT
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/stackfile/fixes_against_client.py $<TARGET_FILE:swarmplan> 100)
 # The formats of code hosts; the schema is downloaded once for all presets.
-add_oracle_test(NAME lint_published_schemas
+add_oracle_test(NAME lint_published_schemas SLOW
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/lint_published_schemas_test.py $<TARGET_FILE:swarmplan>
   ${CMAKE_SOURCE_DIR}/examples ${CMAKE_SOURCE_DIR}/build/published_schemas)
 
@@ -222,22 +241,26 @@ add_oracle_test(NAME completion_in_shells
 
 # The packages of a release, made of the program as it is shipped, and CI that uses them.
 if(SWARMPLAN_STATIC)
-  add_oracle_test(NAME packages COMMAND ${CMAKE_SOURCE_DIR}/tests/release/packages ${CMAKE_BINARY_DIR})
-  set_tests_properties(packages PROPERTIES LABELS golden)
+  add_oracle_test(NAME packages SLOW COMMAND ${CMAKE_SOURCE_DIR}/tests/release/packages ${CMAKE_BINARY_DIR})
   add_test(NAME memory_limits COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/cli/memory_limits.py $<TARGET_FILE:swarmplan>)
-  set_tests_properties(memory_limits PROPERTIES LABELS golden)
+  set_tests_properties(memory_limits PROPERTIES LABELS slow)
   add_oracle_test(NAME images_on_engine ENGINE
     COMMAND ${CMAKE_SOURCE_DIR}/tests/release/images_on_engine $<TARGET_FILE:swarmplan>)
 endif()
 
 # The program as it is shipped: goldens, and a smoke run of the benchmarks.
 add_test(NAME golden COMMAND ${CMAKE_SOURCE_DIR}/tests/golden/compare $<TARGET_FILE:swarmplan>)
-set_tests_properties(golden PROPERTIES LABELS golden)
 foreach(part capacity cuts dns edges loss partitions placement)
   add_planner_program(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)
 endforeach()
 add_test(NAME bench COMMAND ${CMAKE_SOURCE_DIR}/tests/bench/run $<TARGET_FILE:swarmplan> --smoke)
-set_tests_properties(bench PROPERTIES LABELS bench)
+set_tests_properties(bench PROPERTIES LABELS slow)
 add_oracle_test(NAME simulate_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/simulate_schema_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas/simulate.schema.json ${CMAKE_SOURCE_DIR}/tests/golden/simulate)
 add_oracle_test(NAME spec_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/layout/schema_test.py $<TARGET_FILE:swarmplan>)
+add_test(NAME new_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/linters/new_files_test.py)
+
+# What the slower tiers need beside the target `all`.
+add_custom_target(engine_programs DEPENDS wrong_prediction foretell print_compose_keys steered_switch)
+add_custom_target(benchmarks
+  DEPENDS swarmplan bench_capacity bench_cuts bench_dns bench_edges bench_loss bench_partitions bench_placement)

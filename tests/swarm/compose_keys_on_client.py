@@ -2,13 +2,11 @@
 """The table of keys against `docker stack config`: what the client takes and refuses, of each type, key by key.
 
 usage: compose_keys_on_client.py PRINT_COMPOSE_KEYS. Ends with 77, said loudly, where no client has `stack config`.
-Where this client has confirmed exactly this table (../confirmed) every tenth key is tried.
 The newest version of the format alone is asked for the types; each version for the keys that it brought.
 """
 import concurrent.futures
 import copy
 import json
-import pathlib
 import subprocess
 import sys
 
@@ -72,12 +70,6 @@ def judge(path, since, shapes, treatment):
     return wrong
 
 
-def confirmed(table, *options):
-    version = subprocess.run(["docker", "--version"], text=True, capture_output=True, check=True).stdout.split()[2].rstrip(",")
-    ledger = pathlib.Path(__file__).resolve().parent.parent / "confirmed"
-    return subprocess.run([ledger, *options, "compose_keys", version], input=table, text=True, check=False).returncode == 0
-
-
 def main():
     try:
         usable = run({"version": "3.13", "services": {"a": {"image": "a"}}})[0]
@@ -88,16 +80,12 @@ def main():
               "########## NOT compared with what the client takes\n", file=sys.stderr)
         return 77
     table = subprocess.run([sys.argv[1]], text=True, capture_output=True, check=True).stdout
-    before = confirmed(table)
     lines = table.splitlines()
     rows = [(p, int(s), int(t), TREATMENTS[int(r)]) for p, s, t, r, _ in (line.split("\t") for line in lines)]
-    tried = rows[::10] if before else rows
     with concurrent.futures.ThreadPoolExecutor(4) as pool:
-        wrong = [w for found in pool.map(lambda row: judge(*row), tried) for w in found]
-    print(f"{len(tried)} of {len(rows)} keys compared with {len(wrong)} differences")
+        wrong = [w for found in pool.map(lambda row: judge(*row), rows) for w in found]
+    print(f"{len(rows)} keys compared with {len(wrong)} differences")
     print("\n".join(wrong))
-    if not before and not wrong:
-        confirmed(table, "--record")
     return 1 if wrong or len(rows) < 300 else 0
 
 

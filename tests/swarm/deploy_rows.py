@@ -1,7 +1,7 @@
 """Confirms on the engine of DOCKER_HOST what `docker stack deploy` does with each row of a folder of YAML files.
 
 usage: deploy_rows.py FOLDER [ROW... | differing]     prints a line a row, with what was seen; 1 where a row was not confirmed
-Without ROW all rows, or, where this release has confirmed exactly these rows (../confirmed), those that differ.
+Without ROW all rows; with `differing` those that are not the same on all releases.
 
 README.md in that folder tells how a row is written. Rows are deployed side by side, each as a stack of its own, on a
 manager that is drained, so that nothing starts; those whose verdict is about tasks come after them, on an active one.
@@ -318,13 +318,6 @@ def availability(node, wanted):
     assert code == 0, said
 
 
-def confirmed(folder, version, *options):
-    """Whether ../confirmed has it that this release confirmed these rows; with --record: records that."""
-    questions = b"".join(open(path, "rb").read() for path in sorted(glob.glob(os.path.join(folder, "*.yaml"))))
-    ledger = os.path.join(folder, "..", "..", "confirmed")
-    return subprocess.run([ledger, *options, "deploy_rows", version], input=questions, check=False).returncode == 0
-
-
 def rows_of(folder, chosen, major):
     rows = []
     for path in sorted(glob.glob(os.path.join(folder, "*.yaml"))):
@@ -341,10 +334,6 @@ def rows_of(folder, chosen, major):
 
 def main(folder, chosen):
     version = engine("GET", "/version")["Version"]
-    every = not chosen
-    if every and confirmed(folder, version):
-        print(f"Engine {version} has confirmed these rows before. Only rows that differ between releases are tried.")
-        every, chosen = False, ["differing"]
     rows = rows_of(folder, chosen, int(version.split(".")[0]))
     can_config = docker("stack", "config", "--help")[1].find("stack config [OPTIONS]") >= 0
     node = engine("GET", "/nodes")[0]["ID"]
@@ -362,8 +351,6 @@ def main(folder, chosen):
                 print(f"{'FAILED' if wrong else 'ok'}  {row.name}  {', '.join(wrong)}{' | ' if wrong else ''}{seen}",
                       flush=True)
     print(f"{len(rows) - failed} rows confirmed, {failed} not, engine and client {version}")
-    if every and rows and not failed:
-        confirmed(folder, version, "--record")
     return 1 if failed or not rows else 0
 
 
