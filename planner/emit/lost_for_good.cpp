@@ -1,4 +1,4 @@
-// Which step worked on which engine: docs/rehearsal.md, "Managers that never return".
+// Which step worked on which engine: docs/recovery.md, "Managers that never return".
 #include "planner/emit/lost_for_good.hpp"
 
 #include <fmt/format.h>

@@ -1,4 +1,4 @@
-// Which step worked on which engine: docs/rehearsal.md, "Managers that never return".
+// Which step worked on which engine: docs/recovery.md, "Managers that never return".
 // Docker: https://github.com/moby/moby/issues/36852, https://docs.docker.com/engine/swarm/swarm_manager_locking/
 #include "planner/emit/uncounted_managers.hpp"
 

@@ -1,11 +1,11 @@
-"""tables.py RESULTS PAGE: rewrites the tables of docs/distance.md, each below its comment, from the lines of measure.py."""
+"""tables.py RESULTS: prints the lines of measure.py as tables in Markdown. docs/distance.md has the conclusions."""
 import json
 import pathlib
 import re
 import statistics
 import sys
 
-RESULTS, PAGE = map(pathlib.Path, sys.argv[1:])
+RESULTS = pathlib.Path(sys.argv[1])
 ENGINES = sorted({json.loads(line)["engine"] for line in RESULTS.read_text().splitlines()})
 
 
@@ -41,22 +41,26 @@ def asked(key, cell):
 
 
 def changes():
+    """One change alone, in ms: best / median / 95th percentile (number of changes)."""
     yield "case", "c", "d", *ENGINES
     yield from by_engine("even|uneven|line", asked("alone", lambda run, i: times(run["alone"][i])))
 
 
 def rows():
+    """Medians in ms: changes in a row; `docker service update --detach`, with the start of the client."""
     yield "case", "c", "d", *ENGINES
     yield from by_engine("even|uneven|line",
                          asked("row", lambda run, i: f"{run['row'][i]['median']:.0f}; {run['update'][i]['median']:.0f}"))
 
 
 def rolling():
+    """One change while a service of 100 replicas rolls, in ms: best / median / 95th percentile (number of changes)."""
     yield "case", "c", "d", *ENGINES
     yield from by_engine("rolling", asked("rolling", lambda run, i: times(run["rolling"][i])))
 
 
 def rolled():
+    """The rolling updates themselves, one task at a time."""
     yield "case", "engine", "seconds a task", "elections", "nodes not Ready", "tasks restarted for nothing"
     for run in runs("rolling"):
         yield (run["case"].removeprefix("rolling-"), run["engine"], f"{run['rolled_s'] / run['rolled']:.1f}",
@@ -64,12 +68,14 @@ def rolled():
 
 
 def forming():
+    """Seconds to form the Swarm; seconds from the loss of the leader to the next change (elections)."""
     yield "case", *ENGINES
     yield from by_engine("even|uneven", lambda run: [[
         run["failed"].split(":")[0] if "failed" in run else f"{run['formed_s']}; {run['led_s']} ({run['terms']})"]])
 
 
 def elections():
+    """From the loss of the leader to the next change, including the random layouts."""
     yield "c of the lost leader", "elections", "losses", "quickest, s", "median, s", "slowest, s"
     for least, most in (0, 49), (50, 199), (200, 400):
         for several in False, True:
@@ -80,6 +86,7 @@ def elections():
 
 
 def heartbeats():
+    """One manager, and a worker with a task at each round trip from 100 to 6000 ms; 150 s for each row."""
     yield "engine", "heartbeat", "packets lost", "Down at some time, by round trip", "task restarted"
     for run in runs("heartbeat"):
         for seen in run["seen"]:
@@ -88,6 +95,7 @@ def heartbeats():
 
 
 def links():
+    """Three managers 60, 100 and 140 ms apart; 70 s for each row. "Whole after" counts from the repair."""
     yield "link", "trouble", "engine", "elections", "Down at some time", "at the end", "changes", "whole after, s"
     rows = [(run["case"], i, run["engine"], each) for run in runs("links") for i, each in enumerate(run["troubles"])]
     for _, _, engine, each in sorted(rows):
@@ -99,6 +107,7 @@ def links():
 
 
 def switch():
+    """The accuracy of the switch that delays the packets, set to a round trip of 20 ms."""
     yield "ping", "link", "answers", "frames a second", "ping: best / median / 99th percentile", "frames late, 99th percentile", "frames lost"
     for run in runs("switch"):
         own = run["switch"]
@@ -106,9 +115,11 @@ def switch():
             own["peak"], f"{run['best']} / {run['median']} / {run['p99']}", own["late_ms"], own["lost"]
 
 
-page = PAGE.read_text()
+print("even-3-200 has three managers with 200 ms between all; uneven-5 has five in places 60, 100 and 140 ms apart;")
+print("line-* is uneven-3 with 40 ms of jitter, 1 % of loss, or 1 Mbit/s. c is the round trip from the leader to its")
+print("nearest majority, d that from the manager that was asked to the leader. A cell with - was not measured.")
 for table in changes, rows, rolling, rolled, forming, elections, heartbeats, links, switch:
     head, *body = table()
-    text = "".join("| " + " | ".join(map(str, row)) + " |\n" for row in [head, ["---"] * len(head), *body])
-    page = re.sub(rf"(<!-- {table.__name__} -->\n)(\|.*\n)*", lambda found: found[1] + text, page)
-PAGE.write_text(page)
+    print(f"\n{table.__doc__}\n")
+    for row in [head, ["---"] * len(head), *body]:
+        print("| " + " | ".join(map(str, row)) + " |")
