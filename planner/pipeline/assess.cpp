@@ -16,13 +16,34 @@
 #include "planner/pipeline/judge_stack.hpp"
 #include "planner/pipeline/memory_needed.hpp"
 #include "planner/rules/allow.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
 #include "planner/stackfile/spread_labels.hpp"
 #include "planner/stackfile/stack.hpp"
 
 namespace planner::pipeline {
 namespace {
+
+/// A service of a compose file has the position of the key that names the file; its findings belong to its own line.
+void move_to_compose_files(std::vector<text::Finding>& findings, const rules::Facts& facts) {
+  const model::ComposeSource& source = facts.cluster.compose_source;
+  const yaml::YamlField* services = source.root.find("services");
+  if (facts.cluster.compose.empty() || services == nullptr) return;
+  for (text::Finding& finding : findings) {
+    if (finding.file != facts.file || finding.where != facts.cluster.compose.front().where) continue;
+    const yaml::YamlField* service = services->value.find(finding.place);
+    if (service == nullptr) continue;
+    finding.where = service->where;
+    finding.file = source.files[static_cast<std::size_t>(service->where.file)];
+  }
+}
+
+/// Reports the allow comments of the spec that silenced nothing in `allowed`.
+std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
+  const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
+  return rules::run_rules(
+      {.unused = rules::unused_allowances(facts.file, facts.cluster.allowances, allowed, facts.today, ran)});
+}
 
 /// Returns the errors in the compose files.
 std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
@@ -42,7 +63,7 @@ Opened open_dump(std::string_view text, std::string_view file, const model::Inpu
 
 Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
   const std::string file = dump.file;
-  if (std::vector<text::Finding> mixed = rules::check_one_swarm(dump); !mixed.empty())
+  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &dump}, rules::voids_dump); !mixed.empty())
     return {std::nullopt, std::move(mixed), {}};
   model::PlaceLabels request = inputs.places;
   if (!request.file.empty()) {
@@ -174,10 +195,11 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (ask.findings) judge_fitting(facts);
   if (ask.services && facts.quorum && compose.empty()) report.services = judge_service_losses(facts);
-  rules::Checked checked;
-  if (ask.findings) checked = rules::check_spec(facts);  // findings only
-  report.findings = std::move(checked.findings);
-  std::vector<rules::Allowed> allowed = std::move(checked.allowed);
+  if (ask.findings) report.findings = rules::run_rules({.facts = &facts});  // findings only
+  std::vector<rules::Allowed> allowed =
+      rules::silence(report.findings, facts.file, facts.cluster.allowances, facts.today);
+  move_to_compose_files(report.findings, facts);
+  rules::sort_findings(report.findings);
   std::vector<stackfile::StackFile> comments;
   if (ask.stack) comments = comments_of(facts.cluster.compose_source);
   for (const stackfile::StackFile& each : comments)
@@ -190,7 +212,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
     std::ranges::move(judged.allowed, std::back_inserter(allowed));
   }
   if (ask.findings && ask.stack && compose.empty())
-    std::ranges::move(rules::check_unused(facts, allowed), std::back_inserter(report.findings));
+    std::ranges::move(unused_comments(facts, allowed), std::back_inserter(report.findings));
   const int count = static_cast<int>(allowed.size());
   return {std::move(report), {}, std::move(compose), count};
 }

@@ -7,7 +7,7 @@
 //   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
 //   5 make_stack       services → what is deployed
 //   6 judge_fitting    whether the tasks fit, where their requests run, and whether their data stays where it may be
-//   7 check_spec       facts → findings
+//   7 run_rules        facts → findings
 //   8 judge_stack      stack → findings, as on a user's own stack file
 #include <optional>
 #include <string>

@@ -5,7 +5,7 @@
 #include "planner/emit/drift_formats.hpp"
 #include "planner/live/read_dump.hpp"
 #include "planner/pipeline/assess.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/stack.hpp"
 
 namespace planner::pipeline {
@@ -27,7 +27,7 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
             {}};
   const live::DumpReading reading = live::read_dump(dump.text, dump.name);
   if (!reading.dump) return {reading.findings, {}};
-  if (std::vector<text::Finding> mixed = rules::check_one_swarm(*reading.dump); !mixed.empty())
+  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &*reading.dump}, rules::voids_dump); !mixed.empty())
     return {std::move(mixed), {}};
   const drift::Drift found =
       drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));

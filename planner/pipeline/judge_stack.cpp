@@ -10,12 +10,16 @@
 #include <tuple>
 
 #include "planner/rules/allow.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/object_sizes.hpp"
 #include "planner/stackfile/read_stack.hpp"
 
 namespace planner::pipeline {
 namespace {
+
+bool holds_after_deploy(const rules::Rule& rule) { return rule.running; }
+
+bool finds_refused(const rules::Rule& rule) { return rule.refused && rules::needs_only_files(rule); }
 
 /// All parts of a service have the same mistakes at the same place: keeps those of the first part. `findings` are
 /// sorted by file, position and rule.
@@ -54,24 +58,26 @@ StackJudged judge_stack(report::Report& report, const std::vector<stackfile::Sta
   if (cluster.control != model::Control::centralized || own) return {};
   const std::string& spec = report.facts.file;
   const std::string name = spec.substr(0, spec.rfind('/') + 1) + "stack.yml";  // its paths begin next to the spec
-  rules::Facts facts;
-  facts.file = report.facts.file;
-  facts.cluster.network = cluster.network;  // its ports belong to the nodes
-  facts.cluster.engines = cluster.engines;
-  facts.cluster.dns = cluster.dns;
-  facts.stack_files = comments;
-  facts.stack_files.push_back(stackfile::read_stack(std::move(report.facts.stack.tree), name));
-  facts.stack_files.back().planned = !cluster.live;
-  stackfile::look_up_sizes(facts.stack_files.back(), size_of);
+  model::Cluster layout;
+  layout.network = cluster.network;  // its ports belong to the nodes
+  layout.engines = cluster.engines;
+  layout.dns = cluster.dns;
+  std::vector<stackfile::StackFile> files = comments;
+  stackfile::StackFile& stack = files.emplace_back(stackfile::read_stack(std::move(report.facts.stack.tree), name));
+  stack.planned = !cluster.live;
+  stackfile::look_up_sizes(stack, size_of);
+  std::vector<rules::FileAndLayout> inputs;
+  for (const stackfile::StackFile& file : files) inputs.push_back({file, nullptr, layout, files});
+  capacity::StackOnLayout scheduled;
   if (cluster.live || !only_refused) {  // what deploy refuses does not depend on the nodes
-    facts.on_layout.resize(comments.size());
-    facts.on_layout.push_back(
-        {capacity::rooms_of(cluster.topology, facts.stack_files.back()), {}, report.facts.capacity});
+    scheduled = {capacity::rooms_of(cluster.topology, stack), {}, report.facts.capacity};
+    inputs.back().judged = &scheduled;
   }
-  std::vector<text::Finding> found = cluster.live   ? rules::check_running(facts)
-                                     : only_refused ? rules::check_refused(facts)
-                                                    : rules::check_alone(facts);
-  report.facts.stack.tree = std::move(facts.stack_files.back().root);
+  const rules::RuleFilter filter = cluster.live   ? holds_after_deploy
+                                   : only_refused ? finds_refused
+                                                  : rules::needs_only_files;
+  std::vector<text::Finding> found = rules::run_rules({.files = inputs}, filter);
+  report.facts.stack.tree = std::move(stack.root);
   for (text::Finding& finding : found)
     if (finding.file == name)
       finding.file = finding.where.file == 0

@@ -18,7 +18,7 @@
 #include "planner/pipeline/memory_needed.hpp"
 #include "planner/pipeline/merge_stacks.hpp"
 #include "planner/report/story.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/env_files.hpp"
 #include "planner/stackfile/object_sizes.hpp"
 #include "planner/stackfile/read_stack.hpp"
@@ -125,12 +125,12 @@ struct Reader {
     stacks.push_back(std::move(*reading.stack));
   }
   void compare_nodes() {
-    rules::Facts facts;
-    facts.file = spec;
-    facts.today = today;
-    facts.cluster = *layouts.layout_of(spec);
-    facts.absent = drift::match_nodes(facts.cluster.topology, *dump).absent;
-    append(linted, rules::check_absent(facts));
+    const model::Cluster& layout = *layouts.layout_of(spec);
+    const std::vector<model::NodeIndex> nodes = drift::match_nodes(layout.topology, *dump).absent;
+    const rules::AbsentNodes absent{spec, layout.topology, nodes};
+    rules::Checked checked{rules::run_rules({.absent = &absent}), {}};
+    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, today);
+    append(linted, std::move(checked));
     linted.looked_at.emplace_back(
         "Only the host names of the spec and the Swarm were compared: swarmplan drift SPEC DUMP lists all "
         "differences.");

@@ -2,12 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "planner/capacity/stack_on_layout.hpp"
 #include "planner/pipeline/found_files.hpp"
 #include "planner/pipeline/on_all_cores.hpp"
-#include "planner/rules/check_stack.hpp"
 #include "planner/text/path.hpp"
 #include "planner/text/wording.hpp"
 
@@ -38,7 +39,15 @@ std::vector<rules::Checked> StackJudge::check(std::span<const std::vector<stackf
     std::optional<capacity::StackOnLayout> scheduled;
     if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
       in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));
-    checked[i] = rules::check_stack(in, input_.today, input_.practice);
+    const auto judge = [&](rules::RuleFilter filter) {
+      return rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = input_.today}, filter), in.stack,
+                                     input_.today, filter);
+    };
+    checked[i] = judge(rules::runs_by_default);
+    if (!input_.practice) return;
+    rules::Checked advice = judge(rules::is_practice);  // it follows the other findings at the same position
+    std::ranges::move(advice.findings, std::back_inserter(checked[i].findings));
+    std::ranges::move(advice.allowed, std::back_inserter(checked[i].allowed));
   });
   return checked;
 }

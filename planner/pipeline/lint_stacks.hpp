@@ -8,7 +8,7 @@
 
 #include "planner/model/cluster.hpp"
 #include "planner/pipeline/lint.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/stack_file.hpp"
 
 namespace planner::pipeline {

@@ -10,7 +10,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/read_stack.hpp"
 #include "planner/text/byte_order_mark.hpp"
 #include "planner/yaml/yaml_text.hpp"
@@ -32,10 +32,10 @@ struct Tally {
 std::optional<Tally> judge_text(const std::string& text, std::string_view file, const std::string& today) {
   stackfile::StackReading reading = stackfile::read_stack_file(text, file);
   if (!reading.stack) return {};
-  rules::Facts facts;
-  facts.stack_files.push_back(std::move(*reading.stack));
-  facts.today = today;
-  const rules::Checked checked = rules::check_files(facts);
+  const model::Cluster none;
+  const rules::FileAndLayout in{*reading.stack, nullptr, none, {&*reading.stack, 1}};
+  const rules::Checked checked =
+      rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = today}), in.stack, today);
   Tally tally{.allowed = checked.allowed.size()};
   for (const text::Finding& finding : checked.findings) {
     ++tally.of_rule[finding.rule];

@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "planner/capacity/capacity.hpp"
-#include "planner/capacity/stack_on_layout.hpp"
 #include "planner/chance/quorum_loss.hpp"
 #include "planner/edges/endpoints.hpp"
 #include "planner/edges/judge_edges.hpp"
@@ -22,7 +21,6 @@
 #include "planner/quorum/quorum.hpp"
 #include "planner/residency/judge_residency.hpp"
 #include "planner/stackfile/stack.hpp"
-#include "planner/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 
@@ -47,13 +45,10 @@ struct Facts {
   std::optional<geodns::Weaknesses> dns_weaknesses;
   std::optional<geodns::LoadJudged> load;  // nullopt without [dns]
   stackfile::Stack stack;
-  bool services_unknown = false;                   // its compose files cannot be used
-  std::vector<stackfile::StackFile> stack_files;   // given with or without a spec
-  std::vector<capacity::StackOnLayout> on_layout;  // one for each stack file if there is one spec, else empty
-  std::vector<residency::Crossing> crossings;      // data that may be where the spec does not allow it
-  std::optional<capacity::Capacity> capacity;      // nullopt if no service of the user runs in a Swarm
-  std::optional<live::Dump> dump;                  // the running Swarm that `cluster` is made of; nullopt for a spec
-  std::vector<model::NodeIndex> absent;            // nodes of the spec that the dump given with it lacks
+  bool services_unknown = false;               // its compose files cannot be used
+  std::vector<residency::Crossing> crossings;  // data that may be where the spec does not allow it
+  std::optional<capacity::Capacity> capacity;  // nullopt if no service of the user runs in a Swarm
+  std::optional<live::Dump> dump;              // the running Swarm that `cluster` is made of; nullopt for a spec
 };
 
 }  // namespace planner::rules

@@ -5,10 +5,12 @@
 #include <variant>
 #include <vector>
 
+#include "planner/capacity/stack_on_layout.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/by_hand.hpp"
 #include "planner/rules/facts.hpp"
 #include "planner/rules/judged_stack.hpp"
+#include "planner/stackfile/stack_file.hpp"
 #include "planner/text/finding.hpp"
 #include "planner/text/source_file.hpp"
 #include "planner/text/text_edit.hpp"
@@ -38,7 +40,19 @@ struct FileAndLayout {
 struct AllowanceInFile {
   const text::Allowance& allowance;
   std::string_view today = {};  // "2026-12-31"; empty: unknown
-  bool unused = false;          // its rule was applied, and it silenced nothing
+};
+
+/// An allow comment that silenced nothing, although its rule ran.
+struct UnusedAllowance {
+  const text::Allowance& allowance;
+  std::string_view file;
+};
+
+/// The nodes of a spec that the dump given with it lacks.
+struct AbsentNodes {
+  std::string_view file;  // the spec
+  const model::Topology& topology;
+  std::span<const model::NodeIndex> nodes;
 };
 
 template <typename Input>
@@ -50,11 +64,13 @@ using CheckOf = std::vector<text::Finding> (*)(const Input&);
 /// - StackFile, FileAndLayout: each stack file. ServiceInFile: each service of each stack file.
 /// - JudgedStack: each stack with a known capacity: the spec's own, and those of files given with it.
 /// - AllowanceInFile: each allow comment, of the spec and of stack files.
+/// - UnusedAllowance: each of these comments that silenced nothing, after the other rules ran.
 /// - Dump: the running Swarm, together with the rules on Facts.
-/// The caller fills in `rule` and `file`; for a service
-/// `place`, if empty; for an allow comment `where`.
+/// - AbsentNodes: a spec that is given with a dump.
+/// run_rules fills in `rule` and `file`; for a service `place`, if empty; for an allow comment `where`.
 using Check = std::variant<std::monostate, CheckOf<Facts>, CheckOf<stackfile::StackFile>, CheckOf<ServiceInFile>,
-                           CheckOf<FileAndLayout>, CheckOf<JudgedStack>, CheckOf<AllowanceInFile>, CheckOf<live::Dump>>;
+                           CheckOf<FileAndLayout>, CheckOf<JudgedStack>, CheckOf<AllowanceInFile>,
+                           CheckOf<UnusedAllowance>, CheckOf<live::Dump>, CheckOf<AbsentNodes>>;
 
 /// A finding in a stack file, for `lint --fix`.
 struct ToMend {
@@ -78,6 +94,8 @@ struct Rule {
   bool on_layout = false;      // compares a stack file with a layout; for a plan, the rules on specs do that
   bool wider = false;          // finds more in a stack file if a layout or other files are given with it
   bool running = false;        // a rule on stack files that also judges the services of a dump
+  bool voids_dump = false;     // after a finding no other verdict on the dump holds, so it runs first
+  bool on_defaults = false;    // skips values with a variable, so default-unusable runs it on their defaults
   std::string_view summary;    // one line
   std::string_view why;        // the consequence, with numbers and source
   std::string_view fix;        // what to change; required
@@ -106,38 +124,5 @@ const Rule* find_rule(std::string_view name);
 
 /// The group of the rule, named after its folder.
 const RuleGroup& group_of(const Rule& rule);
-
-struct Checked {
-  std::vector<text::Finding> findings;
-  std::vector<Allowed> allowed;  // silenced by comments
-};
-
-/// Applies all rules on a layout, of a spec or dump. Findings are sorted by position, then by rule.
-Checked check_spec(const Facts& facts);
-
-/// The same for stack files, without the rules on layouts. Sorted by file, then as above. Comments that silence nothing
-/// are findings too.
-Checked check_files(const Facts& facts);
-
-/// Findings on comments in the spec that silence nothing. `allowed`: all that comments silenced in it.
-std::vector<text::Finding> check_unused(const Facts& facts, std::span<const Allowed> allowed);
-
-/// Findings of the rules that need only a stack file, including allowed ones, in the order of the rules.
-std::vector<text::Finding> check_alone(const Facts& facts);
-
-/// The findings of one rule on StackFile or FileAndLayout, without a layout.
-std::vector<text::Finding> check_file(const Rule& rule, const stackfile::StackFile& stack);
-
-/// Like check_alone, for the rules that are `refused`.
-std::vector<text::Finding> check_refused(const Facts& facts);
-
-/// Like check_alone, for the rules that are `running`.
-std::vector<text::Finding> check_running(const Facts& facts);
-
-/// The finding that the dump mixes several Swarms, if it does. No other verdict on it holds then.
-std::vector<text::Finding> check_one_swarm(const live::Dump& dump);
-
-/// Findings on `facts.absent`.
-Checked check_absent(const Facts& facts);
 
 }  // namespace planner::rules

@@ -5,7 +5,7 @@
 
 #include "planner/emit/lint_text.hpp"
 #include "planner/live/read_dump.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/read_stack.hpp"
 #include "planner/text/text_position.hpp"
 
@@ -45,9 +45,9 @@ std::string broken_stack_property(std::string_view text) {
       for (const stackfile::WrittenText& entry : *entries)
         if (outside(text, entry.where)) return "an entry is outside the text";
   }
-  rules::Facts facts;
-  facts.stack_files.push_back(*reading.stack);
-  return broken_findings(text, rules::check_files(facts).findings);
+  const model::Cluster none;
+  const rules::FileAndLayout in{*reading.stack, nullptr, none, {&*reading.stack, 1}};
+  return broken_findings(text, rules::apply_allowances(rules::run_rules({.files = {&in, 1}}), in.stack, "").findings);
 }
 
 std::string broken_dump_property(std::string_view text) {

@@ -4,6 +4,7 @@
 
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/lint.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
 
 namespace planner::test {
@@ -21,7 +22,11 @@ rules::Facts facts_of(model::Cluster cluster) {
 }
 
 std::vector<text::Finding> judge(const model::Cluster& cluster) {
-  return rules::check_spec(facts_of(cluster)).findings;
+  const rules::Facts facts = facts_of(cluster);
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts});
+  rules::silence(findings, facts.file, cluster.allowances);
+  rules::sort_findings(findings);
+  return findings;
 }
 
 std::vector<text::Finding> judge_spec(std::string_view text) { return judge_file({"cluster.toml", text}); }

@@ -8,7 +8,7 @@
 
 #include "planner/pipeline/lint.hpp"
 #include "planner/rules/form_errors.hpp"
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "tests/repository.hpp"
 #include "tests/rules/judge.hpp"
 
@@ -114,7 +114,8 @@ void check_good(const rules::Rule& rule, const std::vector<text::Finding>& findi
 bool judges_files(const rules::Rule& rule) {
   const auto of_files = [](const rules::Check& check) {
     return !std::holds_alternative<std::monostate>(check) &&
-           !std::holds_alternative<rules::CheckOf<rules::Facts>>(check);
+           !std::holds_alternative<rules::CheckOf<rules::Facts>>(check) &&
+           !std::holds_alternative<rules::CheckOf<rules::AbsentNodes>>(check);
   };
   return of_files(rule.check) || of_files(rule.also);
 }
@@ -127,11 +128,9 @@ bool judged_together(const rules::Rule& rule) {
   return shows(".toml") && (judges_files(rule) ? shows("stack.yml") : shows("nodes.json"));
 }
 
-bool is_practice(const rules::Rule& rule) { return rules::group_of(rule).name == "practice"; }
-
 TEST_CASE("a bad example triggers its rule and no other, a good one does not trigger it") {
   for (const rules::Rule* rule : rules::all_rules()) {
-    if (judged_together(*rule) || is_practice(*rule)) continue;  // below
+    if (judged_together(*rule) || rules::is_practice(*rule)) continue;  // below
     const auto judges = [&](const text::SourceFile& file) {
       return (judges_files(*rule) || file.name.ends_with(".toml") || file.name.ends_with(".json")) &&
              !file.name.ends_with(".txt") && !file.name.ends_with(".env");
@@ -147,7 +146,7 @@ TEST_CASE("a bad example triggers its rule and no other, a good one does not tri
 
 TEST_CASE("examples of advice, which is given only where it is asked for") {
   for (const rules::Rule* rule : rules::all_rules()) {
-    if (!is_practice(*rule)) continue;
+    if (!rules::is_practice(*rule)) continue;
     const auto judged = [&](const text::SourceFile& file, bool practice) {
       const std::string name(file.name);
       return pipeline::lint({{name, std::string(file.text)}}, {.order = {name}, .practice = practice}).findings;

@@ -23,8 +23,7 @@ services:
     privileged: true
 )"}};
 
-std::vector<text::Finding> check(const AllowanceInFile& in) {
-  if (!in.unused) return {};
+std::vector<text::Finding> check(const UnusedAllowance& in) {
   return {{.severity = text::Severity::info,
            .message = fmt::format("{} is allowed here, and there is no such finding on this line or the next",
                                   in.allowance.rule),

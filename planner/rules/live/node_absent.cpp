@@ -26,18 +26,18 @@ constexpr text::SourceFile good[] = {{"cluster.toml", spec}, {"nodes.json", R"([
 ]
 )"}};
 
-std::vector<text::Finding> check(const Facts& facts) {
+std::vector<text::Finding> check(const AbsentNodes& absent) {
   constexpr std::size_t named_at_most = 6;
-  if (facts.absent.empty()) return {};
-  const model::Topology& topology = facts.cluster.topology;
+  if (absent.nodes.empty()) return {};
+  const model::Topology& topology = absent.topology;
   std::vector<std::string> names;
-  for (const model::NodeIndex node : facts.absent) names.push_back(topology.nodes[node].id);
+  for (const model::NodeIndex node : absent.nodes) names.push_back(topology.nodes[node].id);
   return {
       {.severity = text::Severity::warning,
        .message = fmt::format(
            "{} of {} planned nodes {} absent from the running Swarm, so it survives less than the spec: {}",
            names.size(), topology.nodes.size(), names.size() == 1 ? "is" : "are", text::folded(names, named_at_most)),
-       .where = topology.pools[topology.nodes[facts.absent.front()].pool].where,
+       .where = topology.pools[topology.nodes[absent.nodes.front()].pool].where,
        .place = names.front(),
        .help = "join them with bootstrap.sh, or take them out of the spec; swarmplan drift lists all differences"}};
 }

@@ -44,6 +44,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 extern const Rule rule{
     .name = "several-swarms",
     .severity = text::Severity::error,
+    .voids_dump = true,
     .summary = "a dump with the nodes of several Swarms",
     .why =
         "A Raft group has one leader. A dump with two leaders mixes two Swarms, or two moments around an election. "

@@ -1,7 +1,7 @@
 // Defaults of variables that Docker refuses.
 #include <fmt/format.h>
 
-#include "planner/rules/rule.hpp"
+#include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/with_defaults.hpp"
 
 namespace planner::rules::default_unusable {
@@ -23,11 +23,10 @@ services:
 
 /// The errors of the rules that pass over values with a variable.
 std::vector<text::Finding> errors_in(const stackfile::StackFile& stack) {
-  std::vector<text::Finding> errors;
-  for (const std::string_view name :
-       {"name-refused", "stack-refused", "stack-value-refused", "subnet-unusable", "task-rejected"})
-    for (text::Finding& finding : check_file(*find_rule(name), stack))
-      if (finding.severity == text::Severity::error) errors.push_back(std::move(finding));
+  const model::Cluster none;
+  const FileAndLayout in{stack, nullptr, none, {}};
+  std::vector<text::Finding> errors = run_rules({.files = {&in, 1}}, [](const Rule& each) { return each.on_defaults; });
+  std::erase_if(errors, [](const text::Finding& finding) { return finding.severity != text::Severity::error; });
   return errors;
 }
 

@@ -114,6 +114,7 @@ extern const Rule rule{
     .name = "name-refused",
     .severity = text::Severity::error,
     .refused = true,
+    .on_defaults = true,
     .summary = "a name of a service, network, secret or config that Swarm refuses or that is too long",
     .why =
         "A service is called STACK_SERVICE, is a DNS name and holds at most 63 characters together: so 61 for the "

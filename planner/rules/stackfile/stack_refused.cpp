@@ -57,6 +57,7 @@ extern const Rule rule{
     .name = "stack-refused",
     .severity = text::Severity::error,
     .refused = true,
+    .on_defaults = true,
     .summary = "a value of a stack file that docker stack deploy refuses",
     .why =
         "`docker stack deploy` holds every file against a schema before it sends anything: each key wants a text, a "

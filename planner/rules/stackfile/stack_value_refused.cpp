@@ -46,6 +46,7 @@ extern const Rule rule{
     .name = "stack-value-refused",
     .severity = text::Severity::error,
     .refused = true,
+    .on_defaults = true,
     .summary = "a value that deploying stops at halfway",
     .why =
         "The client's schema lets these through, `docker stack config` too; the service is refused when the "

@@ -46,6 +46,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 extern const Rule rule{
     .name = "task-rejected",
     .severity = text::Severity::error,
+    .on_defaults = true,
     .summary = "a value that Swarm accepts and every node rejects",
     .why =
         "Swarm does not check the options of a container: capabilities, users, the working directory, a host name of "

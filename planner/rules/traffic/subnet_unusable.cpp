@@ -153,6 +153,7 @@ extern const Rule rule{
     .name = "subnet-unusable",
     .severity = text::Severity::error,
     .wider = true,
+    .on_defaults = true,
     .summary = "a subnet that overlaps another one, or is none",
     .why =
         "Docker makes 2 networks with overlapping subnets without a word, but only 1 of them gets its addresses: tasks "

@@ -1,0 +1,149 @@
+// Gives each rule the inputs that its check function takes, and completes its findings.
+#include "planner/rules/run_rules.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <tuple>
+
+namespace planner::rules {
+namespace {
+
+template <typename Input>
+bool takes(const Rule& rule) {
+  return std::holds_alternative<CheckOf<Input>>(rule.check) || std::holds_alternative<CheckOf<Input>>(rule.also);
+}
+
+/// Returns whether the rule finds the same in a stack file, whatever is given with it.
+bool ignores_other_files(const Rule& rule) {
+  return needs_only_files(rule) && !rule.wider && !takes<FileAndLayout>(rule);
+}
+
+/// Calls a check function of one rule once for each input of its type.
+struct RuleRun {
+  const Inputs& inputs;
+  const Rule& rule;
+  std::vector<text::Finding>& findings;
+
+  /// A finding in another file, such as a compose file of the spec, already has its file name.
+  void add(std::vector<text::Finding> found, std::string_view file) const {
+    for (text::Finding& finding : found) {
+      finding.rule = rule.name;
+      if (finding.file.empty()) finding.file = file;
+      findings.push_back(std::move(finding));
+    }
+  }
+  void add_at(std::vector<text::Finding> found, std::string_view file, const text::Allowance& comment) const {
+    for (text::Finding& finding : found) finding.where = comment.where;
+    add(std::move(found), file);
+  }
+
+  void operator()(std::monostate) const {}
+  void operator()(CheckOf<Facts> check) const {
+    if (inputs.facts != nullptr) add(check(*inputs.facts), inputs.facts->file);
+  }
+  void operator()(CheckOf<live::Dump> check) const {
+    if (inputs.facts != nullptr && inputs.facts->dump) add(check(*inputs.facts->dump), inputs.facts->file);
+    if (inputs.dump != nullptr) add(check(*inputs.dump), inputs.dump->file);
+  }
+  void operator()(CheckOf<AbsentNodes> check) const {
+    if (inputs.absent != nullptr) add(check(*inputs.absent), inputs.absent->file);
+  }
+  void operator()(CheckOf<stackfile::StackFile> check) const {
+    for (const FileAndLayout& in : inputs.files) add(check(in.stack), in.stack.file);
+  }
+  void operator()(CheckOf<FileAndLayout> check) const {
+    for (const FileAndLayout& in : inputs.files) add(check(in), in.stack.file);
+  }
+  void operator()(CheckOf<ServiceInFile> check) const {
+    for (const FileAndLayout& in : inputs.files) {
+      const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
+      for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
+        const stackfile::StackFileService& service = in.stack.services[i];
+        const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+        std::vector<text::Finding> found = check({in.stack, service, written[i], room, in.layout, in.files});
+        for (text::Finding& finding : found)
+          if (finding.place.empty()) finding.place = service.name;
+        add(std::move(found), in.stack.file);
+      }
+    }
+  }
+  void operator()(CheckOf<JudgedStack> check) const {
+    if (const Facts* facts = inputs.facts; facts != nullptr && facts->capacity)
+      add(check({facts->stack, *facts->capacity, facts->cluster}), facts->file);
+    for (const FileAndLayout& in : inputs.files)
+      if (in.judged != nullptr && in.judged->capacity)
+        add(check({in.judged->stack, *in.judged->capacity, in.layout, false}), in.stack.file);
+  }
+  void operator()(CheckOf<AllowanceInFile> check) const {
+    if (const Facts* facts = inputs.facts)
+      for (const text::Allowance& comment : facts->cluster.allowances)
+        add_at(check({comment, facts->today}), facts->file, comment);
+    for (const FileAndLayout& in : inputs.files)
+      for (const text::Allowance& comment : in.stack.allowances)
+        add_at(check({comment, inputs.today}), in.stack.file, comment);
+  }
+  void operator()(CheckOf<UnusedAllowance> check) const {
+    for (const UnusedAllowance& in : inputs.unused) add_at(check(in), in.file, in.allowance);
+  }
+};
+
+}  // namespace
+
+bool is_practice(const Rule& rule) {
+  static const std::span<const Rule* const> kAdvice =
+      std::ranges::find(rule_groups(), "practice", &RuleGroup::name)->rules;
+  return std::ranges::find(kAdvice, &rule) != kAdvice.end();
+}
+
+bool runs_by_default(const Rule& rule) { return !is_practice(rule); }
+
+bool needs_only_files(const Rule& rule) {
+  return runs_by_default(rule) && !rule.on_layout && !takes<Facts>(rule) && !takes<JudgedStack>(rule);
+}
+
+std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter) {
+  std::vector<text::Finding> findings;
+  for (const Rule* rule : all_rules()) {
+    if (!filter(*rule)) continue;
+    const RuleRun run{inputs, *rule, findings};
+    std::visit(run, rule->check);
+    std::visit(run, rule->also);
+  }
+  return findings;
+}
+
+void sort_findings(std::vector<text::Finding>& findings) {
+  std::ranges::stable_sort(findings, {}, [](const text::Finding& finding) {
+    return std::tie(finding.file, finding.where.line, finding.where.column, finding.rule);
+  });
+}
+
+std::vector<UnusedAllowance> unused_allowances(std::string_view file, std::span<const text::Allowance> allowances,
+                                               std::span<const Allowed> allowed, std::string_view today,
+                                               RuleFilter ran) {
+  std::vector<UnusedAllowance> unused;
+  for (const text::Allowance& allowance : allowances) {
+    const Rule* rule = find_rule(allowance.rule);
+    if (rule == nullptr || allowance.reason.empty() || is_over(allowance, today) || !ran(*rule)) continue;
+    const auto by_it = [&](const Allowed& one) {
+      return one.file == file && std::ranges::find(one.comments, allowance.where) != one.comments.end();
+    };
+    if (std::ranges::none_of(allowed, by_it)) unused.push_back({allowance, file});
+  }
+  return unused;
+}
+
+Checked apply_allowances(std::vector<text::Finding> findings, const stackfile::StackFile& stack, std::string_view today,
+                         RuleFilter ran) {
+  std::vector<Allowed> allowed = silence(findings, stack.file, stack.allowances, today);
+  // A comment may be needed when the file is judged with a spec or with other files.
+  std::vector<UnusedAllowance> unused;
+  for (const UnusedAllowance& comment : unused_allowances(stack.file, stack.allowances, allowed, today, ran))
+    if (const Rule& rule = *find_rule(comment.allowance.rule); is_practice(rule) || ignores_other_files(rule))
+      unused.push_back(comment);
+  if (!unused.empty()) std::ranges::move(run_rules({.unused = unused}), std::back_inserter(findings));
+  sort_findings(findings);
+  return {std::move(findings), std::move(allowed)};
+}
+
+}  // namespace planner::rules
