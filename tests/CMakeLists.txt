@@ -40,6 +40,8 @@ target_link_libraries(output_failures PRIVATE cli own_warnings doctest::doctest 
 target_compile_options(output_failures PRIVATE -U_FORTIFY_SOURCE)
 add_test(NAME output_failures COMMAND output_failures)
 
+add_test(NAME malformed_rule_pages COMMAND ${CMAKE_SOURCE_DIR}/tests/rules/malformed_pages ${CMAKE_COMMAND})
+
 # add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [SLOW] [COST number])
 # A test that asks something which is not ours, and may be absent: then it is skipped, loudly, and in CI it fails
 # (tests/oracle). ENGINE: it starts Docker engines or other servers; NEWER: the newer engine, in NEWER_ENGINE; CLIENT: it asks

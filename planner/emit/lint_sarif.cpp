@@ -27,7 +27,7 @@ Json rule_json(const std::string& name) {
     json["help"] = {{"text", fmt::format("{}\n\nswarmplan explain {}", fix, name)}};
   };
   if (const rules::Rule* rule = rules::find_rule(name)) {
-    add(rule->summary, rule->why, rule->fix);
+    add(rule->page.summary, rule->page.why, rule->page.fix);
     json["defaultConfiguration"] = {{"level", level_of(rule->severity)}};
   } else if (const rules::FormError* error = rules::find_form_error(name)) {
     add(error->summary, "", error->fix);

@@ -82,10 +82,10 @@ Terminal finding_text(const text::Finding& finding, const text::TextIndex* index
 Terminal link_line(const std::string& name, const Paint& paint) {
   const rules::Rule* rule = rules::find_rule(name);
   const std::size_t begin =
-      rule == nullptr ? std::string_view::npos : rule->why.find("https://", rule->why.find("Source"));
+      rule == nullptr ? std::string_view::npos : rule->page.why.find("https://", rule->page.why.find("Source"));
   if (begin == std::string_view::npos) return "";
   return Terminal("  {} {}\n", paint(kBoldType, "see:"),
-                  rule->why.substr(begin, rule->why.find_first_of(" ,;\n", begin) - begin));
+                  rule->page.why.substr(begin, rule->page.why.find_first_of(" ,;\n", begin) - begin));
 }
 
 std::string summary(std::span<const text::Finding> findings, int allowed) {

@@ -25,7 +25,7 @@ Explained explain_by_name(std::string_view rule, std::string_view format, std::o
 
 std::vector<NamedRule> named_rules() {
   std::vector<NamedRule> named;
-  for (const rules::Rule* rule : rules::all_rules()) named.push_back({rule->name, rule->summary});
+  for (const rules::Rule* rule : rules::all_rules()) named.push_back({rule->name, rule->page.summary});
   std::ranges::sort(named, {}, &NamedRule::name);
   return named;
 }

@@ -6,6 +6,7 @@
 #include "planner/model/input_files.hpp"
 #include "planner/report/report.hpp"
 #include "planner/rules/allow.hpp"
+#include "planner/stackfile/stack_file.hpp"
 #include "planner/text/finding.hpp"
 
 namespace planner::pipeline {

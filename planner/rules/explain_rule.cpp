@@ -78,7 +78,8 @@ std::string paragraphs(std::string_view text) {
 std::string contents_of(const RuleGroup& group) {
   std::string table = fmt::format("\n**{}**\n\n| rule | at most | what it finds |\n|---|---|---|\n", group.title);
   for (const Rule* rule : group.rules)
-    table += fmt::format("| [{0}](#{0}) | {1} | {2} |\n", rule->name, text::name_of(rule->severity), rule->summary);
+    table +=
+        fmt::format("| [{0}](#{0}) | {1} | {2} |\n", rule->name, text::name_of(rule->severity), rule->page.summary);
   return table;
 }
 
@@ -111,10 +112,10 @@ silences the error.
 std::string explain_rule(const Rule& rule, int columns) {
   const auto width = static_cast<std::size_t>(columns);
   return fmt::format("{} (at most {})\n\n{}\nGroup:\n{}\nWhy:\n{}{}{}\nFix:\n{}\nlint --fix:\n{}", rule.name,
-                     text::name_of(rule.severity), wrapped(rule.summary, "  ", width),
-                     wrapped(group_of(rule).title, "  ", width), wrapped(rule.why, "  ", width),
-                     examples("Bad", rule.bad), examples("Good", rule.good), wrapped(rule.fix, "  ", width),
-                     wrapped(rule.automatic, "  ", width));
+                     text::name_of(rule.severity), wrapped(rule.page.summary, "  ", width),
+                     wrapped(group_of(rule).title, "  ", width), wrapped(rule.page.why, "  ", width),
+                     examples("Bad", rule.page.bad), examples("Good", rule.page.good),
+                     wrapped(rule.page.fix, "  ", width), wrapped(rule.page.automatic, "  ", width));
 }
 
 std::optional<std::string> explain(std::string_view name, int columns) {
@@ -142,7 +143,7 @@ std::string list_rules(std::optional<int> columns) {
   std::string list;
   for (const RuleGroup& group : rule_groups()) {
     list += fmt::format("{}{}:\n\n", list.empty() ? "" : "\n", group.title);
-    for (const Rule* rule : group.rules) list += line(rule->name, text::name_of(rule->severity), rule->summary);
+    for (const Rule* rule : group.rules) list += line(rule->name, text::name_of(rule->severity), rule->page.summary);
   }
   list += "\nErrors of form (exit code 2):\n\n";
   for (const FormError& error : form_errors()) list += line(error.name, "error", error.summary);
@@ -151,8 +152,9 @@ std::string list_rules(std::optional<int> columns) {
 
 std::string rule_section(const Rule& rule) {
   return fmt::format("### {}\n\nAt most {}: {}.\n\n{}\n{}{}\nFix: {}\n\n`lint --fix`: {}\n", rule.name,
-                     text::name_of(rule.severity), rule.summary, paragraphs(rule.why), page_examples("Bad", rule.bad),
-                     page_examples("Good", rule.good), rule.fix, rule.automatic);
+                     text::name_of(rule.severity), rule.page.summary, paragraphs(rule.page.why),
+                     page_examples("Bad", rule.page.bad), page_examples("Good", rule.page.good), rule.page.fix,
+                     rule.page.automatic);
 }
 
 std::string rules_page() {

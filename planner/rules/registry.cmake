@@ -1,6 +1,6 @@
-# A rule is one file: planner/rules/GROUP/NAME.cpp defines `extern const Rule rule` in the
-# namespace planner::rules::NAME. This makes RULE_FILES, the list of these files, and rule_registry.cpp, the array of the
-# rules: by group in the order below, then by name.
+# A rule is two files: planner/rules/GROUP/NAME.cpp defines `extern const Rule rule` in the namespace
+# planner::rules::NAME, and NAME.md beside it has its text and examples. This makes rule_registry.cpp, the array of the
+# rules (by group in the order below, then by name), and rule_pages.cpp, the pages as constants.
 
 # A folder, then what its rules are about: the heading of the group in `explain` and docs/rules.md.
 set(RULE_GROUPS
@@ -47,3 +47,20 @@ if(all)
 endif()
 
 configure_file(planner/rules/registry.cpp.in rule_registry.cpp @ONLY)
+
+file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${CMAKE_SOURCE_DIR} ${CMAKE_SOURCE_DIR}/planner/rules/*/*.md)
+foreach(file ${RULE_FILES} ${pages})
+  string(REGEX REPLACE "\\.[a-z]+$" "" stem ${file})
+  if(NOT ${stem}.cpp IN_LIST RULE_FILES OR NOT ${stem}.md IN_LIST pages)
+    message(FATAL_ERROR "A rule needs both ${stem}.cpp and ${stem}.md.")
+  endif()
+endforeach()
+add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/rule_pages.cpp
+  COMMAND ${CMAKE_COMMAND} "-DPAGES=${pages}" -DOUTPUT=${CMAKE_BINARY_DIR}/rule_pages.cpp
+    -P ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
+  DEPENDS ${pages} ${CMAKE_CURRENT_LIST_DIR}/by_hand.md ${CMAKE_CURRENT_LIST_DIR}/embed_pages.cmake
+  WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
+  COMMENT "Embedding the pages of the rules"
+  VERBATIM)
+# It is compiled alone, so that a change to a page recompiles nothing else.
+set_source_files_properties(${CMAKE_BINARY_DIR}/rule_pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

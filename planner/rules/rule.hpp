@@ -7,12 +7,11 @@
 
 #include "planner/capacity/stack_on_layout.hpp"
 #include "planner/rules/allow.hpp"
-#include "planner/rules/by_hand.hpp"
 #include "planner/rules/facts.hpp"
 #include "planner/rules/judged_stack.hpp"
+#include "planner/rules/rule_page.hpp"
 #include "planner/stackfile/stack_file.hpp"
 #include "planner/text/finding.hpp"
-#include "planner/text/source_file.hpp"
 #include "planner/text/text_edit.hpp"
 #include "planner/yaml/yaml_text.hpp"
 
@@ -96,12 +95,7 @@ struct Rule {
   bool running = false;        // a rule on stack files that also judges the services of a dump
   bool voids_dump = false;     // after a finding no other verdict on the dump holds, so it runs first
   bool on_defaults = false;    // skips values with a variable, so default-unusable runs it on their defaults
-  std::string_view summary;    // one line
-  std::string_view why;        // the consequence, with numbers and source
-  std::string_view fix;        // what to change; required
-  std::string_view automatic;  // what `lint --fix` does, or the reason why it does nothing (by_hand.hpp); required
-  std::span<const text::SourceFile> bad,
-      good;  // minimal inputs: shown by `explain`, in docs, and run as the rule's test
+  const RulePage& page;        // its text and examples, from GROUP/NAME.md
   Check check;
   Check also = {};                        // for a rule on two kinds of input
   Mend (*mend)(const ToMend&) = nullptr;  // for findings in stack files

@@ -28,11 +28,11 @@ TEST_CASE("every rule says what --fix does, and one that mends does so in its ow
   int mending = 0;
   for (const rules::Rule* rule : rules::all_rules()) {
     CAPTURE(rule->name);
-    CHECK(rule->automatic.ends_with('.'));
-    CHECK(rule->automatic.starts_with("Nothing, because ") == (rule->mend == nullptr));
+    CHECK(rule->page.automatic.ends_with('.'));
+    CHECK(rule->page.automatic.starts_with("Nothing, because ") == (rule->mend == nullptr));
     if (rule->mend == nullptr) continue;
     ++mending;
-    const std::string before(rule->bad[0].text);
+    const std::string before(rule->page.bad[0].text);
     const std::string after = mended(before, true);
     CAPTURE(after);
     const auto count = [&](const std::string& text) {

@@ -29,10 +29,10 @@ TEST_CASE("every rule is complete and has a unique name") {
     CHECK(rules::find_rule(rule->name) == rule);
     CHECK(rules::find_form_error(rule->name) == nullptr);
     CHECK(rule->name.find_first_not_of("abcdefghijklmnopqrstuvwxyz-") == std::string_view::npos);
-    for (const std::string_view text : {rule->summary, rule->why, rule->fix}) CHECK_FALSE(text.empty());
-    CHECK(rule->summary.find('\n') == std::string_view::npos);
-    CHECK_FALSE(rule->bad.empty());
-    CHECK_FALSE(rule->good.empty());
+    for (const std::string_view text : {rule->page.summary, rule->page.why, rule->page.fix}) CHECK_FALSE(text.empty());
+    CHECK(rule->page.summary.find('\n') == std::string_view::npos);
+    CHECK_FALSE(rule->page.bad.empty());
+    CHECK_FALSE(rule->page.good.empty());
     REQUIRE_FALSE(std::holds_alternative<std::monostate>(rule->check));
   }
   CHECK(rules::find_rule("quorum-lost") == nullptr);
@@ -95,8 +95,8 @@ void check_bad(const rules::Rule& rule, const std::vector<text::Finding>& findin
     CHECK(finding.rule == rule.name);
     CHECK(finding.severity <= rule.severity);
     // In the example itself, or in a file that it names.
-    CHECK(
-        (finding.file == file || std::ranges::find(rule.bad, finding.file, &text::SourceFile::name) != rule.bad.end()));
+    CHECK((finding.file == file ||
+           std::ranges::find(rule.page.bad, finding.file, &text::SourceFile::name) != rule.page.bad.end()));
     CHECK_FALSE(finding.message.empty());
     CHECK_FALSE(finding.help.empty());
   }
@@ -123,7 +123,8 @@ bool judges_files(const rules::Rule& rule) {
 /// A rule on a stack file and a layout needs both; each other example is one file with the files that it names.
 bool judged_together(const rules::Rule& rule) {
   const auto shows = [&](std::string_view ending) {
-    return std::ranges::any_of(rule.bad, [&](const text::SourceFile& file) { return file.name.ends_with(ending); });
+    return std::ranges::any_of(rule.page.bad,
+                               [&](const text::SourceFile& file) { return file.name.ends_with(ending); });
   };
   return shows(".toml") && (judges_files(rule) ? shows("stack.yml") : shows("nodes.json"));
 }
@@ -135,12 +136,12 @@ TEST_CASE("a bad example triggers its rule and no other, a good one does not tri
       return (judges_files(*rule) || file.name.ends_with(".toml") || file.name.ends_with(".json")) &&
              !file.name.ends_with(".txt") && !file.name.ends_with(".env");
     };
-    CHECK(std::ranges::any_of(rule->bad, judges));
-    CHECK(std::ranges::any_of(rule->good, judges));
-    for (const text::SourceFile& file : rule->bad)
-      if (judges(file)) check_bad(*rule, judge_file(file, rule->bad), file.name);
-    for (const text::SourceFile& file : rule->good)
-      if (judges(file)) check_good(*rule, judge_file(file, rule->good));
+    CHECK(std::ranges::any_of(rule->page.bad, judges));
+    CHECK(std::ranges::any_of(rule->page.good, judges));
+    for (const text::SourceFile& file : rule->page.bad)
+      if (judges(file)) check_bad(*rule, judge_file(file, rule->page.bad), file.name);
+    for (const text::SourceFile& file : rule->page.good)
+      if (judges(file)) check_good(*rule, judge_file(file, rule->page.good));
   }
 }
 
@@ -151,9 +152,9 @@ TEST_CASE("examples of advice, which is given only where it is asked for") {
       const std::string name(file.name);
       return pipeline::lint({{name, std::string(file.text)}}, {.order = {name}, .practice = practice}).findings;
     };
-    check_bad(*rule, judged(rule->bad[0], true), rule->bad[0].name);
-    CHECK(judged(rule->bad[0], false).empty());
-    CHECK(judged(rule->good[0], true).empty());
+    check_bad(*rule, judged(rule->page.bad[0], true), rule->page.bad[0].name);
+    CHECK(judged(rule->page.bad[0], false).empty());
+    CHECK(judged(rule->page.good[0], true).empty());
   }
 }
 
@@ -172,10 +173,10 @@ TEST_CASE("examples of rules on a spec and a stack together") {
     if (!judged_together(*rule)) continue;
     CAPTURE(rule->name);
     ++judged;
-    const std::vector<text::Finding> findings = findings_of(rule->bad);
+    const std::vector<text::Finding> findings = findings_of(rule->page.bad);
     CHECK_FALSE(findings.empty());
     for (const text::Finding& finding : findings) CHECK(finding.rule == rule->name);
-    CHECK(findings_of(rule->good).empty());
+    CHECK(findings_of(rule->page.good).empty());
   }
   CHECK(judged >= 2);
 }

@@ -7,15 +7,6 @@
 namespace planner::rules::allow_malformed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]  # swarmplan: ignore region-single-zone
-a = { managers = 3 }
-)"}};
-
-constexpr text::SourceFile good[] = {
-    {"cluster.toml", R"([fra]  # swarmplan: allow region-single-zone because it is a witness
-a = { managers = 3 }
-)"}};
-
 std::vector<text::Finding> check(const AllowanceInFile& in) {
   const text::Allowance& allowance = in.allowance;
   if (const std::string_view day = wrong_day_of(allowance); !day.empty())
@@ -33,19 +24,12 @@ std::vector<text::Finding> check(const AllowanceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // allow_malformed.md
+
 extern const Rule rule{
     .name = "allow-malformed",
     .severity = text::Severity::warning,
-    .summary = "a comment that starts like an allow comment but is none",
-    .why =
-        "A comment that begins with `# swarmplan:` but continues in another form silences 0 findings. Without this "
-        "warning you would believe that it works.",
-    .fix =
-        "Write `# swarmplan: allow RULE because REASON`, in lower case, on the line of the finding or on the line "
-        "above. One comment allows one rule.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,18 +8,6 @@
 namespace planner::rules::allow_unknown_rule {
 namespace {
 
-constexpr text::SourceFile bad[] = {
-    {"cluster.toml", R"(# swarmplan: allow manager-count-odd because four is what we have
-[fra]
-a = { managers = 3 }
-)"}};
-
-constexpr text::SourceFile good[] = {
-    {"cluster.toml", R"(# swarmplan: allow manager-count-even because four is what we have
-[fra]
-a = { managers = 3 }
-)"}};
-
 std::string help(std::string_view name) {
   std::vector<std::string_view> names;
   for (const Rule* rule : all_rules()) names.push_back(rule->name);
@@ -43,15 +31,12 @@ std::vector<text::Finding> check(const AllowanceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // allow_unknown_rule.md
+
 extern const Rule rule{
     .name = "allow-unknown-rule",
     .severity = text::Severity::warning,
-    .summary = "an allow comment names a rule that does not exist",
-    .why = "A comment with a misspelt rule silences 0 findings, now and when the finding appears that it is meant for.",
-    .fix = "Take the name from the brackets at the end of the finding, or from `swarmplan explain`.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

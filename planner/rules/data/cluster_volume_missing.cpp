@@ -9,29 +9,6 @@
 namespace planner::rules::cluster_volume_missing {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - { type: cluster, source: data, target: /data }
-volumes:
-  data:
-    driver: registry.example/csi:1
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - { type: cluster, source: data, target: /data }
-volumes:
-  data:
-    external: true
-    name: data
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackMount& mount : in.service.mounts) {
@@ -53,20 +30,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // cluster_volume_missing.md
+
 extern const Rule rule{
     .name = "cluster-volume-missing",
     .severity = text::Severity::error,
-    .summary = "a cluster volume (CSI) that docker stack deploy does not create",
-    .why =
-        "docker stack deploy creates no cluster volumes. It reads `x-cluster-spec` and ignores it. The service asks "
-        "for a volume STACK_NAME that does not exist, and its tasks stay pending (cannot fulfill requested CSI volume "
-        "mounts).\n"
-        "Source: https://github.com/moby/swarmkit/issues/3207, "
-        "https://github.com/docker/cli/tree/master/cli/compose/convert",
-    .fix = "Create the volume with docker volume create, and declare it as external in the file.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

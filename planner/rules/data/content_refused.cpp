@@ -8,21 +8,6 @@
 namespace planner::rules::content_refused {
 namespace {
 
-constexpr std::string_view stack_file = R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    configs: [routes]
-configs:
-  routes:
-    name: routes-${VERSION}
-    file: routes.txt
-)";
-
-constexpr text::SourceFile bad[] = {{"stack.yml", stack_file}, {"routes.txt", ""}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", stack_file}, {"routes.txt", "/ api\n"}};
-
 void check_objects(std::string_view section, const std::vector<stackfile::StackObject>& objects, std::size_t most,
                    std::vector<text::Finding>& findings) {
   for (const stackfile::StackObject& object : objects) {
@@ -46,23 +31,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // content_refused.md
+
 extern const Rule rule{
     .name = "content-refused",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a secret or config whose file is empty or too large",
-    .why =
-        "Secrets and configs are part of the managers' log, so Swarm limits their size: a secret has 1 to 511999 "
-        "bytes, "
-        "a config 1 to 1023999. One more is refused (config data must be larger than 0 and less than 1024000 bytes), "
-        "when the networks and the objects before it have been made; docker stack config looks at no file. Checked "
-        "if the file is next to the stack file.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/api/validation/secrets.go; seen on engines 20.10, 26.1 "
-        "and 28",
-    .fix = "Split the file into several, or put what is large into the image or a volume; leave out what is empty.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

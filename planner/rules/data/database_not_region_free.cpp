@@ -10,36 +10,6 @@
 namespace planner::rules::database_not_region_free {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([database]
-engine  = "mariadb"
-hosting = "managed"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ber]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ams]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([database]
-engine  = "cockroachdb"
-hosting = "managed"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ber]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ams]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-)"}};
-
 std::string alternatives() {
   std::vector<std::string> names;
   for (const catalogue::DatabaseEngine& engine : catalogue::database_engines())
@@ -65,21 +35,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // database_not_region_free.md
+
 extern const Rule rule{
     .name = "database-not-region-free",
     .severity = text::Severity::warning,
-    .summary = "records lie in one region of a plan that has several",
-    .why =
-        "Services in 2 or more regions are worth no more than the database that all of them ask. The document wants "
-        "one that is region-free and lists PlanetScale, CockroachDB and Neon; this rule uses that list unchanged. Of "
-        "these "
-        "CockroachDB writes in any region, the other two have one primary region and copies to read elsewhere: their "
-        "failover is worth a look.\n"
-        "Source: https://book.appread.io/high-availability",
-    .fix = "Take an engine of the list, or name the 2 or more regions that a replicated one fails over between.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

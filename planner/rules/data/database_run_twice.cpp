@@ -13,32 +13,6 @@
 namespace planner::rules::database_run_twice {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  db:
-    image: postgres:16
-    volumes: ["data:/var/lib/postgresql/data"]
-    deploy:
-      replicas: 2
-      placement:
-        constraints: [node.labels.data == db]
-volumes:
-  data:
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  db:
-    image: postgres:16
-    volumes: ["data:/var/lib/postgresql/data"]
-    deploy:
-      replicas: 1
-      placement:
-        constraints: [node.labels.data == db]
-volumes:
-  data:
-)"}};
-
 /// The product in the image; empty for other images and for databases whose servers share their data.
 std::string_view database_of(const stackfile::StackFileService& service) {
   constexpr std::array<std::pair<std::string_view, std::string_view>, 5> derived{{{"percona", "MySQL"},
@@ -118,24 +92,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // database_run_twice.md
+
 extern const Rule rule{
     .name = "database-run-twice",
     .severity = text::Severity::warning,
     .running = true,
-    .summary = "a database for one writer with several replicas, or updated start-first",
-    .why =
-        "PostgreSQL, MySQL, MariaDB and MongoDB expect that 1 server writes to a data folder. Their locks do not hold "
-        "between containers: in each the server has the process number 1, and PostgreSQL takes a lock of its own "
-        "number "
-        "for an old one. On separate volumes 2 replicas are 2 databases, and the virtual address leads to one or the "
-        "other. Services whose settings speak of replication are not reported.\n"
-        "Source: https://github.com/postgres/postgres/blob/master/src/backend/utils/init/miscinit.c (CreateLockFile)",
-    .fix =
-        "Run one replica and update it stop-first. For more servers use the replication of the database: one service "
-        "for each, with its own volume.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

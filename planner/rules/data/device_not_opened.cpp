@@ -11,21 +11,6 @@
 namespace planner::rules::device_not_opened {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  meter:
-    image: registry.example/meter:1
-    volumes: ["/dev/ttyUSB0:/dev/ttyUSB0"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  meter:
-    image: registry.example/meter:1
-    environment:
-      SERIAL: tcp://serial-gateway:2000
-)"}};
-
 /// A process that makes a tunnel needs the capability too.
 bool may_make_tunnels(const yaml::YamlValue& service) {
   const yaml::YamlField* added = service.find("cap_add");
@@ -67,23 +52,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // device_not_opened.md
+
 extern const Rule rule{
     .name = "device-not-opened",
     .severity = text::Severity::warning,
-    .summary = "a device that is mounted like a file",
-    .why =
-        "A mount makes the device file visible in the container. Whether a process may open it depends on the device "
-        "rules of its control group, and a Swarm service cannot set them: Swarm ignores `devices` and `privileged`, "
-        "with a warning. Any container may open /dev/net/tun, except with runc 1.2.0 to 1.2.3; it works together with "
-        "cap_add: [NET_ADMIN].\n"
-        "Source: https://github.com/moby/swarmkit/issues/1244, https://github.com/opencontainers/runc/pull/4555, "
-        "https://github.com/edgexfoundry/device-modbus-go/issues/367",
-    .fix =
-        "Run the container with docker run --device or docker compose on the node that has the device, and connect it "
-        "to an attachable network of the stack. Services then reach it by name.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,28 +8,6 @@
 namespace planner::rules::external_name_deprecated {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [proxy]
-networks:
-  proxy:
-    external:
-      name: proxy-public
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [proxy]
-networks:
-  proxy:
-    external: true
-    name: proxy-public
-)"}};
-
 void check_section(const stackfile::StackFile& stack, std::string_view section, int name_since,
                    std::vector<text::Finding>& findings) {
   const yaml::YamlField* objects = stack.root.find(section);
@@ -58,23 +36,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // external_name_deprecated.md
+
 extern const Rule rule{
     .name = "external-name-deprecated",
     .severity = text::Severity::info,
-    .summary = "an external object that is named in the old form",
-    .why =
-        "Volumes have a `name` of their own since version 3.4 of the format, networks, secrets and configs since 3.5; "
-        "before that an external one was named by `external.name`. Docker obeys both, and warns of the old form at "
-        "each deploy (external.name is deprecated in favor of name); 2 names at once are refused. docker compose "
-        "no longer supports it.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/loader.go; seen on clients 20.10 and "
-        "28",
-    .fix = "Write `external: true`, and the name as `name`.",
-    .automatic =
-        "With `--unsafe` it writes `external: true` and `name`. Nothing if another stack file is in the folder, which "
-        "may have the old form.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_external_name,
 };

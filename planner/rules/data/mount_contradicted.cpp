@@ -11,25 +11,6 @@
 namespace planner::rules::mount_contradicted {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - type: bind
-        target: /etc/api
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - type: bind
-        source: /srv
-        target: /etc/api
-)"}};
-
 enum class Source { wanted, optional, none };
 
 struct MountKind {
@@ -120,23 +101,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // mount_contradicted.md
+
 extern const Rule rule{
     .name = "mount-contradicted",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a mount without the source that its type needs, or with keys of another type",
-    .why =
-        "A bind mount, a named pipe and a cluster volume come from somewhere and need a `source`; a tmpfs is memory "
-        "and has none; `bind`, `volume` and `tmpfs` are options of the type of that name, and a pipe takes those of "
-        "`bind`. The schema accepts the 5 types with any of them, and so does docker stack config but for a bind mount "
-        "without a source; deploying stops at the service (invalid tmpfs source, bind options are incompatible with "
-        "type volume), when the networks, secrets and configs have been made.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/volume.go; seen on clients 20.10 and "
-        "28",
-    .fix = "Give the source that the type needs, take out the keys of another type, or change the type.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

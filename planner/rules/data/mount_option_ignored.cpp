@@ -9,20 +9,6 @@
 namespace planner::rules::mount_option_ignored {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:/data:z"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:/data:ro"]
-)"}};
-
 bool is_heard(std::string_view option) {
   return option.empty() || option == "ro" || option == "rw" || option == "nocopy" || docker::is_propagation(option);
 }
@@ -67,21 +53,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // mount_option_ignored.md
+
 extern const Rule rule{
     .name = "mount-option-ignored",
     .severity = text::Severity::warning,
-    .summary = "an option of a volume that deploying does not know",
-    .why =
-        "Behind the second colon of a volume docker stack deploy knows ro, nocopy and the ways in which mounts are "
-        "shared with the node, in small letters; it silently ignores every other word. z and Z, by which "
-        "docker run and docker compose label a folder for SELinux, are such words. cached and delegated mean nothing "
-        "on Linux anyway, and are not reported.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/volume.go; seen on clients 20.10 and "
-        "28",
-    .fix = "Leave the option out; label folders for SELinux on the nodes themselves.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

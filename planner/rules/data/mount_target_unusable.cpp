@@ -12,20 +12,6 @@
 namespace planner::rules::mount_target_unusable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:data"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:/data"]
-)"}};
-
 /// "c:/data" is a Windows path; the user may have meant a volume c at /data.
 bool names_drive(std::string_view path) {
   return path.size() > 1 && path[1] == ':' && ((path[0] | 0x20) >= 'a' && (path[0] | 0x20) <= 'z');
@@ -102,20 +88,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // mount_target_unusable.md
+
 extern const Rule rule{
     .name = "mount-target-unusable",
     .severity = text::Severity::error,
-    .summary = "a mount without a target, at a relative path, at / or below /proc",
-    .why =
-        "Nothing looks at a mount's target before a task is on its node: the file is taken and the service made. "
-        "There the engine rejects the task (invalid mount target, must be an absolute path), and the next one, 1 every "
-        "5 seconds. A volume with a name of one letter ends so too: v:/data is a path on the drive v.\n"
-        "Source: https://github.com/moby/moby/blob/master/daemon/cluster/executor/container/validate.go; seen on "
-        "engines 20.10 and 28",
-    .fix = "Write the whole path, from / on; give the volume a name of two letters or more.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

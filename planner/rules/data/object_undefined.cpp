@@ -10,22 +10,6 @@
 namespace planner::rules::object_undefined {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-)"}};
-
 bool has(const std::set<std::string_view>& keys, std::string_view key) {
   return keys.contains(key) || docker::holds_variable(key);
 }
@@ -88,25 +72,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // object_undefined.md
+
 extern const Rule rule{
     .name = "object-undefined",
     .severity = text::Severity::error,
     .refused = true,
     .wider = true,
-    .summary = "a service names a network, volume, secret or config that the file does not have",
-    .why =
-        "Each name below a service has to be a key of `networks`, `volumes`, `secrets` or `configs` at the top of "
-        "the same file; only the network `default` needs no entry. Without it the service is refused (undefined "
-        "network \"back\") when the others have already been made. `docker stack config` does not report it. `lint A "
-        "B` judges both files as one deployment, as `docker stack deploy -c A -c B` does.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/service.go; seen on engines 20.10, "
-        "26.1 and 28",
-    .fix =
-        "Declare the object at the top: with an empty entry for one that the stack makes, with external: true for "
-        "one that exists.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

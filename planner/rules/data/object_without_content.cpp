@@ -6,27 +6,6 @@
 namespace planner::rules::object_without_content {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    secrets: [password]
-secrets:
-  password:
-    name: password-1
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    secrets: [password]
-secrets:
-  password:
-    name: password-1
-    external: true
-)"}};
-
 /// Sources that only Compose supports; stack-key-refused reports them.
 bool has_refused_content(const stackfile::StackFile& stack, std::string_view section,
                          const stackfile::StackObject& object) {
@@ -58,22 +37,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // object_without_content.md
+
 extern const Rule rule{
     .name = "object-without-content",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a secret or config with neither file nor external",
-    .why =
-        "docker stack deploy makes every secret and config of the file, those that no service names too, and reads "
-        "the content of each from its `file`. Where there is none it reads the folder and stops (is a directory): "
-        "the networks are made and 0 services are. `name` alone names what is to be made, not what exists. docker "
-        "stack config accepts it.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/compose.go; seen on clients 20.10 and "
-        "28",
-    .fix = "Say `external: true` where it exists already, or name the `file` that holds the content.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -14,26 +14,6 @@
 namespace planner::rules::path_on_each_node {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  web:
-    image: registry.example/web:1
-    volumes: ["./nginx.conf:/etc/nginx/nginx.conf:ro"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  web:
-    image: registry.example/web:1
-    configs:
-      - source: nginx
-        target: /etc/nginx/nginx.conf
-configs:
-  nginx:
-    name: nginx-1
-    file: ./nginx.conf
-)"}};
-
 /// Every Linux host with Docker has these, and what lies below those that end with a slash.
 bool is_everywhere(std::string_view path) {
   if (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
@@ -180,26 +160,13 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // path_on_each_node.md
+
 extern const Rule rule{
     .name = "path-on-each-node",
     .severity = text::Severity::warning,
     .wider = true,
-    .summary = "a mounted path of the node, for a service that may run on several nodes",
-    .why =
-        "docker run and docker compose create a missing folder. Swarm does not: a node without the path rejects the "
-        "task (bind source path does not exist), and the next one 5 seconds later. A relative path becomes a path on "
-        "the machine that deploys, so at most one node has it. Data in the path does not move with a task. The rule "
-        "ignores paths that every host has, and those named after a network file system (/mnt/cephfs). It reports "
-        "read-only mounts, and paths where network storage is usually "
-        "mounted, as hints. A variable counts as its default. Seen on engines 20.10, 26.1 and 28.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#bind-mounts, "
-        "https://github.com/stefanprodan/swarmprom/issues/64",
-    .fix =
-        "Use configs or secrets for files, and a volume that all nodes reach for data. Or create the path on each "
-        "node, or pin the service to one node.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

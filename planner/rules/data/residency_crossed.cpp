@@ -9,34 +9,6 @@
 namespace planner::rules::residency_crossed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([residency]
-data = ["eu"]
-
-[eu.fra]
-a = { loadbalancer = 1, services = 2 }
-[us.iad]
-a = { loadbalancer = 1, services = 2 }
-
-[pop.ams]
-kind = "edge"
-home = ["eu.fra", "us.iad"]
-a = { loadbalancer = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([residency]
-data = ["eu"]
-
-[eu.fra]
-a = { loadbalancer = 1, services = 2 }
-[eu.par]
-a = { loadbalancer = 1, services = 2 }
-
-[pop.ams]
-kind = "edge"
-home = ["eu.fra", "eu.par"]
-a = { loadbalancer = 1 }
-)"}};
-
 using residency::Crossing;
 
 std::string allowed_in(const Crossing& crossing) { return text::join(crossing.allowed, " or "); }
@@ -174,26 +146,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // residency_crossed.md
+
 extern const Rule rule{
     .name = "residency-crossed",
     .severity = text::Severity::error,
-    .summary = "data may come to a place that [residency] does not allow",
-    .why =
-        "After a failure data goes where the plan lets it go, and nobody asks the lawyer at 3 a.m. A service with a "
-        "volume may start on every node that its constraints allow: a spread is a preference, and with no node left "
-        "in its region Swarm takes another one. An edge sends what users write to the next home in order. The rule "
-        "checks services with volumes or databases, homes of edges, the regions of [storage], of [database] and of "
-        "its backups, and the regions to which log drivers send logs; with residency.logs the logs on the nodes too. "
-        "It "
-        "is a warning where the region of a provider is no place of the spec.\n"
-        "Sources: https://docs.docker.com/engine/swarm/services/#placement-preferences, "
-        "https://appwrite.io/docs/products/network",
-    .fix =
-        "Constrain the service to the places where its data may be, and name homes in them only. Write "
-        "exceptions into [residency.services], with the reason.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,29 +7,6 @@
 namespace planner::rules::secret_name_fixed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    configs: [settings]
-configs:
-  settings:
-    file: ./settings.txt
-)"},
-                                    {"settings.txt", "level = info\n"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    configs: [settings]
-configs:
-  settings:
-    name: settings-${SETTINGS_HASH}
-    file: ./settings.txt
-)"},
-                                     {"settings.txt", "level = info\n"}};
-
 /// Returns whether the name contains a variable or a digit: "settings-${HASH}", "settings-3".
 bool changes(const stackfile::StackObject& object) {
   if (!object.name) return false;
@@ -56,19 +33,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // secret_name_fixed.md
+
 extern const Rule rule{
     .name = "secret-name-fixed",
     .severity = text::Severity::info,
-    .summary = "a secret or config from a file, with a name that does not change with the content",
-    .why =
-        "Swarm keeps the content of secrets and configs forever. The first deployment works; with another content "
-        "in the file the next is refused (only updates to Labels are allowed), and taking the old one away fails "
-        "while 1 service uses it. Seen on engines 20.10, 26.1 and 28.\n"
-        "Source: https://github.com/moby/moby/issues/35048",
-    .fix = "Put a hash or a version into `name`; the key by which services call it stays. `swarmplan stack` does so.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

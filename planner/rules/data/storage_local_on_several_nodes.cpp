@@ -11,25 +11,6 @@
 namespace planner::rules::storage_local_on_several_nodes {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([storage]
-driver = "local"
-
-[fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([storage]
-driver = "s3"
-bucket = "shop"
-
-[fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-)"}};
-
 /// The uses that the driver does not cover.
 std::vector<std::string> local_uses(const model::Storage& storage) {
   if (catalogue::find_storage_driver(storage.driver)->local) return storage.uses;
@@ -59,23 +40,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // storage_local_on_several_nodes.md
+
 extern const Rule rule{
     .name = "storage-local-on-several-nodes",
     .severity = text::Severity::error,
-    .summary = "files lie on single nodes, and services run on several",
-    .why =
-        "A volume of driver local is created empty on each node that a task comes to. With 2 or more nodes an "
-        "upload that one task takes is not there for the next, and a build that one worker makes is not there for the "
-        "one that runs it. Appwrite keeps three things: files of buckets, builds and deployments of functions; all "
-        "three have to be shared.\n"
-        "Source: https://book.appread.io/high-availability; "
-        "https://docs.docker.com/engine/storage/volumes/#share-data-between-machines",
-    .fix =
-        "Name a driver that every node reaches, for all three uses. A single node that keeps all, or a network file "
-        "system mounted on every node, is not driver local: use s3-compatible with the endpoint that serves it.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

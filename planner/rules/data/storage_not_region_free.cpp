@@ -10,37 +10,6 @@
 namespace planner::rules::storage_not_region_free {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([storage]
-driver = "backblaze"
-bucket = "shop"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ber]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ams]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([storage]
-driver   = "r2"
-bucket   = "shop"
-endpoint = "0123.r2.cloudflarestorage.com"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ber]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-[ams]
-a = { managers = 1, workers = 1 }
-b = { workers = 1 }
-)"}};
-
 std::string alternatives() {
   std::vector<std::string> names;
   for (const catalogue::StorageDriver& driver : catalogue::storage_drivers())
@@ -68,20 +37,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // storage_not_region_free.md
+
 extern const Rule rule{
     .name = "storage-not-region-free",
     .severity = text::Severity::warning,
-    .summary = "files lie in one region of a plan that has several",
-    .why =
-        "A layout of several regions outlives the loss of one, its files do not if they lie there: the services run on "
-        "and find nothing. The document asks for storage that is region-free; this rule uses the marks in its "
-        "table. Where 2 or more of the plan's regions run services and storage.regions names fewer than 2, a driver "
-        "without the mark is reported.\n"
-        "Source: https://book.appread.io/high-availability",
-    .fix = "Take a driver with the mark, or replicate the bucket to a second region and name both in storage.regions.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,20 +11,6 @@
 namespace planner::rules::target_twice {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:/data", "/opt:/data"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/srv:/data", "/opt:/more"]
-)"}};
-
 std::vector<stackfile::WrittenText> targets_of(const std::vector<stackfile::StackMount>& mounts) {
   std::vector<stackfile::WrittenText> targets;
   for (const stackfile::StackMount& mount : mounts) targets.push_back({mount.target, mount.where});
@@ -58,22 +44,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // target_twice.md
+
 extern const Rule rule{
     .name = "target-twice",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "two mounts, two secrets or two configs of a service at one path",
-    .why =
-        "A path in a container holds 1 thing. The engine refuses a service with two mounts at one target (duplicate "
-        "mount point), with two secrets or with two configs at one (duplicate secret target); a secret or config "
-        "without a target lands at the name by which the service calls it, so that naming it twice is enough. Files "
-        "that are merged with several -c append these lists. docker stack config accepts all of them.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/service.go; seen on engines 20.10 and "
-        "28",
-    .fix = "Give one of the two another target, or take it out.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

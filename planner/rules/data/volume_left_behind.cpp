@@ -11,27 +11,6 @@
 namespace planner::rules::volume_left_behind {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["data:/var/lib/data"]
-volumes:
-  data:
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["data:/var/lib/data"]
-    deploy:
-      placement:
-        constraints: [node.labels.data == api]
-volumes:
-  data:
-)"}};
-
 /// Volumes of the local driver, without network shares, by key.
 std::set<std::string_view> local_volumes(const stackfile::StackFile& stack) {
   std::set<std::string_view> keys;
@@ -79,26 +58,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // volume_left_behind.md
+
 extern const Rule rule{
     .name = "volume-left-behind",
     .severity = text::Severity::warning,
     .wider = true,
     .running = true,
-    .summary = "a local volume of a service that may run on several nodes",
-    .why =
-        "A volume of the local driver lives on the node that it was made on. When Swarm places the task on another "
-        "node, after a loss, a drain or an update, the engine there makes a new, empty one of the same name: the "
-        "data is not lost, and not there. 2 replicas on 2 nodes have 2 volumes. Reported if no constraint on a "
-        "label, a host name or an id holds the service, and the volume has no options (such as NFS) and no other "
-        "driver; as a hint if the service is held to managers, which are few. External volumes are not judged.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#data-volumes, "
-        "https://github.com/moby/swarmkit/issues/3063",
-    .fix =
-        "Pin the service to the node that keeps the data, which makes that node its single point of failure; or "
-        "use a volume that every node reaches (NFS, CSI, object storage), or a database that replicates by itself.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

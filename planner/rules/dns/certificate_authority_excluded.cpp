@@ -12,44 +12,6 @@
 namespace planner::rules::certificate_authority_excluded {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-caa = "sectigo.com"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { managers = 1, workers = 1, loadbalancer = 1 }
-b = { managers = 1, workers = 1, loadbalancer = 1 }
-c = { managers = 1, workers = 1, loadbalancer = 1 }
-)"},
-                                    {"stack.yml", R"(version: "3.8"
-services:
-  proxy:
-    image: traefik:3.6
-    command: [--certificatesresolvers.le.acme.dnschallenge.provider=route53]
-    deploy:
-      replicas: 1
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-caa = ["sectigo.com", "letsencrypt.org"]
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { managers = 1, workers = 1, loadbalancer = 1 }
-b = { managers = 1, workers = 1, loadbalancer = 1 }
-c = { managers = 1, workers = 1, loadbalancer = 1 }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  proxy:
-    image: traefik:3.6
-    command: [--certificatesresolvers.le.acme.dnschallenge.provider=route53]
-    deploy:
-      replicas: 1
-)"}};
-
 /// Hosts of ACME servers, and the name of their authority in CAA records, each from the authority's own pages.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kAuthorities{{
     {"letsencrypt.org", "letsencrypt.org"},
@@ -90,21 +52,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // certificate_authority_excluded.md
+
 extern const Rule rule{
     .name = "certificate-authority-excluded",
     .severity = text::Severity::error,
     .wider = true,
-    .summary = "the zone's CAA records exclude the authority that issues the certificates",
-    .why =
-        "An authority looks up the CAA records of a name, or of the nearest name above it that has some, before it "
-        "issues a certificate, and refuses if they do not name it. A certificate that exists works until it expires, "
-        "so "
-        "the mistake shows weeks later.\n"
-        "Sources: https://www.rfc-editor.org/rfc/rfc8659, https://letsencrypt.org/docs/caa/",
-    .fix = "Name the authority under `caa`. Traefik uses Let's Encrypt unless `acme.caserver` says otherwise.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

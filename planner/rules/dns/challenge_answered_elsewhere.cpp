@@ -9,24 +9,6 @@
 namespace planner::rules::challenge_answered_elsewhere {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  proxy:
-    image: traefik:3.6
-    command: [--certificatesresolvers.le.acme.httpchallenge.entrypoint=web]
-    deploy:
-      mode: global
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  proxy:
-    image: traefik:3.6
-    command: [--certificatesresolvers.le.acme.dnschallenge.provider=route53]
-    deploy:
-      mode: global
-)"}};
-
 /// "HTTP-01" or "TLS-ALPN-01", which the task that requests the certificate must answer; else empty. Ignores options
 /// with "=false".
 std::string_view challenge_of(const yaml::YamlValue& service) {
@@ -58,26 +40,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // challenge_answered_elsewhere.md
+
 extern const Rule rule{
     .name = "challenge-answered-elsewhere",
     .severity = text::Severity::error,
     .wider = true,
-    .summary = "several tasks of Traefik request certificates by HTTP-01 or TLS-ALPN-01",
-    .why =
-        "Traefik proves that a name is yours by answering a request from the certificate authority to that name. Only "
-        "the task that requested the certificate knows the answer, but DNS and Swarm's routing mesh send the request "
-        "to any of them. Let's Encrypt asks from several places of the world at once, so GeoDNS sends its requests to "
-        "different regions. Of N load balancers, N - 1 give the wrong answer, and the authority refuses the "
-        "certificate. The old certificate works until it expires, so the mistake shows weeks later.\n"
-        "Sources: https://letsencrypt.org/docs/challenge-types/, "
-        "https://letsencrypt.org/2020/02/19/multi-perspective-validation.html, "
-        "https://github.com/traefik/traefik/issues/5792",
-    .fix =
-        "Use the DNS-01 challenge, which needs no load balancer. Or let one replica get the certificates, and route "
-        "/.well-known/acme-challenge/ from all load balancers to it.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

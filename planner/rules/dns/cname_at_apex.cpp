@@ -9,26 +9,6 @@
 namespace planner::rules::cname_at_apex {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-records = ["@", "www"]
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-endpoint = "lb-7.provider.example"
-a = { services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-records = ["www"]
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-endpoint = "lb-7.provider.example"
-a = { services = 2 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.dns_weaknesses || facts.dns_weaknesses->by_name.empty()) return {};
   const model::Dns& dns = *facts.cluster.dns;
@@ -49,19 +29,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // cname_at_apex.md
+
 extern const Rule rule{
     .name = "cname-at-apex",
     .severity = text::Severity::warning,
-    .summary = "the zone's own name would need a CNAME record, which DNS forbids there",
-    .why =
-        "A load balancer with a name needs a CNAME record, and a name with a CNAME record can have no other records. "
-        "The zone's own name always has SOA and NS records. Some servers refuse such a zone; with others mail and "
-        "delegation fail.\n"
-        "Source: https://www.rfc-editor.org/rfc/rfc1912#section-2.4",
-    .fix = "Use a name below the zone, an address as the `endpoint`, or a DNS provider with alias records.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,24 +7,6 @@
 namespace planner::rules::dns_failover_slow {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-ttl = 3600
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-b = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-ttl = 60
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-b = { loadbalancer = 1, services = 2 }
-)"}};
-
 constexpr double kSlowS = 300;  // our threshold; the defaults need 100 s
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -44,19 +26,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // dns_failover_slow.md
+
 extern const Rule rule{
     .name = "dns-failover-slow",
     .severity = text::Severity::warning,
-    .summary = "clients keep asking a dead load balancer for over 5 minutes",
-    .why =
-        "At worst a load balancer dies right after a check. DNS leaves it out after interval × threshold + timeout, "
-        "and a client that asked just before keeps the answer for the TTL: 10 s × 3 + 10 s + 60 s = 100 s; with a TTL "
-        "of an hour, 3640 s. Amazon recommends a TTL of 60 s or less with health checks.\n"
-        "Source: https://docs.aws.amazon.com/Route53/latest/DeveloperGuide/resource-record-sets-values-geoprox.html",
-    .fix = "Shorten the TTL or the health checks, whichever takes longer. The limit of 300 s is swarmplan's own.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,34 +11,6 @@
 namespace planner::rules::dns_provider_without_file {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-providers = ["route53"]
-overrides = { FR = ["fra"] }
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { services = 2, nodes = [{ hostname = "lb1", role = "loadbalancer", public = "198.51.100.7" }] }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-a = { services = 2, nodes = [{ hostname = "lb2", role = "loadbalancer", public = "198.51.100.8" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-providers = ["octodns"]
-overrides = { FR = ["fra"] }
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { services = 2, nodes = [{ hostname = "lb1", role = "loadbalancer", public = "198.51.100.7" }] }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-a = { services = 2, nodes = [{ hostname = "lb2", role = "loadbalancer", public = "198.51.100.8" }] }
-)"}};
-
 constexpr std::size_t kClientsNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -67,18 +39,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // dns_provider_without_file.md
+
 extern const Rule rule{
     .name = "dns-provider-without-file",
     .severity = text::Severity::warning,
-    .summary = "`plan` writes no file for a DNS provider that the spec names",
-    .why =
-        "Route 53 and Bunny compare distances and know no exceptions, so a file for them would break `overrides` or "
-        "`residency.users`. Without a file nothing sends clients to the load balancers.\n"
-        "Source: docs/dns.md",
-    .fix = "Name a provider that takes orders for countries and networks, or leave the choice to distance.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

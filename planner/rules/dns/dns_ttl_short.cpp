@@ -6,24 +6,6 @@
 namespace planner::rules::dns_ttl_short {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-ttl = 0
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-b = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-ttl = 30
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-b = { loadbalancer = 1, services = 2 }
-)"}};
-
 constexpr int kShortS = 10;  // our threshold
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -40,20 +22,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // dns_ttl_short.md
+
 extern const Rule rule{
     .name = "dns-ttl-short",
     .severity = text::Severity::warning,
-    .summary = "a TTL under 10 seconds makes clients depend on DNS all the time",
-    .why =
-        "An answer with a TTL of 0 is for the connection in progress only. Every further one waits for DNS first, and "
-        "fails when DNS does not answer. A TTL of 30 s carries clients over a short fault of DNS, and saves most of "
-        "the "
-        "questions. Some resolvers keep answers for longer all the same, so the short TTL is no promise either.\n"
-        "Source: https://www.rfc-editor.org/rfc/rfc1035#section-3.2.1",
-    .fix = "30 to 60 seconds.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

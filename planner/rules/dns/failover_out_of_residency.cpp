@@ -7,36 +7,6 @@
 namespace planner::rules::failover_out_of_residency {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[residency]
-data = ["eu"]
-
-[eu.fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[us.iad]
-location = { lat = 39.0, lon = -77.5 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[residency]
-data = ["eu"]
-
-[eu.fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[eu.par]
-location = { lat = 48.9, lon = 2.3 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
 constexpr std::size_t kCountriesNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -63,21 +33,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // failover_out_of_residency.md
+
 extern const Rule rule{
     .name = "failover-out-of-residency",
     .severity = text::Severity::error,
-    .summary = "DNS sends clients across the border of [residency] after a loss",
-    .why =
-        "DNS knows distances and no law. When a region fails its clients get the next one, wherever it is, and their "
-        "requests end there: the load balancer decrypts them and keeps them in its logs, even if the database is "
-        "elsewhere. With a single region where data may be, every failover leaves it. The rule tries each country "
-        "after the loss of each failure domain. Once residency.users says which countries are bound, the others are a "
-        "hint.\n"
-        "Source: docs/dns.md",
-    .fix = "Name the bound countries in residency.users, and have two regions with load balancers inside the border.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

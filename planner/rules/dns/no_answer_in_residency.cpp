@@ -7,43 +7,6 @@
 namespace planner::rules::no_answer_in_residency {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[residency]
-data  = ["eu"]
-users = ["DE"]
-
-# swarmplan: allow failover-out-of-residency because users of other countries may go anywhere
-[eu.fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[us.iad]
-location = { lat = 39.0, lon = -77.5 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[residency]
-data  = ["eu"]
-users = ["DE"]
-
-[eu.fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[eu.par]
-location = { lat = 48.9, lon = 2.3 }
-a = { loadbalancer = 1, services = 2 }
-
-[us.iad]
-location = { lat = 39.0, lon = -77.5 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
 constexpr std::size_t kCountriesNamed = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -73,19 +36,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // no_answer_in_residency.md
+
 extern const Rule rule{
     .name = "no-answer-in-residency",
     .severity = text::Severity::error,
-    .summary = "[residency].users leaves clients without an answer",
-    .why =
-        "DNS gives the countries of residency.users only regions where data may be. If one region there has load "
-        "balancers, its loss leaves these clients with none, though others work: that is what the key asks for. It is "
-        "an error where no region is left from the start.\n"
-        "Source: docs/dns.md",
-    .fix = "Have load balancers in two regions where data may be.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -10,32 +10,6 @@
 namespace planner::rules::region_by_name_alone {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { services = 2, nodes = [{ hostname = "lb1", role = "loadbalancer", public = "198.51.100.7" }] }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-endpoint = "lb-7.provider.example"
-a = { services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { services = 2, nodes = [{ hostname = "lb1", role = "loadbalancer", public = "198.51.100.7" }] }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-endpoint = "203.0.113.7"
-a = { services = 2 }
-)"}};
-
 bool is_address(const std::string& text) { return docker::parse_subnet(text).has_value(); }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -65,19 +39,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // region_by_name_alone.md
+
 extern const Rule rule{
     .name = "region-by-name-alone",
     .severity = text::Severity::warning,
-    .summary = "DNS leaves out a region whose load balancer has a name and no address",
-    .why =
-        "A load balancer with a name needs a CNAME record, and a DNS name with a CNAME has no other records, so it "
-        "cannot "
-        "lead to addresses too. With names in all regions, `plan` writes CNAME records for Route 53 and octoDNS.\n"
-        "Source: https://www.rfc-editor.org/rfc/rfc1034#section-3.6.2",
-    .fix = "State the address as the `endpoint`. Some providers rent fixed ones for their load balancers.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

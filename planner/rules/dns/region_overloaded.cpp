@@ -7,40 +7,6 @@
 namespace planner::rules::region_overloaded {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone     = "shop.example"
-requests = 1000
-users    = { europe = 1 }
-
-[defaults]
-loadbalancer = { requests = 600 }
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 2, services = 2 }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone     = "shop.example"
-requests = 1000
-users    = { europe = 1 }
-
-[defaults]
-loadbalancer = { requests = 600 }
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 2, services = 2 }
-
-[par]
-location = { lat = 48.9, lon = 2.3 }
-a = { loadbalancer = 2, services = 2 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (!facts.load) return findings;
@@ -74,21 +40,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // region_overloaded.md
+
 extern const Rule rule{
     .name = "region-overloaded",
     .severity = text::Severity::error,
-    .summary = "a region gets more requests than its machines carry",
-    .why =
-        "When a region is down, DNS sends all its users to the next nearest ones, and edges take the next home. If "
-        "those "
-        "have no room for them, they fail too, and the users of both move on to a third region. Load balancers drop "
-        "connections long before they are reported as down. Requests are those of [dns].requests, shared out by "
-        "[dns].users or by the internet users of each country.\n"
-        "Source: docs/dns.md",
-    .fix = "Add load balancers, or workers, until every region carries what it gets after the loss of any other one.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

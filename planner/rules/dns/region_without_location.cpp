@@ -7,29 +7,6 @@
 namespace planner::rules::region_without_location {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[lon]
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "shop.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-
-[lon]
-location = { lat = 51.5, lon = -0.1 }
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
 constexpr std::size_t kNamedAtMost = 6;
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -52,19 +29,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // region_without_location.md
+
 extern const Rule rule{
     .name = "region-without-location",
     .severity = text::Severity::warning,
-    .summary = "DNS cannot send clients to a region without coordinates",
-    .why =
-        "DNS sends each country to the nearest region, by the coordinates of the region, else of a zone in it, else "
-        "of its group. A region without coordinates has no distance, so it is in no answer and in no file for DNS "
-        "servers.\n"
-        "Source: docs/dns.md",
-    .fix = "Add the latitude and longitude of the data centre in degrees. One decimal place (11 km) is enough.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

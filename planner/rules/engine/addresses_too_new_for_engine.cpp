@@ -8,24 +8,6 @@
 namespace planner::rules::addresses_too_new_for_engine {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "24.0"
-
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "2001:db8::1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "2001:db8::2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "2001:db8::3" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "28.5"
-
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "2001:db8::1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "2001:db8::2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "2001:db8::3" }] }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   constexpr const docker::EngineFact& fact = docker::engine_fact("overlay-needs-ipv4");
   const model::Cluster& cluster = facts.cluster;
@@ -48,20 +30,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // addresses_too_new_for_engine.md
+
 extern const Rule rule{
     .name = "addresses-too-new-for-engine",
     .severity = text::Severity::error,
-    .summary = "nodes with IPv6 addresses on engines before 25.0",
-    .why =
-        "Nodes join by IPv6 and are Ready on every engine. But before 25.0 an overlay network sends its packets "
-        "(VXLAN) only to IPv4 addresses, so a service reaches the tasks on its own node and no others. Seen on "
-        "20.10.24, where every packet is lost; "
-        "26.1.5 and 28.5.2 pass them.\n"
-        "Source: https://github.com/moby/moby/pull/46790",
-    .fix = "Upgrade every engine to 25.0 or later, or use IPv4 between the nodes.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -15,28 +15,6 @@
 namespace planner::rules::client_too_old_for_engine {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  traefik:
-    image: traefik:v3.5
-    command: [--providers.swarm=true]
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
-    deploy:
-      placement:
-        constraints: [node.role == manager]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  traefik:
-    image: traefik:v3.6
-    command: [--providers.swarm=true]
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
-    deploy:
-      placement:
-        constraints: [node.role == manager]
-)"}};
-
 struct Limit {
   const docker::EngineFact& fact;
   int oldest = 0;  // the engine takes API 1.N and later
@@ -116,26 +94,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // client_too_old_for_engine.md
+
 extern const Rule rule{
     .name = "client-too-old-for-engine",
     .severity = text::Severity::error,
     .wider = true,
     .running = true,
-    .summary = "Traefik, Portainer or another program that newer engines refuse to speak with",
-    .why =
-        "Engine 29.0 refuses programs that speak a version of its API before 1.44, since 29.3 before 1.40. Traefik "
-        "before 3.6.1 asks with 1.24: after the upgrade of the engines it starts, finds 0 services, and every request "
-        "gets 404. swarmplan knows the releases of Traefik, Portainer, Watchtower, swarm-cronjob and the image docker, "
-        "and reads DOCKER_API_VERSION. The finding is an error where the spec says that the engine is such a one, and "
-        "a warning where it says nothing of it.\n"
-        "Source: https://docs.docker.com/engine/release-notes/29/#breaking-changes, "
-        "https://github.com/traefik/traefik/issues/12253",
-    .fix =
-        "Upgrade the program before the engines. Until then DOCKER_MIN_API_VERSION=1.24 in the environment of dockerd "
-        "lets it in.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

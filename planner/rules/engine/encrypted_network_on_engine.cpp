@@ -11,50 +11,6 @@
 namespace planner::rules::encrypted_network_on_engine {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "24.0.2"
-
-[network]
-data_path_port = 4790
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                    {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-    driver_opts:
-      encrypted: ""
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "24.0.3"
-
-[network]
-data_path_port = 4790
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-    driver_opts:
-      encrypted: ""
-)"}};
-
 constexpr const docker::EngineFact& kApart = docker::engine_fact("encryption-not-understood");
 constexpr const docker::EngineFact& kOnePort = docker::engine_fact("encryption-on-one-port");
 constexpr const docker::EngineFact& kGaps = docker::engine_fact("encryption-has-gaps");
@@ -127,25 +83,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // encrypted_network_on_engine.md
+
 extern const Rule rule{
     .name = "encrypted-network-on-engine",
     .severity = text::Severity::error,
     .wider = true,
     .running = true,
-    .summary = "an encrypted network on engines that cannot carry it",
-    .why =
-        "Engines 29.0 to 29.2.0, 28.2.2, 25.0.13 and 25.0.14 mark encrypted packets in another way than all others: "
-        "while a Swarm is upgraded from 28.5 to 29.2.0, its two halves are parted, though all nodes are Ready and "
-        "names are found. Before 24.0.3 encryption works only on port 4789. Before 20.10.24, and on 23.0.0 to 23.0.2, "
-        "packets that are not encrypted are let in. Engines on Windows do not encrypt at all.\n"
-        "Source: https://github.com/moby/moby/issues/51798, https://github.com/moby/moby/pull/45637, "
-        "https://github.com/moby/moby/security/advisories/GHSA-vwm3-crmr-xfxw, "
-        "https://docs.docker.com/engine/network/drivers/overlay/",
-    .fix =
-        "Upgrade to the release that the finding names, in one step where two releases do not understand each other.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,24 +8,6 @@
 namespace planner::rules::engine_release_faulty {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "28.2.2"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "28.5.2"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"}};
-
 constexpr const docker::EngineFact& kApart = docker::engine_fact("encryption-not-understood");
 
 /// A fault that no release fixes is a hint: what to do when it happens.
@@ -68,21 +50,12 @@ std::vector<text::Finding> check_spec(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // engine_release_faulty.md
+
 extern const Rule rule{
     .name = "engine-release-faulty",
     .severity = text::Severity::warning,
-    .summary = "a release of Docker Engine in which a part of Swarm does not work",
-    .why =
-        "Some releases broke the networks of a Swarm, and a later one fixed them: on 28.2 services lose their names, "
-        "on 29.0 to 29.1.4 each update cuts open connections, and 29.0 to 29.2.0 exchange no encrypted packet with any "
-        "other release, so an upgrade node by node parts the Swarm. Of a fault that no release fixes yet, the finding "
-        "is a hint that says what to do. Versions are those of the spec or of a node dump; where a fault depends on "
-        "a number that is not stated, nothing is said.\n"
-        "Source: docs/engines.md lists the faults, each with its own",
-    .fix = "Upgrade to the release that the finding names.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check_spec,
 };
 

@@ -7,33 +7,6 @@
 namespace planner::rules::file_too_new_for_client {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "20.10"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                    {"stack.yml", R"(services:
-  api:
-    image: registry.example/api:1
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "20.10"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-)"}};
-
 struct Format {
   int minor = 0;  // 3.N
   const docker::EngineFact& unknown;
@@ -87,21 +60,13 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // file_too_new_for_client.md
+
 extern const Rule rule{
     .name = "file-too-new-for-client",
     .severity = text::Severity::warning,
     .wider = true,
-    .summary = "a stack file that the docker client of the stated engine refuses",
-    .why =
-        "docker stack deploy usually runs on a manager, with the client of the release that its engine has. Client "
-        "20.10 wants a `version`, knows none after 3.9 and no jobs; 26.1 knows 3.12, 27.0 knows 3.13. A file for a "
-        "newer client is refused as a whole.\n"
-        "Source: https://github.com/docker/cli/tree/master/cli/compose/schema/data; seen on clients 20.10.24, 26.1.5 "
-        "and 28.5.2",
-    .fix = "Write version: \"3.8\", which every client knows, or deploy from a machine with a newer client.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

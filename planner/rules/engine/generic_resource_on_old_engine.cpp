@@ -8,44 +8,6 @@
 namespace planner::rules::generic_resource_on_old_engine {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "20.10"
-
-[fra]
-a = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-b = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-c = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-)"},
-                                    {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      resources:
-        reservations:
-          generic_resources:
-            - discrete_resource_spec: { kind: gpu, value: 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "28.5"
-
-[fra]
-a = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-b = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-c = { managers = 1, workers = { count = 1, generic = { gpu = 1 } } }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      resources:
-        reservations:
-          generic_resources:
-            - discrete_resource_spec: { kind: gpu, value: 1 }
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   constexpr const docker::EngineFact& fact = docker::engine_fact("generic-resources-rejected");
   const stackfile::StackFileService& service = in.service;
@@ -64,22 +26,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // generic_resource_on_old_engine.md
+
 extern const Rule rule{
     .name = "generic-resource-on-old-engine",
     .severity = text::Severity::error,
     .wider = true,
     .running = true,
-    .summary = "a reservation of a generic resource, such as a GPU, on managers before 23.0.2",
-    .why =
-        "Each time a node changes, the leader looks whether its tasks still fit. Before 23.0.2 it takes a generic "
-        "resource that is there for one that is gone, and rejects the task (assigned node no longer meets "
-        "constraints). A label, a joined network and a restart are such changes: the service starts anew again and "
-        "again. Seen on engine 20.10.24; 26.1.5 and 28.5.2 leave the tasks alone.\n"
-        "Source: https://github.com/moby/moby/issues/44378",
-    .fix = "Upgrade the managers, or place the service by a label of the nodes that have the resource.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

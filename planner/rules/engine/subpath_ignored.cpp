@@ -8,33 +8,6 @@
 namespace planner::rules::subpath_ignored {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - type: volume
-        source: data
-        target: /data
-        volume: { subpath: api }
-volumes:
-  data:
-    external: true
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes:
-      - type: volume
-        source: api-data
-        target: /data
-volumes:
-  api-data:
-    external: true
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   constexpr const docker::EngineFact& fact = docker::engine_fact("subpath-ignored");
@@ -60,20 +33,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // subpath_ignored.md
+
 extern const Rule rule{
     .name = "subpath-ignored",
     .severity = text::Severity::warning,
     .wider = true,
-    .summary = "a folder of a volume, for which older clients mount the whole volume",
-    .why =
-        "docker stack deploy passes `subpath` on since 28.0. Older clients accept the key and leave it out: the task "
-        "sees the data of all who share the volume, and writes among them. Where the spec says that the engines are "
-        "28.0 or later, nothing is reported.\n"
-        "Source: https://github.com/docker/cli/pull/5833; seen on clients 20.10.24 and 28.5.2",
-    .fix = "Give each service a volume of its own, or deploy with a newer client and set `engine` in [cluster].",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

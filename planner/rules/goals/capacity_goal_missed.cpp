@@ -9,34 +9,6 @@
 namespace planner::rules::capacity_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-capacity = { zone = 1 }
-
-[fra]
-a = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-b = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-c = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-reserve  = { cpus = 2, memory = "1GiB" }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-capacity = { zone = 1 }
-
-[fra]
-a = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-b = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-c = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-reserve  = { cpus = 2, memory = "1GiB" }
-)"}};
-
 text::Finding unproved(const capacity::CapacityGoalJudged& judged, std::string_view goal) {
   return {
       .severity = text::Severity::warning,
@@ -101,24 +73,12 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
 
 }  // namespace
 
+extern const RulePage page;  // capacity_goal_missed.md
+
 extern const Rule rule{
     .name = "capacity-goal-missed",
     .severity = text::Severity::error,
-    .summary = "a loss that [goals] names leaves some tasks without room",
-    .why =
-        "`capacity` names the losses after which every replica must still have room: on a node that the service may "
-        "use, with the CPUs, memory and generic resources free that it reserves, its host ports free, and no more of "
-        "its tasks than max_per_node. 12 tasks of 2 CPUs need 24; of six nodes of 4 CPUs in three zones four are left "
-        "when one zone fails, and they hold 8 tasks. swarmplan checks every loss that the goal names, and losses that "
-        "leave equal nodes only once. The finding is a warning where swarmplan could not decide, where no service "
-        "reserves anything, and where the spec gives no size for a node that may be used.\n"
-        "Sources: docs/capacity.md, https://github.com/moby/swarmkit/blob/master/manager/scheduler/filter.go",
-    .fix =
-        "Add as many nodes as the message says, outside the loss that it names, or larger ones; reserve less; run "
-        "fewer replicas; or promise less. A service that constraints tie to one place has no room anywhere else.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

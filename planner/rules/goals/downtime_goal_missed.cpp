@@ -9,32 +9,6 @@
 namespace planner::rules::downtime_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-downtime = "1h"
-
-[availability]
-zone = { mtbf = "30d", mttr = "8h" }
-
-[fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-downtime = "1h"
-
-[availability]
-zone = { mtbf = "30d", mttr = "8h" }
-
-[fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-d = { managers = 1 }
-e = { managers = 1 }
-)"}};
-
 /// No manager is outside of the place.
 bool holds_all_managers(const Facts& facts, std::string_view place) {
   return std::ranges::any_of(facts.quorum->domains, [&](const quorum::DomainQuorum& each) {
@@ -89,24 +63,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // downtime_goal_missed.md
+
 extern const Rule rule{
     .name = "downtime-goal-missed",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "the expected time without a quorum is longer than [goals] allows",
-    .why =
-        "From [availability] swarmplan computes the chance that fewer than a majority of the managers is up at a "
-        "random moment. It counts whatever fails together as one failure. That chance times 525,600 is minutes a year. "
-        "Where links have figures, sides that cannot reach each other count too. The finding is a warning where the "
-        "spec has no figures. The result is as good as your figures: a part without figures never fails here.\n"
-        "Source: docs/quorum.md, and Ford et al., Availability in Globally Distributed Storage Systems, OSDI 2010, on "
-        "why failures must not be treated as independent.",
-    .fix =
-        "Move managers out of the place that contributes most, or add a zone; the report names it and shows the gain. "
-        "Or raise downtime.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,35 +7,6 @@
 namespace planner::rules::edge_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-edges = { region = 1 }
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-# swarmplan: allow edge-single-way because one home is the mistake that this example shows
-[ams]
-kind = "edge"
-home = ["fra"]
-a = { loadbalancer = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-edges = { region = 1 }
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-)"}};
-
 text::Finding missed(const model::Topology& topology, const model::EdgeGoal& goal,
                      const edges::EdgeGoalJudged& judged) {
   const std::string& first = topology.places[judged.dark.front()].id;
@@ -82,21 +53,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // edge_goal_missed.md
+
 extern const Rule rule{
     .name = "edge-goal-missed",
     .severity = text::Severity::error,
-    .summary = "a loss that the goal edges covers leaves an edge without a home",
-    .why =
-        "An edge holds no data: what it does not have in its cache it asks of a home region. It is dark when none of "
-        "its homes has a load balancer up and a way to it. The rule tries every loss of as many domains as the goal "
-        "names. An edge that is lost itself does not count: name servers then send its users to another one.\n"
-        "Source: https://appwrite.io/docs/products/network/edges",
-    .fix =
-        "Name one home more than the number of regions that may be lost, and give each edge links to two of them "
-        "that share no region, link or provider.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

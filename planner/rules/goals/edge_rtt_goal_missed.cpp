@@ -7,40 +7,6 @@
 namespace planner::rules::edge_rtt_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-edge_rtt = "80ms"
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["iad", "fra"]
-a = { loadbalancer = 1 }
-
-[latency]
-ams = { fra = 7, iad = 95 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-edge_rtt = "80ms"
-
-[fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-
-[latency]
-ams = { fra = 7, iad = 95 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.edges.rtt) return {};
   const edges::EdgeRttJudged& judged = *facts.edges.rtt;
@@ -75,19 +41,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // edge_rtt_goal_missed.md
+
 extern const Rule rule{
     .name = "edge-rtt-goal-missed",
     .severity = text::Severity::error,
-    .summary = "an edge is farther from the home that serves it than [goals] allows",
-    .why =
-        "Each request that an edge cannot answer from its cache takes at least 1 round trip to its home region. The "
-        "rule compares the farthest edge with the goal: the first home that serves it, over the shortest way. It is "
-        "a warning for edges whose round trip is unknown. `simulate` compares what is left after a failure.\n"
-        "Source: https://appwrite.io/docs/products/network",
-    .fix = "Name the nearest region first in `home`, or put a region nearer to the edge.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,27 +8,6 @@
 namespace planner::rules::impossible_goal {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-# swarmplan: allow survival-goal-missed because no layout of three zones can meet it
-survive = { zone = 2 }
-
-[fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-survive = { zone = 2 }
-
-[fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-d = { managers = 1 }
-e = { managers = 1 }
-)"}};
-
 std::string too_few_places(const quorum::Impossible& why) {
   return fmt::format(
       "to survive {} at once, {} {}s are needed, and there {} {}: {} of them together always hold half of the managers "
@@ -69,22 +48,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // impossible_goal.md
+
 extern const Rule rule{
     .name = "impossible-goal",
     .severity = text::Severity::error,
-    .summary = "no distribution of managers over the declared places can reach a goal",
-    .why =
-        "To survive the loss of any k of D domains that do not overlap, D must be at least 2k + 1: with fewer, some k "
-        "of them hold half of the managers or more, and the rest is no majority. Of two sites one always holds half. "
-        "With max_managers set, n managers spread as evenly as possible over D domains survive the loss of any k of "
-        "them and m single nodes only if n minus the k largest minus m is still n/2 + 1. The rule reports only what "
-        "moving managers cannot solve, and judges each goal by itself. It does not judge racks, or declared domains "
-        "that overlap or leave places out, since managers can be outside them.\n"
-        "Sources: docs/quorum.md, https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes",
-    .fix = "Add as many places as the message says: a third site needs only one small manager. Or ask for less.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,32 +9,6 @@
 namespace planner::rules::latency_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-commit_latency = "50ms"
-
-[us]
-west = { managers = 1 }
-mid  = { managers = 1 }
-east = { managers = 1 }
-
-[latency]
-"us.west" = { "us.mid" = 60, "us.east" = 65 }
-"us.mid"  = { "us.east" = 8 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-commit_latency = "50ms"
-
-[us]
-south = { managers = 1 }
-mid   = { managers = 1 }
-east  = { managers = 1 }
-
-[latency]
-"us.south" = { "us.mid" = 30, "us.east" = 35 }
-"us.mid"   = { "us.east" = 8 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   const std::optional<model::StatedTime>& goal = facts.cluster.goals.commit_latency;
   if (!goal || !facts.quorum) return {};
@@ -65,25 +39,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // latency_goal_missed.md
+
 extern const Rule rule{
     .name = "latency-goal-missed",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "some manager that may lead needs longer to commit than [goals] allows",
-    .why =
-        "A change is committed when a majority of the managers has written it, so it takes the round trip from the "
-        "leader to its nearest majority. Any manager may lead, and Swarm offers no way to pin the leader, so the "
-        "slowest one decides. The finding is a warning where no round-trip time is known. You choose the threshold: "
-        "Docker names no limit. The goal is compared with that round trip, because on Docker Engine 20.10, 26.1 and "
-        "28.5 the median of single changes was a few milliseconds above it. Changes in a row take twice as long or "
-        "more (docs/distance.md).\n"
-        "Sources: https://raft.github.io/raft.pdf (5.3), https://docs.docker.com/engine/swarm/raft/",
-    .fix =
-        "Put the managers where each of them is near a majority, or raise commit_latency. A distant place can have "
-        "workers without a manager.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,24 +8,6 @@
 namespace planner::rules::survival_goal_missed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([goals]
-survive = { zone = 1 }
-
-[fra]
-a = { managers = 3 }
-b = { managers = 1 }
-c = { managers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([goals]
-survive = { zone = 1 }
-
-[fra]
-a = { managers = 2 }
-b = { managers = 2 }
-c = { managers = 1 }
-)"}};
-
 std::string losses_words(const model::SurvivalGoal& goal) {
   std::vector<std::string> parts;
   for (const auto& [level, count] : goal.losses) parts.push_back(text::counted(count, level));
@@ -79,23 +61,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // survival_goal_missed.md
+
 extern const Rule rule{
     .name = "survival-goal-missed",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "a loss that [goals] promises to survive stops the quorum",
-    .why =
-        "`survive` and `survive_together` say which losses the Swarm must survive. N managers need a majority of N/2 + "
-        "1 of them, so at most (N - 1)/2 may be lost together: of 5 managers 3 are needed and 2 may be lost. swarmplan "
-        "tries every loss that the goal names; the message shows the worst. The finding is a warning where overlapping "
-        "domains are too many to try all losses and swarmplan found none that breaks the goal.\nSource: "
-        "https://docs.docker.com/engine/swarm/raft/",
-    .fix =
-        "Spread the managers so that no loss which the goal names takes more than (N - 1)/2 of them; any k domains of "
-        "a level may die only if 2k + 1 of them hold managers. Or promise less.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

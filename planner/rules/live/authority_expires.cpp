@@ -8,21 +8,6 @@
 namespace planner::rules::authority_expires {
 namespace {
 
-// Certificates with nothing but their time, which ends on 2026-04-01 and on 2046-03-27.
-constexpr text::SourceFile bad[] = {{"swarm.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "UpdatedAt": "2026-03-01T10:00:00Z" },
-  { "ID": "c1", "Spec": { "Orchestration": {} }, "TLSInfo": {
-    "TrustRoot": "-----BEGIN CERTIFICATE-----\nMCkwJwIBATAAMAAwHhcNMjYwMTAxMDAwMDAwWhcNMjYwNDAxMTAzMDAwWg==\n-----END CERTIFICATE-----\n" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"swarm.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "UpdatedAt": "2026-03-01T10:00:00Z" },
-  { "ID": "c1", "Spec": { "Orchestration": {} }, "TLSInfo": {
-    "TrustRoot": "-----BEGIN CERTIFICATE-----\nMCkwJwIBATAAMAAwHhcNMjYwMTAxMDAwMDAwWhcNNDYwMzI3MTAzMDAwWg==\n-----END CERTIFICATE-----\n" } }
-]
-)"}};
-
 constexpr std::int64_t kDay = 86400;
 constexpr std::int64_t kNear = 180 * kDay;  // nodes renew their own certificates every three months
 
@@ -43,23 +28,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // authority_expires.md
+
 extern const Rule rule{
     .name = "authority-expires",
     .severity = text::Severity::error,
-    .summary = "the certificate of the running Swarm's own authority expires soon",
-    .why =
-        "Every node proves who it is with a certificate from the Swarm's authority, and renews it by itself. The "
-        "certificate of the authority is not renewed. Swarm makes one for 20 years; one that was given to `docker "
-        "swarm "
-        "ca` may last for a year. When it ends, managers and workers refuse each other. The rule speaks half a year "
-        "before, and gives an error when a node's next certificate would outlast it.\n"
-        "Source: https://docs.docker.com/engine/swarm/how-swarm-mode-works/pki/",
-    .fix =
-        "`docker swarm ca --rotate` makes a new authority, and each node gets a certificate from it. A node that is "
-        "down meanwhile must leave and join again.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,18 +8,6 @@
 namespace planner::rules::engines_differ {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1", "Engine": { "EngineVersion": "27.5.1" } } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2", "Engine": { "EngineVersion": "20.10.24" } } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1", "Engine": { "EngineVersion": "27.5.1" } } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2", "Engine": { "EngineVersion": "27.5.0" } } }
-]
-)"}};
-
 /// "27.5" of "27.5.1".
 std::string_view line_of(std::string_view version) {
   const std::size_t dot = version.find('.');
@@ -48,20 +36,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // engines_differ.md
+
 extern const Rule rule{
     .name = "engines-differ",
     .severity = text::Severity::warning,
-    .summary = "the engines of the running Swarm are of different releases",
-    .why =
-        "A Swarm can have engines of different releases, so that you can upgrade it node by node. Do not leave it so. "
-        "Which options a service may use, how Swarm spreads tasks and how networks encrypt depends on the release, "
-        "and after the loss of the leader on the release of the next one. `swarmplan explain engines` lists the "
-        "differences. The rule ignores patch releases.\n"
-        "Source: https://docs.docker.com/ee/upgrade/",
-    .fix = "Upgrade the older engines.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -10,18 +10,6 @@
 namespace planner::rules::host_name_twice {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-1" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" } }
-]
-)"}};
-
 /// An engine that left and joined again is a new node; the old entry stays, down.
 std::string cure(const std::vector<const live::DumpedNode*>& nodes) {
   std::vector<std::string> dead;
@@ -56,19 +44,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // host_name_twice.md
+
 extern const Rule rule{
     .name = "host-name-twice",
     .severity = text::Severity::warning,
-    .summary = "two nodes of the running Swarm have the same host name",
-    .why =
-        "All `docker node` commands refuse a name that two nodes have, so scripts that label nodes by name fail. Only "
-        "ids work. Often one of the two nodes is dead: an engine that leaves the Swarm and joins again is a new node, "
-        "and the old one stays in the list until you remove it.\n"
-        "Source: https://docs.docker.com/reference/cli/docker/node/rm/",
-    .fix = "Remove the dead node, or rename one of the machines.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

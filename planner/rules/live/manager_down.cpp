@@ -10,20 +10,6 @@
 namespace planner::rules::manager_down {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "ManagerStatus": { "Reachability": "reachable" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "ManagerStatus": { "Reachability": "reachable" } },
-  { "ID": "n3", "Description": { "Hostname": "fra-3" }, "ManagerStatus": { "Reachability": "unreachable" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "ManagerStatus": { "Reachability": "reachable" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "ManagerStatus": { "Reachability": "reachable" } },
-  { "ID": "n3", "Description": { "Hostname": "fra-3" }, "ManagerStatus": { "Reachability": "reachable" } }
-]
-)"}};
-
 std::string consequence(const quorum::Quorum& now) {
   if (now.up < now.majority) return "the Swarm has no quorum: nothing can be deployed, scaled or restarted";
   if (now.tolerated == 0) return "one more and nothing can be deployed, scaled or restarted";
@@ -74,22 +60,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_down.md
+
 extern const Rule rule{
     .name = "manager-down",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "a manager of the running Swarm is down or unreachable",
-    .why =
-        "A dead manager has no vote, but it counts in the majority until you demote it. Of 4 managers 3 are needed, "
-        "so with one down no other may fail. Swarm reports nothing until the next loss stops it. The finding is an "
-        "error if no further manager may fail, else a warning.\n"
-        "Source: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-losing-the-quorum",
-    .fix =
-        "Start the manager again. If it is gone for good, demote and remove it while there is a quorum, and promote "
-        "another node.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

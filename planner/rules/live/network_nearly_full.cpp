@@ -13,26 +13,6 @@ namespace {
 
 constexpr std::int64_t kPercent = 80;  // our threshold; Docker states none
 
-constexpr text::SourceFile bad[] = {{"swarm.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "Id": "net1", "Name": "shop_default", "IPAM": { "Config": [ { "Subnet": "10.0.1.0/29" } ] } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "TaskTemplate": { "Networks": [ { "Target": "net1" } ] },
-      "Mode": { "Replicated": { "Replicas": 2 } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } },
-  { "ID": "t2", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"swarm.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "Id": "net1", "Name": "shop_default", "IPAM": { "Config": [ { "Subnet": "10.0.1.0/24" } ] } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "TaskTemplate": { "Networks": [ { "Target": "net1" } ] },
-      "Mode": { "Replicated": { "Replicas": 2 } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } },
-  { "ID": "t2", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
 /// What the running tasks, the services and the nodes on it take.
 capacity::AddressCount taken_in(const capacity::OverlayNetwork& network, const Facts& facts) {
   capacity::AddressCount taken;
@@ -72,21 +52,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // network_nearly_full.md
+
 extern const Rule rule{
     .name = "network-nearly-full",
     .severity = text::Severity::warning,
-    .summary = "four of five addresses of an overlay network are taken",
-    .why =
-        "Every task has an address in each of its networks, every service one more, and so has every node that runs a "
-        "task "
-        "there. An update that starts the new task first, or a node that died with its tasks, needs more for a while. "
-        "When "
-        "none is left, tasks wait without a word of the reason.\n"
-        "Source: https://docs.docker.com/engine/network/drivers/overlay/",
-    .fix = "Give the stack a network with a larger subnet; that of a network that exists cannot change.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,20 +11,6 @@
 namespace planner::rules::place_label_missing {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Spec": { "Labels": { "zone": "a" } } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Spec": { "Labels": { "Zone": "b" } } },
-  { "ID": "n3", "Description": { "Hostname": "fra-3" }, "Spec": { "Labels": {} } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Spec": { "Labels": { "zone": "a" } } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Spec": { "Labels": { "zone": "b" } } },
-  { "ID": "n3", "Description": { "Hostname": "fra-3" }, "Spec": { "Labels": { "zone": "c" } } }
-]
-)"}};
-
 const live::DumpedLabel* near_label(const live::DumpedNode& node, std::string_view key) {
   const std::string wanted = text::lower_case(key);
   for (const live::DumpedLabel& label : node.labels)
@@ -97,20 +83,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // place_label_missing.md
+
 extern const Rule rule{
     .name = "place-label-missing",
     .severity = text::Severity::warning,
-    .summary = "some nodes of the running Swarm lack the label for their zone or region",
-    .why =
-        "A spread over `node.labels.zone` gives each value an equal share of the tasks, and all nodes without the "
-        "label count as one value more, drained managers included: of 24 deployments of 6 replicas on three zones "
-        "with unlabelled managers, 19 gave 1, 2 and 3. Keys are case-sensitive (`Zone` is not `zone`); so are values "
-        "in a spread.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#placement-preferences",
-    .fix = "Give every node the label, spelt the same.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -13,26 +13,6 @@
 namespace planner::rules::replicas_bunched {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"swarm.json", R"([
-  { "ID": "n1", "Spec": { "Labels": { "zone": "a" } }, "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Spec": { "Labels": { "zone": "b" } }, "Description": { "Hostname": "fra-2" } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "Mode": { "Replicated": { "Replicas": 2 } }, "TaskTemplate": {
-      "Placement": { "Preferences": [ { "Spread": { "SpreadDescriptor": "node.labels.zone" } } ] } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } },
-  { "ID": "t2", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"swarm.json", R"([
-  { "ID": "n1", "Spec": { "Labels": { "zone": "a" } }, "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Spec": { "Labels": { "zone": "b" } }, "Description": { "Hostname": "fra-2" } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "Mode": { "Replicated": { "Replicas": 2 } }, "TaskTemplate": {
-      "Placement": { "Preferences": [ { "Spread": { "SpreadDescriptor": "node.labels.zone" } } ] } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } },
-  { "ID": "t2", "ServiceID": "s1", "NodeID": "n2", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
 constexpr std::string_view kNodeLabels = "node.labels.";
 
 /// The label that the service spreads over first; empty: Swarm spreads it over nodes.
@@ -103,20 +83,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // replicas_bunched.md
+
 extern const Rule rule{
     .name = "replicas-bunched",
     .severity = text::Severity::warning,
-    .summary = "the tasks of a service gather in one place, though others would take some",
-    .why =
-        "Replicas protect a service only where they can fail apart. Swarm spreads tasks when it places them, and moves "
-        "none back: after an outage, or after nodes were drained one by one, all may run on the node that was left. "
-        "The rule looks at the first label of the spread, or at nodes without one, and ignores what other services "
-        "have reserved there. It is a warning if one place has more than half of the tasks, else a hint.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#control-service-placement",
-    .fix = "Update the service with --force while all nodes are up.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -13,21 +13,6 @@
 namespace planner::rules::service_pending {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"swarm.json", R"~([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "TaskTemplate": {} } },
-  { "ID": "t1", "ServiceID": "s1", "Slot": 1, "DesiredState": "running",
-    "Status": { "State": "pending", "Err": "no suitable node (insufficient resources on 1 node)" } }
-]
-)~"}};
-
-constexpr text::SourceFile good[] = {{"swarm.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" } },
-  { "ID": "s1", "Spec": { "Name": "shop_api", "TaskTemplate": {} } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "Slot": 1, "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
 struct Tasks {
   int running = 0, waiting = 0, complete = 0;
   std::set<std::string_view> nodes;  // of those that run
@@ -110,19 +95,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // service_pending.md
+
 extern const Rule rule{
     .name = "service-pending",
     .severity = text::Severity::error,
-    .summary = "a service of the running Swarm has tasks that do not run",
-    .why =
-        "A task that no node can run stays pending for ever, and `docker service ls` shows only 2/3. The message "
-        "comes from the engine: it counts the nodes that each filter excludes. A task without a message waits for its "
-        "network: no address is left, or two subnets overlap.\n"
-        "Source: https://docs.docker.com/engine/swarm/how-swarm-mode-works/services/#pending-services",
-    .fix = "Relax the constraint or the reservation that the message names, or add a node that meets it.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

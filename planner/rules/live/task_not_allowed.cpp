@@ -11,24 +11,6 @@
 namespace planner::rules::task_not_allowed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"swarm.json", R"([
-  { "ID": "n1", "Spec": { "Labels": { "disk": "hdd" } }, "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Spec": { "Labels": { "disk": "ssd" } }, "Description": { "Hostname": "fra-2" } },
-  { "ID": "s1", "Spec": { "Name": "shop_db",
-      "TaskTemplate": { "Placement": { "Constraints": [ "node.labels.disk==ssd" ] } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n1", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"swarm.json", R"([
-  { "ID": "n1", "Spec": { "Labels": { "disk": "hdd" } }, "Description": { "Hostname": "fra-1" } },
-  { "ID": "n2", "Spec": { "Labels": { "disk": "ssd" } }, "Description": { "Hostname": "fra-2" } },
-  { "ID": "s1", "Spec": { "Name": "shop_db",
-      "TaskTemplate": { "Placement": { "Constraints": [ "node.labels.disk==ssd" ] } } } },
-  { "ID": "t1", "ServiceID": "s1", "NodeID": "n2", "DesiredState": "running", "Status": { "State": "running" } }
-]
-)"}};
-
 /// The first constraint that excludes the node; empty if none does.
 std::string excluded_by(const live::DumpedNode& node, const live::DumpedService& service) {
   if (service.constraints.empty()) return {};
@@ -66,21 +48,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // task_not_allowed.md
+
 extern const Rule rule{
     .name = "task-not-allowed",
     .severity = text::Severity::warning,
-    .summary = "a task runs on a node that the constraints of its service exclude",
-    .why =
-        "Constraints say where data is, or what a node can do. A task that stays where they no longer hold may write "
-        "to "
-        "an empty volume. Swarm removes such a task when it notices the change of a label or of the service; one that "
-        "is "
-        "left belongs to an update that stopped half-way.\n"
-        "Source: github.com/moby/swarmkit manager/orchestrator/constraintenforcer",
-    .fix = "Update the service with --force, or correct the constraint or the label of the node.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,18 +8,6 @@
 namespace planner::rules::worker_down {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Status": { "State": "ready" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Status": { "State": "down" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Status": { "State": "ready" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Status": { "State": "ready" } }
-]
-)"}};
-
 /// Their managers vote, but Swarm does not hear from the part of the engine that runs tasks.
 std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
   std::vector<text::Finding> findings;
@@ -61,18 +49,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // worker_down.md
+
 extern const Rule rule{
     .name = "worker-down",
     .severity = text::Severity::warning,
-    .summary = "a node of the running Swarm is down and runs no tasks",
-    .why =
-        "Its tasks run on other nodes, if these had room, and do not move back when it returns. The next loss hits "
-        "nodes that already carry more.\n"
-        "Source: https://docs.docker.com/engine/swarm/admin_guide/#force-the-swarm-to-rebalance",
-    .fix = "Bring the node back, then spread the services again; or remove it from the Swarm if it is gone for good.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

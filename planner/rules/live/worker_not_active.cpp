@@ -7,18 +7,6 @@
 namespace planner::rules::worker_not_active {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Spec": { "Availability": "active" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Spec": { "Availability": "pause" } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" }, "Spec": { "Availability": "active" } },
-  { "ID": "n2", "Description": { "Hostname": "fra-2" }, "Spec": { "Availability": "active" } }
-]
-)"}};
-
 std::vector<text::Finding> check(const live::Dump& dump) {
   std::vector<text::Finding> findings;
   for (const live::DumpedNode& node : dump.nodes) {
@@ -38,19 +26,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // worker_not_active.md
+
 extern const Rule rule{
     .name = "worker-not-active",
     .severity = text::Severity::info,
-    .summary = "a worker of the running Swarm is paused or drained",
-    .why =
-        "A paused node keeps its tasks and gets no new ones; a drained node runs none. Both stay so until you set "
-        "them to active again, even after a restart. If you forget one after its maintenance, its capacity is missing "
-        "at the next loss. Managers are often drained on purpose, so the rule ignores them.\n"
-        "Source: https://docs.docker.com/engine/swarm/swarm-tutorial/drain-node/",
-    .fix = "Set the node to active after its maintenance, or remove it from the Swarm.",
-    .automatic = by_hand::kRunning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,28 +9,6 @@
 namespace planner::rules::edge_home_without_loadbalancer {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-)"}};
-
 /// One finding for each home, however many edges name it.
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
@@ -56,19 +34,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // edge_home_without_loadbalancer.md
+
 extern const Rule rule{
     .name = "edge-home-without-loadbalancer",
     .severity = text::Severity::error,
-    .summary = "the home region of an edge has no load balancer",
-    .why =
-        "An edge sends its requests to the load balancers of its home region. Without one nothing answers there, "
-        "so the region counts as no home: the edge fails over to the next one at once, and has one home less than "
-        "the spec says.\n"
-        "Source: docs/edges.md",
-    .fix = "A load balancer in the region, or the address of a managed one as its `endpoint`.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

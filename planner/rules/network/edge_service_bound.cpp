@@ -10,39 +10,6 @@
 namespace planner::rules::edge_service_bound {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1, services = 1 }
-
-[services.cache]
-image   = "varnish:7.6"
-global  = true
-edge    = true
-volumes = ["pages:/var/lib/varnish"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1, services = 1 }
-
-[services.cache]
-image  = "varnish:7.6"
-global = true
-edge   = true
-)"}};
-
 /// The constraint that holds the service in one place; empty if none does.
 std::string holding_constraint(const model::Service& service) {
   for (const std::string& text : service.constraints) {
@@ -79,20 +46,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // edge_service_bound.md
+
 extern const Rule rule{
     .name = "edge-service-bound",
     .severity = text::Severity::error,
-    .summary = "a service at the edges holds data, or is held in a region",
-    .why =
-        "Regions are the source of truth, edges hold 0 bytes of it: name servers send a user to whichever edge is "
-        "near and up, so two requests of one user may reach two edges. What one of them wrote to a volume or a "
-        "database is not on the other, and is lost with it. A service that needs one region cannot be close to every "
-        "user either.\n"
-        "Source: https://appwrite.io/docs/products/network",
-    .fix = "Run at the edges what is stateless: caches, static content, light computation. All else stays in a region.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

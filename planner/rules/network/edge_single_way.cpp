@@ -9,39 +9,6 @@
 namespace planner::rules::edge_single_way {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-
-[[links]]
-between = ["fra", "iad"]
-[[links]]
-between = ["ams", "fra"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-[iad]
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-
-[[links]]
-between = ["fra", "iad"]
-[[links]]
-from = "ams"
-to = ["fra", "iad"]
-)"}};
-
 bool linked(const model::Cluster& cluster, model::PlaceIndex a, model::PlaceIndex b) {
   const auto region = [&](model::PlaceIndex place) {
     return model::ancestor(cluster.topology, place, model::Level::region).value_or(place);
@@ -98,20 +65,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // edge_single_way.md
+
 extern const Rule rule{
     .name = "edge-single-way",
     .severity = text::Severity::warning,
-    .summary = "an edge has no two separate ways to its homes",
-    .why =
-        "Two ways are separate if they share no link, no region, no zone and no declared domain, such as a provider; "
-        "they end at different homes. With fewer than 2, one loss cuts the edge off: it serves what it has in its "
-        "cache, and nothing else. The message names what all ways share. Groups are left out, because homes in one "
-        "jurisdiction are often what the law asks for.\n"
-        "Source: docs/edges.md",
-    .fix = "Two homes, and a link to each of them that does not pass the other.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

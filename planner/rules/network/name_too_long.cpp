@@ -8,40 +8,6 @@
 namespace planner::rules::name_too_long {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([dns]
-zone = "applications-of-our-customers.production.a-rather-long-company-name.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-[iad]
-location = { lat = 39.0, lon = -77.5 }
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-location = { lat = 52.4, lon = 4.9 }
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([dns]
-zone = "apps.company.example"
-
-[fra]
-location = { lat = 50.1, lon = 8.7 }
-a = { loadbalancer = 1, services = 2 }
-[iad]
-location = { lat = 39.0, lon = -77.5 }
-a = { loadbalancer = 1, services = 2 }
-
-[ams]
-location = { lat = 52.4, lon = 4.9 }
-kind = "edge"
-home = ["fra", "iad"]
-a = { loadbalancer = 1 }
-)"}};
-
 constexpr std::size_t kLongestName = 253;  // RFC 1035, 2.3.4, without the length bytes
 constexpr std::size_t kLongestCommonName = 64;
 
@@ -69,20 +35,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // name_too_long.md
+
 extern const Rule rule{
     .name = "name-too-long",
     .severity = text::Severity::error,
-    .summary = "a name that is too long for DNS or a certificate",
-    .why =
-        "Each region has its own names and a certificate for them: *.REGION.ZONE. A DNS name has at most 253 "
-        "characters, and the common name of a certificate at most 64. A longer name fits only into the list of "
-        "alternative names, and not every authority issues a certificate without a common name.\n"
-        "Sources: https://www.rfc-editor.org/rfc/rfc1035#section-2.3.4, "
-        "https://www.rfc-editor.org/rfc/rfc5280#appendix-A.1 (ub-common-name)",
-    .fix = "Use a shorter [dns].zone.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -10,23 +10,6 @@
 namespace planner::rules::docker_socket_unpinned {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
-    deploy:
-      placement:
-        constraints: [node.role == manager]
-)"}};
-
 /// A plan holds a service to workers unless its user says otherwise, so that is no choice.
 bool asks_for_role(const ServiceInFile& in) {
   return std::ranges::any_of(in.service.constraints, [&](const stackfile::WrittenText& entry) {
@@ -55,22 +38,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // docker_socket_unpinned.md
+
 extern const Rule rule{
     .name = "docker-socket-unpinned",
     .severity = text::Severity::warning,
-    .summary = "a service with the Docker socket that may run on any node",
-    .why =
-        "The socket is that of the node where the task runs. Only a manager answers questions about services, nodes "
-        "and tasks (This node is not a swarm manager), and the socket shows the containers of 1 node only. A service "
-        "that starts containers by itself leaves them behind when it moves. Whoever has the socket has root on that "
-        "node.\n"
-        "Source: https://docs.docker.com/engine/security/#docker-daemon-attack-surface",
-    .fix =
-        "Constrain it to managers if it asks the Swarm; make it global if it serves each node; constrain it to one "
-        "node if it owns what it starts.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

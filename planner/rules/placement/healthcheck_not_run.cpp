@@ -11,22 +11,6 @@
 namespace planner::rules::healthcheck_not_run {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    healthcheck:
-      test: [curl, -f, "http://localhost"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    healthcheck:
-      test: [CMD, curl, -f, "http://localhost"]
-)"}};
-
 constexpr std::array<std::string_view, 3> kKnown{"CMD", "CMD-SHELL", "NONE"};
 
 const yaml::YamlField* test_of(const yaml::YamlField& service) {
@@ -68,21 +52,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // healthcheck_not_run.md
+
 extern const Rule rule{
     .name = "healthcheck-not-run",
     .severity = text::Severity::error,
-    .summary = "a health check list that has a wrong first item, or no command",
-    .why =
-        "The first item of the list says how the engine runs the others: CMD directly, CMD-SHELL in a shell, NONE not "
-        "at all. An engine that finds another word there writes it to its log and runs no check, but Swarm waits for "
-        "the result of 1 check: the task stays in starting forever, its port and its name lead nowhere, and nothing "
-        "fails. CMD with nothing after it is worse: engines 20.10 and 28 crash at the first check (slice bounds out of "
-        "range), on each node that runs such a task.\n"
-        "Source: https://github.com/moby/moby/blob/master/daemon/health.go; seen on engines 20.10 and 28",
-    .fix = "Write CMD before the command, or the command as one text.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

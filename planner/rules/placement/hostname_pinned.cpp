@@ -8,24 +8,6 @@
 namespace planner::rules::hostname_pinned {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints: [node.hostname == fra-1]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints: [node.labels.disk == ssd]
-)"}};
-
 text::Finding finding_of(const stackfile::StackFileService& service, const stackfile::WrittenText& entry) {
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
   return {.severity = text::Severity::warning,
@@ -50,20 +32,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // hostname_pinned.md
+
 extern const Rule rule{
     .name = "hostname-pinned",
     .severity = text::Severity::warning,
     .wider = true,
-    .summary = "node.hostname == or node.id ==, which makes one machine a single point of failure",
-    .why =
-        "Only 1 node meets a constraint on a host name or an id. When that node is lost the tasks stay pending, "
-        "however many nodes are left. A label can be moved to another machine in a second, a host name cannot, and a "
-        "node that joins again gets a new id.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#placement-constraints",
-    .fix = "Constrain to a label, and give it to every node that may run the service, or to the one that has the data.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

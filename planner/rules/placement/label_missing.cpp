@@ -14,24 +14,6 @@
 namespace planner::rules::label_missing {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 3 }
-
-[services.db]
-image    = "postgres:16"
-replicas = 1
-where    = ["node.labels.disk == ssd"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = { count = 3, labels = { disk = "ssd" } } }
-
-[services.db]
-image    = "postgres:16"
-replicas = 1
-where    = ["node.labels.disk == ssd"]
-)"}};
-
 struct Named {
   std::set<std::string> keys, values;  // values: of the constraint's key
 };
@@ -178,27 +160,12 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // label_missing.md
+
 extern const Rule rule{
     .name = "label-missing",
     .severity = text::Severity::error,
-    .summary = "a constraint or spread names a label that nodes do not have",
-    .why =
-        "No node meets a constraint `==` on a label that 0 nodes have: every task stays pending, and `docker stack "
-        "deploy` reports nothing. A spread gives each value of its label an equal share, and all nodes without the "
-        "label together count as one value more: with zones a, b and c and unlabelled managers there are 4 shares, not "
-        "3, and if the managers are drained the rest comes out uneven. Of 24 deployments of 6 replicas on three such "
-        "zones 19 gave 1, 2 and 3; with every node labelled none did. Keys are case-sensitive, values of constraints "
-        "are not. The rule does not report `!=`, which nodes without the label meet, or `==` on a label that some "
-        "nodes have, which is what constraints are for.\n"
-        "Sources: https://docs.docker.com/engine/swarm/services/#control-service-placement, "
-        "https://github.com/moby/swarmkit/blob/master/manager/constraint/constraint.go, "
-        "https://github.com/moby/moby/issues/41399",
-    .fix =
-        "Declare the label on the places, pools or nodes that should have it; for a spread on all nodes, managers "
-        "included. swarmplan sets group, region, zone, rack and role on every node where the layout has them.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check_cluster,
     .also = check_file,
 };

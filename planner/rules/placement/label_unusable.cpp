@@ -7,36 +7,6 @@
 namespace planner::rules::label_unusable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints:
-          - node.labels.topology/zone == fra-a
-)"},
-                                    {"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" },
-    "Spec": { "Labels": { "owner": "me@example.org" } } }
-]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints:
-          - node.labels.zone == fra-a
-)"},
-                                     {"nodes.json", R"([
-  { "ID": "n1", "Description": { "Hostname": "fra-1" },
-    "Spec": { "Labels": { "owner": "me" } } }
-]
-)"}};
-
 constexpr std::string_view kKeyWords = "a key may contain only A-Z a-z 0-9 _ - .";
 constexpr std::string_view kValueWords =
     "a value is 1 or more of A-Z a-z 0-9 : - _ . * ( ) ? + [ ] \\ ^ $ | / and blanks";
@@ -118,23 +88,12 @@ std::vector<text::Finding> check_dump(const live::Dump& dump) {
 
 }  // namespace
 
+extern const RulePage page;  // label_unusable.md
+
 extern const Rule rule{
     .name = "label-unusable",
     .severity = text::Severity::error,
-    .summary = "a label key or value that Swarm's constraint grammar does not allow",
-    .why =
-        "`docker node update --label-add` accepts nearly any key and value; constraints do not. A key may contain only "
-        "letters, digits, _ - and ., so no constraint can ask for `topology/zone`. A value is 1 or more of these and "
-        "`: * ( ) ? + [ ] \\ ^ $ | /` and blanks, so no constraint can ask for a value with @ , = or # either, and an "
-        "empty value counts as missing. Swarm refuses a service with such a constraint. In a stack file `$$` means one "
-        "`$`; the rule does not judge a constraint with a variable. In a spec the same mistake is an error of form.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/constraint/constraint.go",
-    .fix =
-        "Rename the key (`zone` for `topology/zone`) or change the value, first on the nodes, then in the constraints: "
-        "removing a label stops at once the tasks that need it.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check_service,
     .also = check_dump,
 };

@@ -6,23 +6,6 @@
 namespace planner::rules::mode_contradicted {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      mode: global
-      replicas: 3
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      mode: global
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
@@ -45,21 +28,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // mode_contradicted.md
+
 extern const Rule rule{
     .name = "mode-contradicted",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "replicas with a global mode, or update_config with a job",
-    .why =
-        "A global service has as many tasks as there are nodes, so the client refuses `replicas` with it. A job ends "
-        "and is never updated, so the engine refuses `update_config` with it (`Jobs may not have an update config`). "
-        "`docker stack config` accepts both. Client 20.10 does not know jobs and calls their mode unknown.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/service.go; seen on engines 20.10, 26.1 "
-        "and 28",
-    .fix = "Remove the key that the message names, or change `mode`.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,25 +8,6 @@
 namespace planner::rules::region_single_zone {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[ber]
-a = { workers = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[ber]
-a = { workers = 1 }
-b = { workers = 1 }
-)"}};
-
 model::RoleCounts roles_in(const model::Topology& topology, const model::Place& place) {
   model::RoleCounts counts;
   for (const model::PoolIndex index : model::pools_of(place)) {
@@ -64,19 +45,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // region_single_zone.md
+
 extern const Rule rule{
     .name = "region-single-zone",
     .severity = text::Severity::info,
-    .summary = "one of several regions consists of a single zone",
-    .why =
-        "A zone fails far more often than a whole region. With 1 zone the region is as weak as that zone: all of its "
-        "managers and workers fail together. The rule applies where 2 or more regions have workers or managers, and "
-        "never to edges or to a witness, a region that only holds drained managers.\n"
-        "Source: https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes",
-    .fix = "Split the region over two zones or three. A site that has no other zone is fine as it is: allow it there.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

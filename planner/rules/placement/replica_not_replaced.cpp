@@ -8,24 +8,6 @@
 namespace planner::rules::replica_not_replaced {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      restart_policy: { condition: none }
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      restart_policy: { condition: any }
-)"}};
-
 std::optional<text::Finding> never_replaced(const stackfile::StackFileService& service) {
   if (service.mode != "replicated" || service.replicas.value_or(1) < 2 || !service.restart_condition) return {};
   if (service.restart_condition->text != "none") return {};
@@ -87,25 +69,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // replica_not_replaced.md
+
 extern const Rule rule{
     .name = "replica-not-replaced",
     .severity = text::Severity::warning,
     .running = true,
-    .summary = "a restart policy that does not replace a lost replica",
-    .why =
-        "The policy decides whether Swarm replaces a task, whatever ended it: also when its node went down or was "
-        "drained. With `condition: none` the slot of each replica in a lost zone stays empty until the service is "
-        "updated, and the service runs on with the 1, 2 … that are left. With max_attempts and no window the same "
-        "happens later: every replacement of a replica counts until the service is updated, those after a drain or a "
-        "lost node too. With max_attempts: 1 two drains of its node leave nothing; seen on engines 20.10 and 28. With "
-        "`condition: on-failure` a process that exits with code 0 on SIGTERM has not failed: after a reboot of its "
-        "node, "
-        "or a restart of docker, the service stays at 0/1; seen on engine 28.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/orchestrator/restart/restart.go",
-    .fix = "Use condition: any (the default). A service that should run once is a job: mode: replicated-job.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,22 +11,6 @@
 namespace planner::rules::replicas_beyond_memory {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 9999999999
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 99
-)"}};
-
 constexpr double kMost = 10'000'000;
 constexpr double kBytesOfTask = 23'000;  // of a manager's memory, measured with 100000 pending tasks
 
@@ -56,20 +40,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // replicas_beyond_memory.md
+
 extern const Rule rule{
     .name = "replicas-beyond-memory",
     .severity = text::Severity::error,
-    .summary = "more than 10000000 replicas",
-    .why =
-        "The leader creates a task for every replica at once, whether a node is there for it or not, and each manager "
-        "keeps all of them. 100000 tasks took 2.3 GB of a manager's memory (engine 20.10, no node free); with "
-        "10000000000 engines 20.10 and 28 filled more than 100 MB of memory a second until they were stopped. This "
-        "begins with the deploy and costs the quorum.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/orchestrator/replicated/services.go",
-    .fix = "Write the number that you mean.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

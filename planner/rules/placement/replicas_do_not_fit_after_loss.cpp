@@ -10,28 +10,6 @@
 namespace planner::rules::replicas_do_not_fit_after_loss {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-b = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-c = { managers = 1, workers = { count = 2, cpus = 4, memory = "16GiB" } }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-reserve  = { cpus = 2, memory = "1GiB" }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-b = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-c = { managers = 1, workers = { count = 3, cpus = 4, memory = "16GiB" } }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-reserve  = { cpus = 2, memory = "1GiB" }
-)"}};
-
 text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::Bottleneck& bottleneck,
                          const stackfile::Stack& stack) {
   const std::string others =
@@ -61,22 +39,12 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
 
 }  // namespace
 
+extern const RulePage page;  // replicas_do_not_fit_after_loss.md
+
 extern const Rule rule{
     .name = "replicas-do-not-fit-after-loss",
     .severity = text::Severity::warning,
-    .summary = "all tasks fit, but not after the loss of a zone",
-    .why =
-        "When a zone fails Swarm starts its tasks elsewhere, where there is room: six nodes of 4 CPUs in three zones "
-        "hold 12 tasks of 2 CPUs, the four that are left hold 8, and 4 stay pending until the zone is back. The rule "
-        "reports the worst zone, where sizes and reservations, host ports or max_per_node prove it and the spec states "
-        "no capacity goal for zones. It leaves out services that constraints tie to the zone.\n"
-        "Sources: docs/capacity.md, https://github.com/moby/swarmkit/blob/master/manager/scheduler/filter.go",
-    .fix =
-        "Add room for one zone's tasks in the others. To check every such loss, state the goal: capacity = { zone = 1 "
-        "}. If fewer replicas are enough while a zone is down, allow this finding and give that reason.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -13,28 +13,6 @@
 namespace planner::rules::service_unplaceable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-
-[services.backup]
-image    = "registry.example/backup:1"
-replicas = 1
-on       = "manager"
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = { count = 1, availability = "active" }, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-
-[services.backup]
-image    = "registry.example/backup:1"
-replicas = 1
-on       = "manager"
-)"}};
-
 /// One service for each distinct list of constraints, which alone decides where a service may run.
 struct Lists {
   stackfile::StackFile file;
@@ -124,24 +102,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // service_unplaceable.md
+
 extern const Rule rule{
     .name = "service-unplaceable",
     .severity = text::Severity::error,
-    .summary = "a service of the spec that no node may run",
-    .why =
-        "Swarm creates such a service without a warning, and its tasks stay pending (no suitable node). The usual "
-        "cause: the service is to run on managers, and managers are drained where a spec has workers, so 3 of 3 nodes "
-        "that meet the constraints take no task. A CPU limit above the CPUs of each of these nodes ends the same way: "
-        "engines reject the tasks (range of CPUs is from 0.01 to 2.00). label-missing reports a label that no node "
-        "has.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#control-service-placement; seen on engines 20.10 and "
-        "28",
-    .fix =
-        "Let other nodes run it, or give those that should run it availability = \"active\". A manager that runs tasks "
-        "shares its CPU and disk with the Raft log: reserve what they need.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

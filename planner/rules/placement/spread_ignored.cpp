@@ -10,28 +10,6 @@
 namespace planner::rules::spread_ignored {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      placement:
-        preferences:
-          - spread: node.hostname
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      placement:
-        preferences:
-          - spread: node.labels.zone
-)"}};
-
 bool is_label(std::string_view descriptor) {
   const auto begins = [&](std::string_view prefix) {
     return text::same_word(descriptor.substr(0, prefix.size()), prefix);
@@ -63,22 +41,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // spread_ignored.md
+
 extern const Rule rule{
     .name = "spread-ignored",
     .severity = text::Severity::warning,
-    .summary = "a spread over something that is no label, or on a global service",
-    .why =
-        "The engine accepts any text for `spread`. The scheduler uses those that begin with node.labels. or "
-        "engine.labels. and silently ignores all others, so `spread: node.hostname` or `spread: zone` spreads over "
-        "nothing. A global service has a task on each node: the scheduler never looks at its preferences.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/scheduler/nodeset.go tree; seen on engines "
-        "20.10, 26.1 and 28",
-    .fix =
-        "Label the nodes and spread over node.labels.NAME; without any preference Swarm balances tasks over single "
-        "nodes.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

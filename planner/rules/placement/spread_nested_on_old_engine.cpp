@@ -11,42 +11,6 @@
 namespace planner::rules::spread_nested_on_old_engine {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([cluster]
-engine = "28.1"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-
-[ber]
-a = { workers = 1 }
-b = { workers = 1 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 4
-spread   = ["region", "zone"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([cluster]
-engine = "28.3"
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-
-[ber]
-a = { workers = 1 }
-b = { workers = 1 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 4
-spread   = ["region", "zone"]
-)"}};
-
 constexpr const docker::EngineFact& kHang = docker::engine_fact("nested-spread-hangs");
 
 bool is_label(std::string_view descriptor) {
@@ -101,24 +65,13 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // spread_nested_on_old_engine.md
+
 extern const Rule rule{
     .name = "spread-nested-on-old-engine",
     .severity = text::Severity::error,
     .wider = true,
-    .summary = "two levels of spread, which can hang the scheduler before engine 28.3",
-    .why =
-        "Before Docker Engine 28.3 the scheduler can loop without end over an uneven tree of two preferences: one "
-        "processor of the leader stays busy, and Swarm schedules no task of any service. Seen on 20.10.24 and 26.1.5 "
-        "with two regions of two zones, one zone of each lost and back, and a service scaled from 4 to 6; 28.5.2 "
-        "placed it. With one level all three place it. The finding is an error where `cluster.engine` is below 28.3, "
-        "and a warning where it is not set.\n"
-        "Source: https://github.com/moby/swarmkit/pull/3200",
-    .fix =
-        "Use one level: spread = [\"zone\"]. Its values are full ids, so zones of two regions are never merged. Or "
-        "upgrade every engine to 28.3 or later and set `engine = \"28.3\"`.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check_cluster,
     .also = check_service,
 };

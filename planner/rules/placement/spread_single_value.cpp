@@ -11,26 +11,6 @@
 namespace planner::rules::spread_single_value {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 3 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 2
-spread   = ["zone"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 2
-spread   = ["zone"]
-)"}};
-
 void check_key(const std::string& key, const model::Service& service, const std::vector<const LabelledPool*>& usable,
                std::vector<text::Finding>& findings) {
   std::set<std::string_view> values;  // case-sensitive, like the spread; "" for nodes without the label
@@ -68,21 +48,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // spread_single_value.md
+
 extern const Rule rule{
     .name = "spread-single-value",
     .severity = text::Severity::warning,
-    .summary = "a spread over a label that has one value where the service may run",
-    .why =
-        "A spread divides the tasks evenly among the values of a label. Over 1 value it does nothing, however many "
-        "zones the layout has: all replicas share that zone and are lost with it. The rule judges a spread that you "
-        "wrote, never the default, among the nodes that the roles in `on`, the constraints in `where` and the "
-        "architecture allow and that are not drained.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#placement-preferences",
-    .fix =
-        "Add nodes with another value, widen `on` or `where`, or spread over a label that differs among these nodes.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

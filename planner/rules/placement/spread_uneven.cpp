@@ -14,29 +14,6 @@
 namespace planner::rules::spread_uneven {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 4
-where    = "node.labels.zone != fra.c"
-spread   = ["zone"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 4
-where    = "node.labels.zone != fra.c"
-)"}};
-
 /// The outermost label of a spread, and its values.
 struct Branches {
   const stackfile::StackService* service = nullptr;
@@ -99,23 +76,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // spread_uneven.md
+
 extern const Rule rule{
     .name = "spread-uneven",
     .severity = text::Severity::warning,
-    .summary = "a spread over places where the service may not run",
-    .why =
-        "Swarm divides the tasks among all values of the label, also among those under which no node may run the "
-        "service, and hands out the rest in the order in which it happens to look. With 4 replicas, three zones and a "
-        "constraint that leaves two of them, 3 of 4 deploys put three tasks in one zone and one in the other: if that "
-        "zone is lost, three quarters of the service go with it. Judged by the scheduler's own algorithm.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/scheduler/scheduler.go (scheduleNTasksOnSubtree)",
-    .fix =
-        "Remove `spread`. The plan then gives the nodes a label without an empty value, and spreads over that. Do the "
-        "same in your own stack file, or run `docker service update --force` once after the deploy: it moves one task "
-        "at a time to the emptiest zone.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

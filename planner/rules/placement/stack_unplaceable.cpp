@@ -15,36 +15,6 @@
 namespace planner::rules::stack_unplaceable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = { count = 1, labels = { disk = "ssd" } } }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                    {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      placement:
-        constraints: [node.labels.disk == ssd]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = { count = 1, labels = { disk = "ssd" } } }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-      placement:
-        constraints: [node.role == worker]
-)"}};
-
 text::SourceRange first_constraint(const stackfile::StackFileService& service) {
   return service.constraints.empty() ? service.where : service.constraints.front().where;
 }
@@ -143,28 +113,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // stack_unplaceable.md
+
 extern const Rule rule{
     .name = "stack-unplaceable",
     .severity = text::Severity::error,
     .on_layout = true,
     .wider = true,
-    .summary = "a stack file's service that no node of the layout may run, now or after one loss",
-    .why =
-        "With a spec (`swarmplan lint cluster.toml stack.yml`), the rule checks each service of the stack against the "
-        "layout's nodes. An error: 0 active nodes meet its constraints, or its CPU limit is above the CPUs of "
-        "each, for which an engine rejects the task (range of CPUs is from 0.01 to 2.00). A warning: those that do are "
-        "one node, or are "
-        "all in one rack, zone, region, group or declared domain while the Swarm has nodes elsewhere, so the service "
-        "is lost with it, however many replicas it has. The rule does not report services that share one name (an "
-        "alias on a network), each in its own place: together they survive. With several specs, stack files are judged "
-        "by themselves. replicas-do-not-fit reports whether those nodes have room.\n"
-        "Source: https://docs.docker.com/engine/swarm/services/#control-service-placement",
-    .fix =
-        "Give the nodes the label that the service asks for, widen the constraint, or add nodes where they are "
-        "missing.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,28 +9,6 @@
 namespace planner::rules::start_first_blocked {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports:
-      - { target: 80, published: 80, mode: host }
-    deploy:
-      replicas: 3
-      update_config: { order: start-first }
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports:
-      - { target: 80, published: 80, mode: host }
-    deploy:
-      replicas: 3
-      update_config: { order: stop-first }
-)"}};
-
 const stackfile::StackPort* node_port(const stackfile::StackFileService& service) {
   const auto found =
       std::ranges::find_if(service.ports, [](const stackfile::StackPort& p) { return p.host && p.published != 0; });
@@ -83,22 +61,12 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // start_first_blocked.md
+
 extern const Rule rule{
     .name = "start-first-blocked",
     .severity = text::Severity::warning,
-    .summary = "start-first with a host port or with max_replicas_per_node",
-    .why =
-        "With start-first Swarm places the new task while the old one still runs. A port in host mode becomes free on "
-        "a node only when the task that holds it has stopped; max_replicas_per_node counts old and new alike. With 3 "
-        "replicas on 3 nodes there is no place for a fourth, and the update waits forever (host-mode port already in "
-        "use on 3 nodes; max replicas per node limit exceed). With a spare node the update works, until that node is "
-        "lost. If you give a spec too, start-first-deadlock reports whether its layout has room.\n"
-        "Source: https://github.com/moby/moby/issues/40797, "
-        "https://github.com/moby/swarmkit/blob/master/manager/scheduler/filter.go",
-    .fix = "Use stop-first, or have one node more than replicas, also after the loss that you plan for.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -18,28 +18,6 @@
 namespace planner::rules::swarm_asked_on_worker {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  traefik:
-    image: traefik:3
-    command: [--providers.swarm=true]
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
-    deploy:
-      placement:
-        constraints: [node.role == worker]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  traefik:
-    image: traefik:3
-    command: [--providers.swarm=true]
-    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
-    deploy:
-      placement:
-        constraints: [node.role == manager]
-)"}};
-
 /// The relevant options of each major version of Traefik.
 bool asks_swarm(const std::string& word) {
   constexpr std::array<std::string_view, 5> switches{"--providers.swarm", "--providers.docker.swarmmode",
@@ -102,25 +80,13 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // swarm_asked_on_worker.md
+
 extern const Rule rule{
     .name = "swarm-asked-on-worker",
     .severity = text::Severity::error,
     .running = true,
-    .summary = "Traefik or a similar service lists the Swarm's services through a worker's socket",
-    .why =
-        "Only managers know services, nodes and tasks; a worker's socket answers questions about them with an error "
-        "(This node is not a swarm manager). Traefik's swarm provider on a worker starts, finds 0 services and answers "
-        "every request with 404; other services that only list services fail the same way. swarmplan detects them by "
-        "--providers.swarm, --providers.docker.swarmMode, the same settings as variables, and the image.\n"
-        "Source: https://doc.traefik.io/traefik/providers/swarm; for the images, the installation guides of "
-        "github.com/containrrr/shepherd, crazy-max/swarm-cronjob, dockersamples/docker-swarm-visualizer and "
-        "swarmpit/swarmpit, which all ask for node.role == manager",
-    .fix =
-        "Constrain it to managers. To keep a service that faces the network off the managers, run a socket proxy there "
-        "that allows only read requests, and set its address as endpoint.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,19 +11,6 @@
 namespace planner::rules::database_on_mesh {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  db:
-    image: postgres:16
-    ports: ["5432:5432"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  db:
-    image: postgres:16
-)"}};
-
 bool is_database(const stackfile::StackFileService& service) {
   constexpr std::array<std::string_view, 20> databases{
       "cassandra", "clickhouse-server", "couchdb",    "elasticsearch", "influxdb",    "mariadb", "memcached",
@@ -50,18 +37,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // database_on_mesh.md
+
 extern const Rule rule{
     .name = "database-on-mesh",
     .severity = text::Severity::info,
-    .summary = "a database port that the routing mesh publishes",
-    .why =
-        "The routing mesh opens a published port on every node of the Swarm, on all of its addresses, and "
-        "Docker's own rules for the firewall come before those of ufw. Services on one network need no "
-        "published port.\nSource: https://docs.docker.com/engine/network/packet-filtering-firewalls/",
-    .fix = "Take the port out. For yourself, open it for a while: docker service update --publish-add.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

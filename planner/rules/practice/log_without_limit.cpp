@@ -6,23 +6,6 @@
 namespace planner::rules::log_without_limit {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    logging:
-      driver: json-file
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    logging:
-      driver: json-file
-      options: { max-size: 10m, max-file: "3" }
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const yaml::YamlField* logging = in.written.value.find("logging");
   const yaml::YamlField* driver = logging == nullptr ? nullptr : logging->value.find("driver");
@@ -39,18 +22,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // log_without_limit.md
+
 extern const Rule rule{
     .name = "log-without-limit",
     .severity = text::Severity::info,
-    .summary = "the log driver json-file without a limit",
-    .why =
-        "json-file has no limit of its own: max-size is -1. A full disk stops every service of the node, and "
-        "on a manager the Raft log too. Reported only where a file names the driver: daemon.json can have "
-        "limits for all others.\nSource: https://docs.docker.com/engine/logging/drivers/json-file/",
-    .fix = "Set max-size and max-file, or use the driver local, which keeps 100 MB a container.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,24 +9,6 @@
 namespace planner::rules::manager_without_need {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints: [node.role == manager]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints: [node.role == worker]
-)"}};
-
 /// A socket of Docker, or the address of one.
 bool asks_docker(const ServiceInFile& in) {
   const auto is_socket = [](const stackfile::StackMount& mount) { return mount.source.ends_with("/docker.sock"); };
@@ -61,18 +43,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_without_need.md
+
 extern const Rule rule{
     .name = "manager-without-need",
     .severity = text::Severity::info,
-    .summary = "a service on managers that asks nothing of the Swarm",
-    .why =
-        "A manager that runs out of memory or disk takes its vote with it: of 3 managers 2 must answer "
-        "within seconds. Only what asks for services, nodes and tasks has to be on one.\nSource: "
-        "https://docs.docker.com/engine/swarm/admin_guide/",
-    .fix = "Let workers run it. Where the data are on one node, constrain it to a label of that node.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -10,25 +10,6 @@
 namespace planner::rules::password_in_environment {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  shop:
-    image: registry.example/shop:1
-    environment:
-      SMTP_PASSWORD: 4lPha-romeo
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  shop:
-    image: registry.example/shop:1
-    environment:
-      SMTP_PASSWORD_FILE: /run/secrets/smtp_password
-    secrets: [smtp_password]
-secrets:
-  smtp_password: { external: true }
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const yaml::YamlField* environment = in.written.value.find("environment");
@@ -56,18 +37,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // password_in_environment.md
+
 extern const Rule rule{
     .name = "password-in-environment",
     .severity = text::Severity::info,
-    .summary = "a password, token or key in the environment of a service",
-    .why =
-        "Variables of a service are in the Raft log of every manager, in the output of docker service "
-        "inspect, and in /proc of the process, where its children read them. A secret is a file in memory, "
-        "for 1 service.\nSource: https://docs.docker.com/engine/swarm/secrets/",
-    .fix = "Create a secret and give the service its file. Change a password that was in a repository.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,14 +7,6 @@
 namespace planner::rules::manager_count_even {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 4 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 3 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.quorum || facts.quorum->managers % 2 != 0) return {};
   const quorum::Quorum& quorum = *facts.quorum;
@@ -34,21 +26,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_count_even.md
+
 extern const Rule rule{
     .name = "manager-count-even",
     .severity = text::Severity::warning,
     .in_story = true,
-    .summary = "an even number of managers tolerates no more than one fewer",
-    .why =
-        "The majority of N managers is N/2 + 1, rounded down: 3 of 4 and 2 of 3, so 4 managers and 3 managers both "
-        "tolerate one that is down. The fourth adds one write to every change and can fail too, and a partition into "
-        "two halves leaves no side with a majority.\n"
-        "Sources: https://docs.docker.com/engine/swarm/admin_guide/#maintain-the-quorum-of-managers, "
-        "https://docs.docker.com/engine/swarm/raft/",
-    .fix = "Add or remove one manager, so that no domain holds more than (N - 1)/2 of them.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,14 +7,6 @@
 namespace planner::rules::manager_count_high {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 9 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 7 }
-)"}};
-
 // A recommendation; Swarm enforces no limit: docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/
 constexpr int kMostRecommended = 7;
 
@@ -45,22 +37,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_count_high.md
+
 extern const Rule rule{
     .name = "manager-count-high",
     .severity = text::Severity::error,
-    .summary = "more managers than recommended, or than the goal max_managers allows",
-    .why =
-        "A majority of the managers must write every change before it is committed: with 7 managers a change waits for "
-        "4 of them, with 13 for 7, over the longest link between them. Docker recommends at most 7; nothing enforces "
-        "it. More than 7 is a warning where `max_managers` is not set; more than `max_managers` is an error where it "
-        "is set.\n"
-        "Source: https://docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/",
-    .fix =
-        "7 managers as 3-2-2 over three zones tolerate 3 down and any one zone; 5 as 2-2-1 tolerate 2. If you want "
-        "more, set `max_managers` in [goals].",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,31 +8,6 @@
 namespace planner::rules::manager_too_far {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([net]
-fra = { managers = 1 }
-ams = { managers = 1 }
-ship = { managers = 1 }
-
-[latency]
-"net.ship" = { "net.fra" = 600, "net.ams" = 600 }
-
-[network]
-dispatcher_heartbeat = "10s"
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([net]
-fra = { managers = 1 }
-ams = { managers = 1 }
-lon = { managers = 1 }
-ship = { workers = 1 }
-
-[latency]
-"net.ship" = { "net.fra" = 600, "net.ams" = 600 }
-
-[network]
-dispatcher_heartbeat = "10s"
-)"}};
-
 /// Every leader has a majority nearby, but only while all managers are up.
 std::optional<text::Finding> far_after_loss(const Facts& facts) {
   const std::optional<links::SlowLeader>& slow = facts.latency.latency->worst_after_loss;
@@ -70,19 +45,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_too_far.md
+
 extern const Rule rule{
     .name = "manager-too-far",
     .severity = text::Severity::warning,
-    .summary = "a manager is half a second or more from a majority, now or after one loss",
-    .why =
-        "The leader sends a follower one message for each round trip. While the follower is behind, Raft's heartbeat "
-        "causes two messages a second, so from 500 ms on no time is left for changes. With 500 ms or more between "
-        "three managers the third was not Ready two minutes after its join. Any manager may lead.\n"
-        "Sources: swarmkit manager/state/raft/transport/peer.go; measurements in docs/distance.md",
-    .fix = "Run only workers in the distant place, or give it a Swarm of its own.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

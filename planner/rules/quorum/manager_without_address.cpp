@@ -7,18 +7,6 @@
 namespace planner::rules::manager_without_address {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "192.0.2.3" }] }
-)"}};
-
 constexpr std::size_t kNamedAtMost = 4;
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -52,19 +40,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // manager_without_address.md
+
 extern const Rule rule{
     .name = "manager-without-address",
     .severity = text::Severity::info,
-    .summary = "managers whose address is missing in a spec that has those of other managers",
-    .why =
-        "NEXT.md has 1 command for each step and host, `ssh ADDRESS docker …`, to be pasted when the quorum is lost. "
-        "Without an `address` it names the host, and the operator has to look up 1 more address for "
-        "--force-new-cluster. There is no finding where most lack it: that spec is a sketch.\n"
-        "Source: https://docs.docker.com/engine/swarm/admin_guide/#recover-from-losing-the-quorum",
-    .fix = "Give each manager an `address`.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,18 +9,6 @@
 namespace planner::rules::managers_in_one_zone {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 3, workers = 1 }
-b = { workers = 1 }
-c = { workers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.quorum || facts.quorum->managers < 2) return {};
   const model::Topology& topology = facts.cluster.topology;
@@ -50,21 +38,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // managers_in_one_zone.md
+
 extern const Rule rule{
     .name = "managers-in-one-zone",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "all managers are in one of several zones",
-    .why =
-        "The loss of that zone leaves 0 of N managers. The workers of the other zones keep running their tasks, but "
-        "the tasks of the lost zone start nowhere, although there is room for them.\n"
-        "Source: https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes",
-    .fix =
-        "Spread the managers over three zones: 3 as 1-1-1, 5 as 2-2-1, 7 as 3-2-2. A third zone needs nothing but a "
-        "manager.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

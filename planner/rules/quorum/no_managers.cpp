@@ -7,14 +7,6 @@
 namespace planner::rules::no_managers {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { workers = 3 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 3, workers = 3 }
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   // A dump without managers is one of some nodes only: without a manager nobody could have made it.
   if (facts.cluster.control != model::Control::centralized || facts.dump) return {};
@@ -28,21 +20,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // no_managers.md
+
 extern const Rule rule{
     .name = "no-managers",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "a centralized layout without a manager",
-    .why =
-        "`docker swarm init` on a manager creates the Swarm. Workers and load balancers join it with a token that only "
-        "a manager issues, and only managers schedule tasks. Without a manager there is nothing to join.\n"
-        "Source: https://docs.docker.com/engine/swarm/how-swarm-mode-works/nodes/",
-    .fix =
-        "Declare managers: three of them tolerate the loss of one. If every host is to run the whole stack by itself, "
-        "the plan needs no managers: write `services = N` instead of `workers`, or topology = \"decentralized\".",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

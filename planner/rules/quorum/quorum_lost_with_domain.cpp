@@ -10,18 +10,6 @@
 namespace planner::rules::quorum_lost_with_domain {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 3 }
-b = { managers = 1 }
-c = { managers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 2 }
-b = { managers = 2 }
-c = { managers = 1 }
-)"}};
-
 /// `survive`, without the joint goals.
 const model::SurvivalGoal* goal_of(const model::Cluster& cluster, std::string_view level) {
   const auto found = std::ranges::find_if(cluster.goals.survive, [&](const model::SurvivalGoal& goal) {
@@ -100,30 +88,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // quorum_lost_with_domain.md
+
 extern const Rule rule{
     .name = "quorum-lost-with-domain",
     .severity = text::Severity::error,
     .in_story = true,
-    .summary = "one domain holds too many managers: its loss stops the Swarm",
-    .why =
-        "N managers need a majority of N/2 + 1. A domain that holds more than (N - 1)/2 of them takes the quorum with "
-        "it: with 3, 1 and 1 managers, losing the first zone leaves 2 of 5, and 3 are needed. Running tasks keep "
-        "running, but nothing can be deployed, scaled, moved or restarted until managers are back. The spread over "
-        "several domains then gains nothing. The rule does not report a domain that holds every manager.\n"
-        "Where the spec has links, the rule also reports a place whose loss cuts the surviving managers off from each "
-        "other, because their traffic passes through it.\n"
-        "The finding is an error for a zone, rack or node; a warning for a group, a region, a declared domain, and for "
-        "every level that a stated `survive` leaves out. The rule skips a level whose goal is already reported as "
-        "missed.\n"
-        "Sources: https://docs.docker.com/engine/swarm/raft/, "
-        "https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes, "
-        "https://github.com/moby/moby/issues/26491",
-    .fix =
-        "Use three domains or more, none with more than (N - 1)/2 managers: 3 managers as 1-1-1, 5 as 2-2-1, 7 as "
-        "3-2-2. Two domains are never enough, since one of them holds half or more: put one manager in a third place.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

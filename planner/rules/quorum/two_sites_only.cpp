@@ -7,18 +7,6 @@
 namespace planner::rules::two_sites_only {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-# swarmplan: allow quorum-lost-with-domain because there is no third room
-a = { managers = 2 }
-b = { managers = 1 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1 }
-b = { managers = 1 }
-c = { managers = 1 }
-)"}};
-
 int managers_in(const Facts& facts, model::PlaceIndex place) {
   for (const quorum::DomainQuorum& result : facts.quorum->domains)
     if (facts.cluster.topology.domains[result.domain].place == place) return result.managers;
@@ -48,23 +36,13 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // two_sites_only.md
+
 extern const Rule rule{
     .name = "two-sites-only",
     .severity = text::Severity::info,
     .in_story = true,
-    .summary = "two sites with managers in both can never be made safe",
-    .why =
-        "With N managers in two sites one of them holds at least N/2, and at most (N - 1)/2 may be lost. So 2-2, 3-2 "
-        "and 4-3 all stop with the larger site, and an even split stops with either. Sites are groups, regions or "
-        "zones: the outermost level that has more than one. Edges do not count.\n"
-        "Sources: https://docs.docker.com/engine/swarm/admin_guide/#distribute-manager-nodes, "
-        "https://github.com/moby/moby/issues/26491",
-    .fix =
-        "Add a third site with one manager as a witness: 2-2-1 survives the loss of any one site. If there is no third "
-        "site, put all managers but a minority in the site that should go on, and write down how to recover the other.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,20 +7,6 @@
 namespace planner::rules::default_unusable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    working_dir: ${FOLDER:-app}
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    working_dir: ${FOLDER:-/app}
-)"}};
-
 /// The errors of the rules that pass over values with a variable.
 std::vector<text::Finding> errors_in(const stackfile::StackFile& stack) {
   const model::Cluster none;
@@ -49,19 +35,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // default_unusable.md
+
 extern const Rule rule{
     .name = "default-unusable",
     .severity = text::Severity::warning,
-    .summary = "the default of a variable is a value that Docker refuses",
-    .why =
-        "The value of a variable is known only at the deploy, so other rules pass over it. Its default is in the file, "
-        "and counts on the 1 machine that does not set the variable. This rule judges the file once more with all "
-        "defaults.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/template/template.go",
-    .fix = "Correct the default, or write ${NAME:?} so that the deploy stops without a value.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -13,26 +13,6 @@
 namespace planner::rules::dollar_unescaped {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    environment:
-      PRICE: 5$
-    labels:
-      login: admin:$apr1$Jy8sTk0q$JvAcH8pWcmGXTuF1YnvQH1
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    environment:
-      PRICE: 5$$
-    labels:
-      login: admin:$$apr1$$Jy8sTk0q$$JvAcH8pWcmGXTuF1YnvQH1
-)"}};
-
 /// Who writes "${" means a variable, and no dollar sign.
 std::string cure_for(const std::string& written) {
   if (!written.starts_with("${"))
@@ -127,30 +107,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // dollar_unescaped.md
+
 extern const Rule rule{
     .name = "dollar-unescaped",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a dollar sign that deploying replaces or refuses",
-    .why =
-        "docker stack deploy first replaces every $NAME and ${NAME} in values from its environment; a name that is "
-        "not set becomes nothing. A dollar sign that starts no variable (5$, $1, ${A+b}) is an error, and deploy "
-        "refuses the file. If a variable follows it in the same text, deploy drops this dollar sign without a "
-        "message. A warning means that the dollar sign was probably meant literally: in the hash of a password "
-        "($apr1$…), which loses two thirds, in a word with a dollar sign inside (pa$word), or in a command that uses "
-        "$NAME while the service sets NAME for its container. With $$NAME the program gets the text $NAME, unless a "
-        "shell replaces it. If a text has several variables, deploy insists only on the last one: it accepts "
-        "${A:?missing} $B without A. A default ends at the first } and is a text: ${A:-${B}} without A is ${B}. Seen "
-        "on client 28.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/template/template.go",
-    .fix =
-        "Write $$ for a $ that the container must see. Only a shell in the container replaces $NAME; without a shell, "
-        "write the value itself.",
-    .automatic =
-        "Doubles all dollar signs of a whole hash, and those that begin no variable where the text has no variable. "
-        "With `--unsafe` also a single one inside a word, and one before a brace.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_dollar,
 };

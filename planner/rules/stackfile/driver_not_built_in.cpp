@@ -14,22 +14,6 @@
 namespace planner::rules::driver_not_built_in {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    logging:
-      driver: jsonfile
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    logging:
-      driver: json-file
-)"}};
-
 constexpr std::string_view volume_drivers[] = {"local"};
 constexpr std::string_view network_drivers[] = {"bridge",   "host",     "ics",     "internal",   "ipvlan",
                                                 "l2bridge", "l2tunnel", "macvlan", "nat",        "none",
@@ -88,20 +72,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // driver_not_built_in.md
+
 extern const Rule rule{
     .name = "driver-not-built-in",
     .severity = text::Severity::warning,
-    .summary = "a driver of logs, volumes or networks that only nodes with a plugin have",
-    .why =
-        "Docker Engine has the log drivers awslogs, fluentd, gcplogs, gelf, journald, json-file, local, splunk and "
-        "syslog, "
-        "and the volume driver local. Any other name is that of a plugin. Swarm does not check it when you deploy: its "
-        "tasks stay pending with \"missing plugin\" until a node has it. Seen on engines 20.10 and 28.\n"
-        "Source: https://docs.docker.com/engine/extend/",
-    .fix = "Correct the name, or install the plugin under this name on every node that may run the service.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

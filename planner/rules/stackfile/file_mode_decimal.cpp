@@ -12,30 +12,6 @@
 namespace planner::rules::file_mode_decimal {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    secrets:
-      - source: tls-key
-        mode: 440
-secrets:
-  tls-key:
-    external: true
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    secrets:
-      - source: tls-key
-        mode: 0440
-secrets:
-  tls-key:
-    external: true
-)"}};
-
 /// Permissions that files usually have. As decimal numbers they give unusual ones, which nobody means.
 constexpr std::array<std::string_view, 18> kUsual{"400", "440", "444", "500", "550", "555", "600", "640", "644",
                                                   "660", "664", "666", "700", "750", "755", "770", "775", "777"};
@@ -89,20 +65,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // file_mode_decimal.md
+
 extern const Rule rule{
     .name = "file-mode-decimal",
     .severity = text::Severity::warning,
-    .summary = "permissions of a secret or config without a leading 0, which are read as decimal",
-    .why =
-        "For YAML 440 is a decimal number, and Docker takes it for the bits of the permissions: 440 = 6 × 64 + 7 × 8 + "
-        "0, so the file gets 0670. With 400 it gets 0620, which ssh refuses for a private key; with 600 it gets 0130, "
-        "and nobody but root can read it. Neither the client nor the engine says a word.\n"
-        "Source: https://docs.docker.com/reference/compose-file/services/#secrets (in octal notation); seen on "
-        "engines 20.10 and 28",
-    .fix = "Write a leading 0 and no quotes: `mode: 0440`.",
-    .automatic = "With `--unsafe` it writes the leading 0.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_mode,
 };

@@ -7,21 +7,6 @@
 namespace planner::rules::file_not_read {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    env_file: ../api.env
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    env_file: api.env
-)"},
-                                     {"api.env", "LEVEL=debug\n"}};
-
 text::Finding not_read(std::string_view key, const stackfile::WrittenText& path, const std::string& why) {
   return {.severity = text::Severity::info,
           .message = fmt::format("{}: {} was not read, so docker stack deploy may miss or refuse it", key,
@@ -53,19 +38,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // file_not_read.md
+
 extern const Rule rule{
     .name = "file-not-read",
     .severity = text::Severity::info,
-    .summary = "an env file, or the file of a secret or config, outside of the repository or of --root",
-    .why =
-        "A stack file may come from anybody, so swarmplan does not look at files outside of the repository, and does "
-        "not say whether they exist. docker stack deploy stops at a file that is missing, at a line of an env file "
-        "that it cannot read, and at an empty secret; none of this was checked.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/loader.go",
-    .fix = "Move the file into the repository, or give --root a folder that holds both.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -7,17 +7,6 @@
 namespace planner::rules::file_not_there {
 namespace {
 
-constexpr std::string_view stack_file = R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    env_file: api.env
-)";
-
-constexpr text::SourceFile bad[] = {{"stack.yml", stack_file}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", stack_file}, {"api.env", "LEVEL=debug\n"}};
-
 void check_objects(std::string_view section, const std::vector<stackfile::StackObject>& objects,
                    std::vector<text::Finding>& findings) {
   for (const stackfile::StackObject& object : objects)
@@ -52,19 +41,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // file_not_there.md
+
 extern const Rule rule{
     .name = "file-not-there",
     .severity = text::Severity::info,
-    .summary = "an env file, or the file of a secret or config, that is not there now",
-    .why =
-        "docker stack deploy reads env files before anything else, and ends when one is missing (no such file or "
-        "directory); files of secrets and configs are read once the networks exist. It may be made later, by what "
-        "deploys: so it is reported, but not as an error.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/loader/loader.go; seen on engines 20.10 and 28",
-    .fix = "Commit the file, or make it in the job that deploys.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

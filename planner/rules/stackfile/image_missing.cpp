@@ -8,18 +8,6 @@
 namespace planner::rules::image_missing {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    init: true
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-)"}};
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const stackfile::StackFileService& service = in.service;
@@ -40,22 +28,14 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // image_missing.md
+
 extern const Rule rule{
     .name = "image-missing",
     .severity = text::Severity::error,
     .refused = true,
     .wider = true,
-    .summary = "a service without an image",
-    .why =
-        "`docker stack deploy` does nothing with `build`: each node pulls the image that `image` names, and a "
-        "service without one is refused (no image specified), after the networks have been made. `docker stack "
-        "config` does not report it.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/command/stack/deploy_composefile.go; seen on "
-        "engines 20.10, 26.1 and 28",
-    .fix = "Build and push the image, then name it: image: registry.example/shop/api:1.4.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -13,18 +13,6 @@
 namespace planner::rules::name_refused {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api.v1:
-    image: registry.example/api:1
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api-v1:
-    image: registry.example/api:1
-)"}};
-
 constexpr std::size_t kLongest = docker::kLongestServiceName;
 constexpr std::size_t kShortStackName = 8;
 
@@ -110,23 +98,14 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // name_refused.md
+
 extern const Rule rule{
     .name = "name-refused",
     .severity = text::Severity::error,
     .refused = true,
     .on_defaults = true,
-    .summary = "a name of a service, network, secret or config that Swarm refuses or that is too long",
-    .why =
-        "A service is called STACK_SERVICE, is a DNS name and holds at most 63 characters together: so 61 for the "
-        "service at the very most, and a warning where fewer than 8 are left for the stack. Dots, and - or _ at "
-        "the end, pass the client and `docker stack config` and are refused by the engine. Names of secrets and "
-        "configs hold at most 64. A network has a DNS name too: one called meet.example stops the deploy.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/common.go; seen on engines 20.10, "
-        "26.1 and 28",
-    .fix = "Shorten the name, or write - for the dot.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

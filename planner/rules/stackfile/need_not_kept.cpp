@@ -14,27 +14,6 @@
 namespace planner::rules::need_not_kept {
 namespace {
 
-constexpr std::string_view spec = R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[stack]
-compose = "docker-compose.yml"
-)";
-
-constexpr text::SourceFile bad[] = {{"cluster.toml", spec}, {"docker-compose.yml", R"(services:
-  vpn:
-    image: registry.example/vpn:1
-    privileged: true
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", spec}, {"docker-compose.yml", R"(services:
-  vpn:
-    image: registry.example/vpn:1
-    cap_add: [NET_ADMIN]
-)"}};
-
 /// After "services.NAME."; * is the name of a network.
 constexpr std::array<std::string_view, 41> kNeeds{"blkio_config",
                                                   "cgroup",
@@ -146,26 +125,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // need_not_kept.md
+
 extern const Rule rule{
     .name = "need-not-kept",
     .severity = text::Severity::warning,
-    .summary = "a key of a compose file that its process works with, and that no service of a Swarm has",
-    .why =
-        "`docker stack deploy` ignores or refuses privileged, devices, gpus, pid, ipc, security_opt, addresses of "
-        "ports and about thirty more: 0 tasks get them. Conversion leaves them out. The service is deployed, its "
-        "tasks start, and a process that needs a device, a host's process table or a kernel right fails in its own "
-        "way, or works with less protection than was written. A port on 127.0.0.1 is not published at all. Keys "
-        "without an effect in a Swarm (expose, depends_on, build of an image in a registry) are not reported; "
-        "`swarmplan stack --explain` "
-        "lists them all.\n"
-        "Sources: https://github.com/docker/cli/blob/master/cli/compose/types/types.go (UnsupportedProperties), "
-        "https://github.com/moby/moby/issues/24862, https://docs.docker.com/reference/compose-file/legacy-versions/",
-    .fix =
-        "Say it in the form that Swarm has, where the message names one: cap_add, generic resources, mode: host on a "
-        "port. Else run the container with docker compose on its node, outside the Swarm.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -12,33 +12,6 @@
 namespace planner::rules::password_in_plan {
 namespace {
 
-constexpr std::string_view spec = R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[stack]
-compose = "docker-compose.yml"
-)";
-
-constexpr text::SourceFile bad[] = {{"cluster.toml", spec},
-                                    {"docker-compose.yml", R"(services:
-  shop:
-    image: registry.example/shop:1
-    env_file: shop.env
-)"},
-                                    {"shop.env", "SMTP_PASSWORD=4lPha-romeo\n"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", spec},
-                                     {"docker-compose.yml", R"(services:
-  shop:
-    image: registry.example/shop:1
-    env_file: shop.env
-    environment:
-      SMTP_PASSWORD: ${SMTP_PASSWORD}
-)"},
-                                     {"shop.env", "SMTP_HOST=mail.example\n"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   std::map<std::pair<std::string, std::string>, std::vector<const model::EnvPassword*>>
       found;  // by service and env file
@@ -69,19 +42,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // password_in_plan.md
+
 extern const Rule rule{
     .name = "password-in-plan",
     .severity = text::Severity::warning,
-    .summary = "a password of an env file that the plan's stack contains",
-    .why =
-        "An env_file becomes environment, because nodes do not have the file. So stack.yml has its values: 1 commit of "
-        "the plan publishes them. swarmplan gives such a file mode 600. Swarm keeps variables in the Raft log of every "
-        "manager, and docker service inspect prints them; secrets are never printed.\n"
-        "Source: https://docs.docker.com/engine/swarm/secrets/",
-    .fix = "Give passwords to the shell that deploys, or create secrets. Do not commit a plan that has them.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

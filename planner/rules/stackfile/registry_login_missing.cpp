@@ -11,18 +11,6 @@
 namespace planner::rules::registry_login_missing {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: example.azurecr.io/shop/api:3
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: ghcr.io/example/api:3
-)"}};
-
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   std::set<std::string> seen;  // one line for each registry
@@ -48,21 +36,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // registry_login_missing.md
+
 extern const Rule rule{
     .name = "registry-login-missing",
     .severity = text::Severity::info,
-    .summary = "an image from a registry that asks for a login",
-    .why =
-        "Each node pulls images by itself. The client sends its own login along only with `--with-registry-auth`; "
-        "without it tasks are rejected with \"No such image\" on every node that does not have the image yet, which "
-        "shows "
-        "when a node is added or lost. Reported for registries of cloud providers that ask unless they were opened; "
-        "whether your own registry asks, no file says.\n"
-        "Source: https://docs.docker.com/reference/cli/docker/stack/deploy/",
-    .fix = "Deploy with `--with-registry-auth`, each time, or log in on every node.",
-    .automatic = by_hand::kElsewhere,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

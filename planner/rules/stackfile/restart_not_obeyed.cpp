@@ -10,21 +10,6 @@
 namespace planner::rules::restart_not_obeyed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  migrate:
-    image: registry.example/migrate:1
-    restart: "no"
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  migrate:
-    image: registry.example/migrate:1
-    deploy:
-      restart_policy: { condition: none }
-)"}};
-
 std::string message_of(const LostRestart& lost, const std::string& service) {
   if (lost.beside_policy)
     return fmt::format(
@@ -64,27 +49,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // restart_not_obeyed.md
+
 extern const Rule rule{
     .name = "restart-not-obeyed",
     .severity = text::Severity::warning,
-    .summary = "a restart that asks for fewer starts than the Swarm makes: \"no\" is run again every 5 s",
-    .why =
-        "deploy turns `restart: always` and `unless-stopped` into condition any, and on-failure:3 into on-failure with "
-        "3 attempts. Of \"no\" it sends nothing, and what is not sent is condition any with a delay of 5 s. A "
-        "migration that takes 1 s is run 14400 times a day. A deploy.restart_policy is taken alone: if it has no "
-        "condition, that is any too, whatever restart says; `restart: on-failure` is then lost as \"no\" is. No "
-        "finding: a "
-        "condition that is written, for it holds, and a job, whose task ends for good once it ends well. \"no\" was "
-        "read back from engine 28.5.2.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/convert/service.go (convertRestartPolicy)",
-    .fix =
-        "Write deploy.restart_policy.condition: none, or on-failure, and take `restart` out. What shall run once is a "
-        "job: mode: replicated-job.",
-    .automatic =
-        "With `--unsafe` it writes `deploy.restart_policy` in place of `restart`, which wins over `restart` in files "
-        "that are merged with this one. Nothing if another stack file is in the folder.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_restart,
 };

@@ -15,25 +15,6 @@
 namespace planner::rules::stack_key_ignored {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    privileged: true
-    depends_on: [db]
-  db:
-    image: postgres:16
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    cap_add: [NET_ADMIN]
-  db:
-    image: postgres:16
-)"}};
-
 using Kind = stackfile::StackTrouble::Kind;
 
 /// Keys whose loss changes nothing in a running service.
@@ -118,26 +99,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // stack_key_ignored.md
+
 extern const Rule rule{
     .name = "stack-key-ignored",
     .severity = text::Severity::warning,
-    .summary = "a key that docker stack deploy ignores, with a warning or silently",
-    .why =
-        "16 keys of a service give one line of warning that scrolls by; depends_on, tmpfs and fixed addresses give "
-        "none. What runs then lacks what the file says: no privileges, no devices, no order of start, no /run in "
-        "memory. build, container_name and expose are reported as hints, because nothing that runs depends on them; so "
-        "is depends_on, once a file, and a restart that is obeyed in spite of the warning. restart: always and "
-        "unless-stopped are what Swarm does by default, and so is a container_name that is the name of its service: "
-        "nothing is reported. A restart that is not obeyed is reported "
-        "by restart-not-obeyed. Read back from engines 20.10, 26.1 and 28.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/types/types.go",
-    .fix = "Write the form that the message names, or take the key out, so that the file says what runs.",
-    .automatic =
-        "With `--unsafe` it writes `deploy.restart_policy` in place of `restart`, and takes out other keys on one "
-        "line, "
-        "which docker compose may still need.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_ignored_key,
 };

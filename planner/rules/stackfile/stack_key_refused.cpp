@@ -12,24 +12,6 @@
 namespace planner::rules::stack_key_refused {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    mem_limit: 512m
-    profiles: [debug]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      resources:
-        limits:
-          memory: 512M
-)"}};
-
 /// A platform that is a variable counts as its default.
 std::string cure_of_platform(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
   std::string written;
@@ -58,23 +40,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // stack_key_refused.md
+
 extern const Rule rule{
     .name = "stack-key-refused",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a key of docker compose for which docker stack deploy refuses the file",
-    .why =
-        "docker stack deploy does not read the Compose Specification but format 3.0 to 3.13, frozen before it. "
-        "`profiles`, `name`, `platform`, `pull_policy`, `include` and many more are in the one and not in the "
-        "other; mem_limit, cpus and their kin had moved to `deploy.resources`. With one of them 0 services are "
-        "deployed. Each was tried on clients 20.10, 26.1 and 28.\n"
-        "Source: https://github.com/docker/cli/tree/master/cli/compose/schema/data",
-    .fix = "Write the form that the message names. `swarmplan stack` does it for a whole compose file.",
-    .automatic =
-        "With `--unsafe` it moves `cpus`, `mem_limit`, `mem_reservation`, `pids_limit` and `scale` below `deploy`, and "
-        "takes out keys on one line that Swarm has no form for.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_refused_key,
 };

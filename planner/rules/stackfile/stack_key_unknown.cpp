@@ -8,22 +8,6 @@
 namespace planner::rules::stack_key_unknown {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replica: 3
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      replicas: 3
-)"}};
-
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
   const std::size_t dot = trouble.path.rfind('.');
   const bool extension = trouble.path.substr(dot == std::string::npos ? 0 : dot + 1).starts_with("x-");
@@ -41,19 +25,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // stack_key_unknown.md
+
 extern const Rule rule{
     .name = "stack-key-unknown",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a key that docker stack deploy does not know at its place",
-    .why =
-        "Every file is held against the schema of its version before anything is sent. One key that is not in it, and "
-        "0 services are deployed: `Additional property replica is not allowed`. Seen on clients 20.10, 26.1 and 28.\n"
-        "Source: https://github.com/docker/cli/tree/master/cli/compose/schema/data",
-    .fix = "Mend the name, or move the key to where it belongs; what only people read goes below an x- key at the top.",
-    .automatic = "With `--unsafe` it corrects a misspelt name.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_key_name,
 };

@@ -10,25 +10,6 @@
 namespace planner::rules::stack_refused {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints: node.labels.zone == fra-a
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      placement:
-        constraints:
-          - node.labels.zone == fra-a
-)"}};
-
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
   std::string cure = port_range_cure(stack, trouble);
   const std::string last = trouble.path.substr(trouble.path.rfind('.') + 1);
@@ -53,25 +34,14 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // stack_refused.md
+
 extern const Rule rule{
     .name = "stack-refused",
     .severity = text::Severity::error,
     .refused = true,
     .on_defaults = true,
-    .summary = "a value of a stack file that docker stack deploy refuses",
-    .why =
-        "`docker stack deploy` holds every file against a schema before it sends anything: each key wants a text, a "
-        "number, a list or a mapping, some a form (1m30s, 8080:80), and some lists take no value twice. `version` is a "
-        "text, and 3.8 without quotes is none; `published` is a number, and \"8080\" is none. One wrong value and 0 "
-        "services are deployed. Of a value with a variable only the default is judged, by default-unusable. Before "
-        "the schema comes the reader of YAML: it knows %YAML 1.1 alone, and from 28 on no key twice, << neither.\n"
-        "Source: https://github.com/docker/cli/tree/master/cli/compose/schema/data",
-    .fix = "Give the key the shape that the message names. `docker stack config -c FILE` shows how Docker reads it.",
-    .automatic =
-        "Puts a value between quotes or into a list, or takes its quotes off, where that makes it valid. With "
-        "`--unsafe` a time without a unit gets seconds, and an old `version` becomes 3.8.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .mend = mend_shape,
 };

@@ -13,24 +13,6 @@
 namespace planner::rules::word_read_two_ways {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    environment:
-      DEBUG: yes
-      UMASK: 022
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    environment:
-      DEBUG: "yes"
-      UMASK: "022"
-)"}};
-
 text::Finding word(const stackfile::StackFile&, const stackfile::StackTrouble& trouble) {
   return {.severity = text::Severity::warning,
           .message =
@@ -79,24 +61,12 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // word_read_two_ways.md
+
 extern const Rule rule{
     .name = "word-read-two-ways",
     .severity = text::Severity::warning,
-    .summary = "yes, no, 022 or a date without quotes where a text is wanted",
-    .why =
-        "YAML 1.1 takes these 16 words for booleans, YAML 1.2 for texts. Docker's client changed from one to the "
-        "other: 20.10 and 26.1 refuse `DEBUG: yes` (must be a string, number or null), 28 takes it. So the same "
-        "file deploys from one machine and not from another. Numbers are read too, and printed again for the "
-        "container: 022 is octal and becomes 18, 0x10 becomes 16, 1e3 becomes 1000, 3.10 becomes 3.1, and a date gets "
-        "a "
-        "time.\n"
-        "Source: https://github.com/go-yaml/yaml/blob/v3/resolve.go; seen on clients 20.10.24, 26.1.5 and 28.5.2",
-    .fix = "Put the value between quotes.",
-    .automatic =
-        "Puts a word between quotes. With `--unsafe` also a number, which then reaches the container as another text "
-        "than today.",
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .also = check_numbers,
     .mend = mend_quotes,

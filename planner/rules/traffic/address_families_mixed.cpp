@@ -11,18 +11,6 @@
 namespace planner::rules::address_families_mixed {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "2001:db8::3" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "192.0.2.3" }] }
-)"}};
-
 constexpr std::size_t kNamedAtMost = 4;
 
 struct Family {
@@ -58,19 +46,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // address_families_mixed.md
+
 extern const Rule rule{
     .name = "address-families-mixed",
     .severity = text::Severity::error,
-    .summary = "nodes with IPv4 and nodes with IPv6 addresses in one Swarm",
-    .why =
-        "The address of a node is where other nodes send the packets of overlay networks (VXLAN). Each end of such a "
-        "network is set up for 1 address family, that of its own node, and cannot send to a node of the other. The "
-        "nodes join and are Ready, and services on 2 of them do not reach each other.\n"
-        "Source: https://github.com/moby/moby/pull/46790",
-    .fix = "Give all nodes addresses of one family: IPv4, or IPv6 where every engine is 25 or later.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

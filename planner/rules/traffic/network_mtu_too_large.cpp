@@ -13,41 +13,6 @@
 namespace planner::rules::network_mtu_too_large {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([network]
-mtu = 1420
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                    {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([network]
-mtu = 1420
-
-[fra]
-a = { managers = 1, workers = 1 }
-b = { managers = 1, workers = 1 }
-c = { managers = 1, workers = 1 }
-)"},
-                                     {"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-    driver_opts: { com.docker.network.driver.mtu: "1420" }
-)"}};
-
 constexpr std::string_view kOption = "com.docker.network.driver.mtu";
 constexpr int kUsual = docker::kDefaultMtu;  // where the option is not given
 
@@ -135,25 +100,14 @@ std::vector<text::Finding> check_compose(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // network_mtu_too_large.md
+
 extern const Rule rule{
     .name = "network-mtu-too-large",
     .severity = text::Severity::warning,
     .on_layout = true,
     .wider = true,
-    .summary = "an overlay network sends larger packets than the layout carries",
-    .why =
-        "An overlay assumes an MTU of 1500 beneath it unless its option com.docker.network.driver.mtu says less; it "
-        "does not look at the machine's own network. Over a tunnel of 1420 bytes a full packet is 80 bytes too long: "
-        "small "
-        "requests are answered, large ones hang. Reported if links or the network of the spec have an mtu, for "
-        "networks that the stack makes, the unwritten default one too, and for external ones, which somebody else "
-        "made. swarmplan stack writes the option, and bootstrap.sh makes the ingress network with it, which carries "
-        "published ports.\n"
-        "Sources: https://docs.docker.com/engine/network/drivers/overlay/, https://github.com/moby/moby/issues/36689",
-    .fix = "Give each network the option with the least MTU of the links, and recreate the ingress network with it.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .also = check_compose,
 };

@@ -10,26 +10,6 @@
 namespace planner::rules::network_refused {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-    driver: bridge
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [back]
-networks:
-  back:
-    driver: overlay
-)"}};
-
 struct Refused {
   std::string_view name, why, help;
 };
@@ -81,24 +61,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // network_refused.md
+
 extern const Rule rule{
     .name = "network-refused",
     .severity = text::Severity::error,
     .refused = true,
-    .summary = "a service on a network that services cannot be on",
-    .why =
-        "Tasks of a service run on several nodes, so its networks have to reach over all of them. One that the stack "
-        "makes with the driver bridge is one node's: it is made, and then the first of 1 or more services on it is "
-        "refused (cannot be used with services. Only networks scoped to the swarm can be used). The drivers host and "
-        "null make no second network; of the networks that every Swarm has, host and bridge can be named as external, "
-        "ingress, none and docker_gwbridge cannot. docker stack config accepts all of them. Whether another external "
-        "network exists, and is an overlay, is not in the file and not judged.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/command/stack/swarm/deploy_composefile.go; seen on "
-        "engines 20.10 and 28",
-    .fix = "Leave `driver` out or say overlay; for the node's own network name host, as external.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

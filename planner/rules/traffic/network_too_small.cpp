@@ -10,44 +10,6 @@
 namespace planner::rules::network_too_small {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  render:
-    image: registry.example/render:1
-    deploy: { replicas: 300 }
-)"},
-                                    {"cluster.toml", R"([network]
-mask = 28
-
-[fra]
-a = { managers = 1, workers = 4 }
-b = { managers = 1, workers = 4 }
-c = { managers = 1, workers = 4 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  render:
-    image: registry.example/render:1
-    deploy: { replicas: 300 }
-networks:
-  default:
-    ipam: { config: [{ subnet: 10.200.0.0/22 }] }
-)"},
-                                     {"cluster.toml", R"([fra]
-a = { managers = 1, workers = 4 }
-b = { managers = 1, workers = 4 }
-c = { managers = 1, workers = 4 }
-
-[services.api]
-image    = "registry.example/api:1"
-replicas = 12
-)"}};
-
 constexpr std::int64_t kReportedAsTooMany = 10'000'000;  // by replicas-beyond-memory
 constexpr std::string_view kConsequence = "tasks without an address never start, and that may be all of them";
 
@@ -110,27 +72,12 @@ std::vector<text::Finding> check_judged(const JudgedStack& judged) {
 
 }  // namespace
 
+extern const RulePage page;  // network_too_small.md
+
 extern const Rule rule{
     .name = "network-too-small",
     .severity = text::Severity::error,
-    .summary = "an overlay network has fewer addresses than what is on it needs",
-    .why =
-        "On an overlay network each task takes an address, each service one more for its virtual IP (none with "
-        "endpoint_mode: dnsrr), and each node that runs a task on it another. A /24, Swarm's default, "
-        "has 253 for them: 300 tasks do not fit, nor do 130 services of one task. Tasks without an address "
-        "stay in the state New, for which docker service ps gives no reason; where the tasks leave none for a node, "
-        "all tasks there are rejected. Published ports need the same on the ingress network, where every node has an "
-        "address. Tasks of a lost node keep theirs until it is removed from the Swarm, or for 24 hours, while their "
-        "replacements need new ones: the finding is a warning if the addresses last until a zone is lost, and for an "
-        "external network, whose size is not in the file.\n"
-        "Sources: docs/capacity.md, https://github.com/moby/moby/issues/43052; seen on engines 20.10 and 28",
-    .fix =
-        "Give the network a larger subnet: `ipam` in the stack file, or `mask` under [network] of the spec, which "
-        "counts when the Swarm is made. A network that exists has to be made anew. Or put services that do not call "
-        "each other on networks of their own.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check_file,
     .also = check_judged,
 };

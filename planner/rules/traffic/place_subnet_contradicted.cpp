@@ -10,18 +10,6 @@
 namespace planner::rules::place_subnet_contradicted {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, subnet = "192.168.0.0/23" }
-b = { managers = 1, subnet = "192.168.1.0/24" }
-c = { managers = 1, subnet = "192.168.2.0/24" }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, subnet = "192.168.0.0/24" }
-b = { managers = 1, subnet = "192.168.1.0/24" }
-c = { managers = 1, subnet = "192.168.2.0/24" }
-)"}};
-
 struct Stated {
   docker::Subnet subnet;
   model::PlaceIndex place;
@@ -79,19 +67,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // place_subnet_contradicted.md
+
 extern const Rule rule{
     .name = "place-subnet-contradicted",
     .severity = text::Severity::warning,
-    .summary = "subnets of places overlap, or a node is outside the subnet of its place",
-    .why =
-        "A host sends packets for its own subnet to no router, so 2 places with overlapping subnets do not reach each "
-        "other. A node with an address outside the subnet of its place is mistyped, or is in another place: then every "
-        "verdict on that place is wrong.\n"
-        "Source: https://www.rfc-editor.org/rfc/rfc1122#section-3.3.1.1",
-    .fix = "Give each place its own subnet, and each node an address in it.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

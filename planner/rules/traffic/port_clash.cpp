@@ -11,26 +11,6 @@
 namespace planner::rules::port_clash {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  web:
-    image: nginx:1.27
-    ports: ["80:80"]
-  api:
-    image: registry.example/api:1
-    ports: ["80:8080"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  web:
-    image: nginx:1.27
-    ports: ["80:80"]
-  api:
-    image: registry.example/api:1
-    ports: ["8080:8080"]
-)"}};
-
 struct Published {
   const stackfile::StackFileService* service = nullptr;
   const stackfile::StackPort* port = nullptr;
@@ -147,24 +127,14 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
 
 }  // namespace
 
+extern const RulePage page;  // port_clash.md
+
 extern const Rule rule{
     .name = "port-clash",
     .severity = text::Severity::error,
     .refused = true,
     .wider = true,
-    .summary = "one published port twice, or a port of the routing mesh with dnsrr",
-    .why =
-        "A port of the routing mesh is open on every node, so of two services that publish it, by whatever stack, "
-        "one is refused; so is one in host mode together with one of the mesh. Two in host mode are not: the scheduler "
-        "keeps them on different nodes. Files that `lint` gets together are compared too. TCP and UDP do not clash. A "
-        "service with dnsrr has no virtual address that "
-        "the mesh could lead to. `docker stack config` accepts all of these.\n"
-        "Source: https://github.com/moby/swarmkit/blob/master/manager/controlapi/service.go checkPortConflicts; "
-        "seen on engines 20.10, 26.1 and 28",
-    .fix = "Publish one of them on another port, or in host mode; or let a proxy listen for both.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
     .also = check_files,
 };

@@ -12,23 +12,6 @@
 namespace planner::rules::port_leads_nowhere {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports:
-      - published: 8080
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports:
-      - published: 8080
-        target: 80
-)"}};
-
 constexpr double kMostPort = 65535;
 constexpr std::string_view kUnheard = "nothing answers", unstarted = "no task of it starts";
 
@@ -88,21 +71,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // port_leads_nowhere.md
+
 extern const Rule rule{
     .name = "port-leads-nowhere",
     .severity = text::Severity::error,
-    .summary = "a port without a target, or beyond 65535",
-    .why =
-        "Ports are numbers from 1 to 65535. The schema wants whole numbers alone, and neither the client nor the "
-        "manager looks further. With a `target` that is missing, 0 or 70000 the service runs and nobody reaches it; "
-        "with a `published` of 70000 its tasks stay new forever, and in mode host engines reject each of them for "
-        "either (invalid port specification). The client counts on from 0 beyond 4294967295: 4294967376 leads to 80.\n"
-        "Source: https://github.com/docker/cli/blob/master/cli/compose/schema/data/config_schema_v3.13.json; seen on "
-        "engines 20.10 and 28",
-    .fix = "Give `target` the port that the process listens on, and `published` one of 1 to 65535.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

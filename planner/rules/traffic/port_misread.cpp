@@ -14,22 +14,6 @@
 namespace planner::rules::port_misread {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  admin:
-    image: registry.example/admin:1
-    ports: ["127.0.0.1:8080:80"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  admin:
-    image: registry.example/admin:1
-    networks: [inside]
-networks:
-  inside:
-)"}};
-
 struct Misread {
   std::string words, help;
   text::SourceRange where;
@@ -96,23 +80,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // port_misread.md
+
 extern const Rule rule{
     .name = "port-misread",
     .severity = text::Severity::warning,
-    .summary = "a port on one address, of an unknown protocol or mode",
-    .why =
-        "Swarm publishes a port on every address of every node, in mode host of every node with a task: "
-        "127.0.0.1:8080:80 "
-        "is open to whoever reaches 1 of them. The client says so in one line (ignoring IP-address, service will "
-        "listen on 0.0.0.0) and goes on. A protocol that is none of 3 becomes tcp and a mode that is none of 2 "
-        "silently becomes ingress.\n"
-        "Source: https://github.com/docker/cli/blob/master/opts/port.go; seen on engines 20.10 and 28",
-    .fix =
-        "Do not publish what only other services need; they are on one network. For a port that few may reach, a "
-        "firewall or a network of its own. Write tcp, udp or sctp, ingress or host.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

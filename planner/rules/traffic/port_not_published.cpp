@@ -6,28 +6,6 @@
 namespace planner::rules::port_not_published {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[services.web]
-image    = "registry.example/web:1"
-per_zone = 2
-ports    = [ { target = 80, published = 80 } ]
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { managers = 1, workers = 2 }
-b = { managers = 1, workers = 2 }
-c = { managers = 1, workers = 2 }
-
-[services.web]
-image    = "registry.example/web:1"
-per_zone = 2
-ports    = [ { target = 80, published = 80, mode = "host" } ]
-)"}};
-
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
@@ -46,21 +24,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // port_not_published.md
+
 extern const Rule rule{
     .name = "port-not-published",
     .severity = text::Severity::warning,
-    .summary = "an ingress port of a service that becomes one service a zone",
-    .why =
-        "Swarm has no replicas per zone, so `per_zone` and `strict_zone` make one service of each zone. The routing "
-        "mesh gives a published port to one service of the Swarm; the next one that asks for it is refused. On one "
-        "part alone the port would die with that part's zone, so the stack leaves it out.\n"
-        "Source: https://docs.docker.com/engine/swarm/ingress/",
-    .fix =
-        "Publish with mode = \"host\": each node that runs a task then listens itself, one task a node. Or publish the "
-        "port of a proxy, replicated over the zones, that reaches the parts by the service's name.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -8,24 +8,6 @@
 namespace planner::rules::port_range_large {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  media:
-    image: registry.example/media:1
-    ports: ["60000-62000:60000-62000/udp"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  media:
-    image: registry.example/media:1
-    networks: [node]
-networks:
-  node:
-    external: true
-    name: host
-)"}};
-
 constexpr int kMostPorts = 500;  // our threshold: 2,001 are reported to time out, and Docker states no limit
 
 int count_of(const stackfile::StackPort& port) {
@@ -50,21 +32,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // port_range_large.md
+
 extern const Rule rule{
     .name = "port-range-large",
     .severity = text::Severity::warning,
-    .summary = "a service that publishes hundreds or thousands of ports",
-    .why =
-        "Docker handles a range port by port. In the routing mesh each port takes 3 firewall rules and 1 open socket "
-        "on every node, so 2,001 ports take about 6,000 rules; in mode host each may take a proxy process. A service "
-        "with 2,001 ports was reported to time out. Reported from 501 ports on, which is swarmplan's own threshold.\n"
-        "Source: https://github.com/moby/moby/issues/35321",
-    .fix =
-        "Put the service on the network of the node, the external network named host: the process then opens its ports "
-        "itself, one task of it on each node. Or let the application use fewer ports.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,20 +11,6 @@
 namespace planner::rules::port_taken_from_host {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports: ["2377:80"]
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    ports: ["8080:80"]
-)"}};
-
 constexpr int kOfManagers = 2377;
 
 struct HostPort {
@@ -100,27 +86,13 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // port_taken_from_host.md
+
 extern const Rule rule{
     .name = "port-taken-from-host",
     .severity = text::Severity::error,
     .running = true,
-    .summary = "a published port that the nodes need themselves",
-    .why =
-        "A port of the routing mesh is redirected on every node, for all of its addresses, whether a task runs there "
-        "or not, and whether another program listens there or not. Swarm does not check this. 2377/tcp is the port of "
-        "the managers, 7946 (TCP and UDP) that of the nodes' gossip, 4789/udp or data_path_port that of the overlay "
-        "networks: 1 service on one of them breaks the Swarm that runs it. 22 locks out everybody who uses ssh, and "
-        "53 takes the questions of nodes that resolve names by a program of their own (127.0.0.53): they pull no "
-        "image more. These, 2375 and 2376 are warnings, since a host may have moved them. In host mode "
-        "a task cannot have a port on which the node itself listens.\n"
-        "Sources: https://github.com/moby/moby/issues/39089, https://github.com/acme-dns/acme-dns/issues/224, "
-        "https://github.com/moby/moby/blob/master/daemon/libnetwork/service_linux.go",
-    .fix =
-        "Publish another port. If clients need port 22, move sshd to another one first, on every node, and allow the "
-        "finding.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -11,25 +11,6 @@
 namespace planner::rules::proxy_labels_unread {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    labels:
-      - traefik.http.routers.api.rule=Host(`api.example`)
-      - traefik.http.services.api.loadbalancer.server.port=8080
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    deploy:
-      labels:
-        - traefik.http.routers.api.rule=Host(`api.example`)
-        - traefik.http.services.api.loadbalancer.server.port=8080
-)"}};
-
 constexpr std::string_view kPrefix = "traefik.";
 
 bool is_route(std::string_view key) {
@@ -102,21 +83,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // proxy_labels_unread.md
+
 extern const Rule rule{
     .name = "proxy-labels-unread",
     .severity = text::Severity::warning,
-    .summary = "Traefik labels on containers, or without a port",
-    .why =
-        "In a Swarm, Traefik asks a manager for services and reads their labels, which a stack file has under "
-        "`deploy`. `labels` of the service itself are labels of its containers: only the provider docker reads them, "
-        "and only on the node where Traefik runs. A service does not know the ports of its image, so each one needs "
-        "traefik.http.services.NAME.loadbalancer.server.port. Without it Traefik adds no route.\n"
-        "Source: https://doc.traefik.io/traefik/reference/install-configuration/providers/swarm/, "
-        "https://github.com/traefik/traefik/issues/5620",
-    .fix = "Write the labels under deploy.labels, with the port on which the service listens.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

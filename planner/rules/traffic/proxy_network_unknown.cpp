@@ -9,31 +9,6 @@
 namespace planner::rules::proxy_network_unknown {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [front]
-    deploy:
-      labels:
-        - traefik.docker.network=front
-networks:
-  front:
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [front]
-    deploy:
-      labels:
-        - traefik.docker.network=front
-networks:
-  front:
-    external: true
-)"}};
-
 /// Returns whether the deployed network may have this name: STACK_KEY, its own name, or the key of an external one.
 bool may_be_called(const stackfile::StackObject& network, std::string_view name) {
   if (network.name) return network.name->text == name || network.name->text.find('$') != std::string::npos;
@@ -75,20 +50,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
 
 }  // namespace
 
+extern const RulePage page;  // proxy_network_unknown.md
+
 extern const Rule rule{
     .name = "proxy-network-unknown",
     .severity = text::Severity::warning,
-    .summary = "a Traefik label names a network that the service is not on",
-    .why =
-        "Traefik reaches a service over the network that `traefik.docker.network` names, by the name it has in the "
-        "Swarm: STACK_KEY for one that the stack makes, its `name` where it has one, the key for an external one. "
-        "With another name Traefik takes some other address of the service or none, and answers 502 or 504 though "
-        "1 healthy task is there.\n"
-        "Source: https://doc.traefik.io/traefik/reference/routing-configuration/other-providers/swarm/",
-    .fix = "Give the network a `name` and use that in the label, or write the stack's name before it.",
-    .automatic = by_hand::kMeaning,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

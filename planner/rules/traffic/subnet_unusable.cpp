@@ -15,30 +15,6 @@
 namespace planner::rules::subnet_unusable {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [front, back]
-networks:
-  front:
-    ipam: { config: [{ subnet: 10.200.0.0/24 }] }
-  back:
-    ipam: { config: [{ subnet: 10.200.0.0/25 }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"stack.yml", R"(version: "3.8"
-services:
-  api:
-    image: registry.example/api:1
-    networks: [front, back]
-networks:
-  front:
-    ipam: { config: [{ subnet: 10.200.0.0/24 }] }
-  back:
-    ipam: { config: [{ subnet: 10.200.1.0/24 }] }
-)"}};
-
 constexpr const docker::EngineFact& kRefusesHostBits = docker::engine_fact("subnet-with-host-bits-refused");
 
 constexpr std::string_view kStayNew = "tasks on the second one that is made stay in the state New forever";
@@ -149,23 +125,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
 
 }  // namespace
 
+extern const RulePage page;  // subnet_unusable.md
+
 extern const Rule rule{
     .name = "subnet-unusable",
     .severity = text::Severity::error,
     .wider = true,
     .on_defaults = true,
-    .summary = "a subnet that overlaps another one, or is none",
-    .why =
-        "Docker makes 2 networks with overlapping subnets without a word, but only 1 of them gets its addresses: tasks "
-        "on the other stay in the state New, and docker service ps gives no reason. The same happens with a subnet "
-        "that overlaps that of the ingress network, the first of the Swarm's address pool (10.0.0.0/24 by "
-        "default). A subnet that is none is refused when other networks have been made already, as is, since engine "
-        "25.0, an address in a subnet (10.200.0.5/24). On a network with IPv6 subnets only no task starts.\n"
-        "Source: https://docs.docker.com/reference/compose-file/networks/#ipam; seen on engines 20.10 and 28",
-    .fix = "Leave `ipam` out, so that Swarm chooses free subnets; or give each network a range of its own.",
-    .automatic = by_hand::kDecision,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

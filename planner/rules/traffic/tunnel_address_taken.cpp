@@ -9,22 +9,6 @@
 namespace planner::rules::tunnel_address_taken {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([network]
-wireguard_port = 51820
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "10.9.0.1", public = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3", public = "192.0.2.2" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([network]
-wireguard_port = 51820
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "10.9.0.1", public = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3", public = "192.0.2.3" }] }
-)"}};
-
 /// Who has an address, by address.
 using Owners = std::map<std::string_view, const model::Node*>;
 
@@ -72,19 +56,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // tunnel_address_taken.md
+
 extern const Rule rule{
     .name = "tunnel-address-taken",
     .severity = text::Severity::error,
-    .summary = "nodes that share an address, so that WireGuard reaches only one of them",
-    .why =
-        "A WireGuard interface sends the packets for one address to one peer, and finds that peer at its public "
-        "address and port. If two nodes share either, WireGuard never reaches one of them. If an address inside the "
-        "tunnels is also a public address, WireGuard sends encrypted packets into the tunnel again.\n"
-        "Source: https://www.wireguard.com/#cryptokey-routing",
-    .fix = "Give each node its own `address` and its own `public` address, from different networks.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

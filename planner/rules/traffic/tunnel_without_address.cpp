@@ -8,22 +8,6 @@
 namespace planner::rules::tunnel_without_address {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([network]
-wireguard_port = 51820
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "10.9.0.1", public = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", public = "192.0.2.3" }] }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([network]
-wireguard_port = 51820
-[fra]
-a = { nodes = [{ hostname = "a1", role = "manager", address = "10.9.0.1", public = "192.0.2.1" }] }
-b = { nodes = [{ hostname = "b1", role = "manager", address = "10.9.0.2", public = "192.0.2.2" }] }
-c = { nodes = [{ hostname = "c1", role = "manager", address = "10.9.0.3" }] }
-)"}};
-
 constexpr std::size_t kNamedAtMost = 4;
 
 struct Nodes {
@@ -78,20 +62,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // tunnel_without_address.md
+
 extern const Rule rule{
     .name = "tunnel-without-address",
     .severity = text::Severity::error,
-    .summary = "nodes that WireGuard cannot join, because an address is missing",
-    .why =
-        "With wireguard_port under [network] the nodes reach each other through tunnels. Each needs an `address` of "
-        "its "
-        "own inside them, and of any 2 nodes at least 1 needs a `public` address to which the other sends its first "
-        "packet. A Swarm needs a way between every 2 of its nodes.\n"
-        "Source: https://www.wireguard.com/#built-in-roaming",
-    .fix = "Give every node an `address`, and all nodes but one a `public` address.",
-    .automatic = by_hand::kUnknown,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 

@@ -9,20 +9,6 @@
 namespace planner::rules::zone_without_loadbalancer {
 namespace {
 
-constexpr text::SourceFile bad[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-
-[ber]
-a = { services = 2 }
-)"}};
-
-constexpr text::SourceFile good[] = {{"cluster.toml", R"([fra]
-a = { loadbalancer = 1, services = 2 }
-
-[ber]
-a = { loadbalancer = 1, services = 2 }
-)"}};
-
 bool below_endpoint(const model::Topology& topology, model::PlaceIndex index) {
   for (std::optional<model::PlaceIndex> at = index; at; at = place_at(topology, *at).parent)
     if (!place_at(topology, *at).endpoint.empty()) return true;
@@ -81,23 +67,12 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 }  // namespace
 
+extern const RulePage page;  // zone_without_loadbalancer.md
+
 extern const Rule rule{
     .name = "zone-without-loadbalancer",
     .severity = text::Severity::warning,
-    .summary = "a region takes no traffic itself, while another one does",
-    .why =
-        "Name servers send a client to the nearest load balancer that is up. A region of which 0 zones have one is "
-        "never the nearest: each request for it enters elsewhere and crosses between regions, and when the other "
-        "region is lost its own workers live on unreached. The rule does not report a zone whose "
-        "region has a load balancer in another zone, nor any zone where no region has one, nor a witness, a zone that "
-        "only holds drained managers.\n"
-        "Source: https://docs.docker.com/engine/swarm/ingress/ (every node forwards, whichever region it is in)",
-    .fix =
-        "A load balancer in at least one zone of the region, or the address of a managed one as the region's "
-        "`endpoint`.",
-    .automatic = by_hand::kMachines,
-    .bad = bad,
-    .good = good,
+    .page = page,
     .check = check,
 };
 
