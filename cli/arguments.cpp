@@ -20,18 +20,18 @@ constexpr std::string_view kAbout =
     "Plans Docker Swarm clusters across regions and availability zones. Reads a TOML spec of the layout, proves what "
     "it survives, and writes the files needed to run it.";
 
-constexpr ExitCode kExitCodes[] = {
-    {0, "done"},
-    {1,
+constexpr ExitCodeDescription kExitCodes[] = {
+    {ExitCode::done, "done"},
+    {ExitCode::check_failed,
      "a finding at or above --fail-on; simulate: quorum lost, goal broken, or a service left without a replica; "
      "rehearse: a prediction was wrong"},
-    {2, "wrong arguments, or a spec that is missing or invalid"},
-    {3, "a problem of the machine: a file cannot be written, no root, no Docker"},
+    {ExitCode::bad_input, "wrong arguments, or a spec that is missing or invalid"},
+    {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},
 };
 
 std::string footer() {
   std::string text = "Exit codes:\n";
-  for (const ExitCode& code : kExitCodes) text += fmt::format("  {}  {}\n", code.code, code.when);
+  for (const ExitCodeDescription& code : kExitCodes) text += fmt::format("  {}  {}\n", number_of(code.code), code.when);
   return text +
          "\nStart with: swarmplan init && swarmplan plan cluster.toml\n"
          "Options and examples of a command: swarmplan COMMAND --help";
@@ -149,7 +149,7 @@ struct Tree {
 
 Parsed wrong(const std::string& message, const std::string& command = "") {
   Parsed parsed;
-  parsed.exit_code = 2;
+  parsed.exit_code = ExitCode::bad_input;
   parsed.err = Message("swarmplan: {}\nTry swarmplan {}--help\n", message, command.empty() ? "" : command + " ");
   return parsed;
 }

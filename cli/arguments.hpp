@@ -7,6 +7,7 @@
 #include <variant>
 #include <vector>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/message.hpp"
 #include "planner/model/place_labels.hpp"
 
@@ -194,7 +195,7 @@ enum class Colour { automatic, always, never };
 struct Parsed {
   std::optional<Arguments> arguments;  // empty: print `out` or `err` and exit
   Colour colour = Colour::automatic;
-  int exit_code = 0;
+  ExitCode exit_code = ExitCode::done;
   std::string out;  // help or version
   Message err;      // why the arguments are wrong
 };
@@ -225,8 +226,8 @@ struct CommandDescription {
   std::vector<ExampleDescription> examples;
 };
 
-struct ExitCode {
-  int code = 0;
+struct ExitCodeDescription {
+  ExitCode code = ExitCode::done;
   std::string_view when;
 };
 
@@ -236,7 +237,7 @@ struct ProgramDescription {
   std::string about;
   std::vector<OptionDescription> options;  // that every command takes
   std::vector<CommandDescription> commands;
-  std::span<const ExitCode> exit_codes;
+  std::span<const ExitCodeDescription> exit_codes;
 };
 
 ProgramDescription describe_program();

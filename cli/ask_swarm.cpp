@@ -67,7 +67,7 @@ class Docker {
     const char* path = std::getenv("PATH");
     const std::string program = find_program(path == nullptr ? "" : path, "docker");
     if (program.empty())
-      throw Error(3,
+      throw Error(ExitCode::machine,
                   "docker is not in PATH; run this on a manager, and swarmplan on its output: docker node inspect "
                   "$(docker node ls -q) >nodes.json");
     start_.push_back(program);
@@ -113,12 +113,13 @@ class Docker {
   [[noreturn]] static void refuse(const std::vector<std::string>& how, const Outcome& outcome, double limit) {
     const std::string call = fmt::format("docker {}", fmt::join(how, " "));
     if (outcome.timed_out)
-      throw Error(3, fmt::format("{}: no answer within {} seconds; check that the engine of this context is reachable",
-                                 call, limit));
+      throw Error(ExitCode::machine,
+                  fmt::format("{}: no answer within {} seconds; check that the engine of this context is reachable",
+                              call, limit));
     for (const Refusal& refusal : kRefusals)
       if (outcome.err.find(refusal.said) != std::string::npos)
-        throw Error(3, fmt::format("{}: {}", call, refusal.meaning));
-    throw Error(3, fmt::format("{}: {}", call, planner::text::visible_text(last_line(outcome.err))));
+        throw Error(ExitCode::machine, fmt::format("{}: {}", call, refusal.meaning));
+    throw Error(ExitCode::machine, fmt::format("{}: {}", call, planner::text::visible_text(last_line(outcome.err))));
   }
 
   std::vector<std::string> start_, environment_;
@@ -147,20 +148,22 @@ planner::emit::Snapshot ask_swarm(const std::string& context, bool environment, 
   docker.inspect({"secret", "inspect"}, docker.list({"secret", "ls", "-q"}), answers);
   docker.inspect({"config", "inspect"}, docker.list({"config", "ls", "-q"}), answers);
   planner::emit::Snapshot snapshot = planner::emit::make_snapshot(answers, environment, options);
-  if (snapshot.text.empty()) throw Error(3, "docker printed something that is no JSON");
+  if (snapshot.text.empty()) throw Error(ExitCode::machine, "docker printed something that is no JSON");
   return snapshot;
 }
 
 LayoutText read_layout(const std::string& spec, const LiveArguments& swarm, std::istream& in) {
-  if (swarm.asked() && !spec.empty()) throw Error(2, fmt::format("give either {} or --context, not both", spec));
+  if (swarm.asked() && !spec.empty())
+    throw Error(ExitCode::bad_input, fmt::format("give either {} or --context, not both", spec));
   if (swarm.asked()) return {"swarm", ask_swarm(swarm.context, false).text.text()};
   LayoutText layout{shown_name(spec), read_input(spec, in, planner::text::kLargestInput)};
   if (spec == "-" && layout.text.find_first_not_of(" \t\r\n") == std::string::npos)
-    throw Error(2, "standard input is empty: see what the command in front of the pipe said");
+    throw Error(ExitCode::bad_input, "standard input is empty: see what the command in front of the pipe said");
   for (const std::string& part : swarm.parts) {
     if (planner::pipeline::kind_of("-", layout.text) != planner::pipeline::FileKind::dump)
-      throw Error(2, fmt::format("{}: only a dump of a running Swarm may have several files, and {} is none",
-                                 shown_name(part), layout.name));
+      throw Error(ExitCode::bad_input,
+                  fmt::format("{}: only a dump of a running Swarm may have several files, and {} is none",
+                              shown_name(part), layout.name));
     std::string text = read_input(part, in, planner::text::kLargestInput);
     if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);  // a byte order mark
     layout.text += "\n" + text;

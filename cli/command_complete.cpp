@@ -13,7 +13,7 @@ std::string first_sentence(const std::string& help) { return help.substr(0, help
 
 }  // namespace
 
-int command(const CompleteArguments& arguments, Streams& streams) {
+ExitCode command(const CompleteArguments& arguments, Streams& streams) {
   const auto read = [&](const std::string& name) -> std::optional<std::string> {
     if (name == "-") return std::nullopt;
     try {
@@ -26,7 +26,7 @@ int command(const CompleteArguments& arguments, Streams& streams) {
   for (const Candidate& candidate : continuation.words)
     streams.out.write(Message("{}\t{}\n", candidate.word, first_sentence(candidate.help)));
   if (continuation.files) streams.out.write(Message(":files\n"));
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

@@ -69,9 +69,9 @@ complete -c swarmplan -f -a '(__swarmplan_complete)'
 
 }  // namespace
 
-int command(const CompletionArguments& arguments, Streams& streams) {
+ExitCode command(const CompletionArguments& arguments, Streams& streams) {
   print(streams, arguments.shell == "bash" ? kBash : arguments.shell == "zsh" ? kZsh : kFish, Look::source);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

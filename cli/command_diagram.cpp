@@ -8,7 +8,7 @@
 
 namespace cli {
 
-int command(const DiagramArguments& arguments, Streams& streams) {
+ExitCode command(const DiagramArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   planner::text::Sources read;
@@ -21,7 +21,7 @@ int command(const DiagramArguments& arguments, Streams& streams) {
     print(streams, drawn.content);
   else
     print(streams, drawn.content, Look::source);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

@@ -7,7 +7,7 @@
 
 namespace cli {
 
-int command(const DnsArguments& arguments, Streams& streams) {
+ExitCode command(const DnsArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   constexpr std::size_t largest_database = std::size_t{1} << 30;
@@ -21,7 +21,7 @@ int command(const DnsArguments& arguments, Streams& streams) {
     print(streams, resolved.content, Look::report);
   else
     print(streams, resolved.content);
-  return resolved.answered ? 0 : 1;
+  return exit_code_of_check(resolved.answered);
 }
 
 }  // namespace cli

@@ -8,7 +8,7 @@
 
 namespace cli {
 
-int command(const DriftArguments& arguments, Streams& streams) {
+ExitCode command(const DriftArguments& arguments, Streams& streams) {
   const std::string spec = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   const LayoutText swarm = read_layout(arguments.dump, arguments.swarm, streams.in);
@@ -23,7 +23,7 @@ int command(const DriftArguments& arguments, Streams& streams) {
     print(streams, answer.content);
   else
     print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);
-  return answer.differs ? 1 : 0;
+  return exit_code_of_check(!answer.differs);
 }
 
 }  // namespace cli

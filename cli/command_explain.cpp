@@ -5,7 +5,7 @@
 
 namespace cli {
 
-int command(const ExplainArguments& arguments, Streams& streams) {
+ExitCode command(const ExplainArguments& arguments, Streams& streams) {
   const planner::pipeline::Explained explained =
       planner::pipeline::explain_by_name(arguments.rule, arguments.format, streams.columns_out);
   if (!explained.known)
@@ -14,7 +14,7 @@ int command(const ExplainArguments& arguments, Streams& streams) {
     print(streams, explained.text);
   else
     print(streams, explained.text, Look::headings);
-  return explained.known ? 0 : 2;
+  return explained.known ? ExitCode::done : ExitCode::bad_input;
 }
 
 }  // namespace cli

@@ -7,22 +7,22 @@
 
 namespace cli {
 
-int command(const FmtArguments& arguments, Streams& streams) {
+ExitCode command(const FmtArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   if (arguments.write && !arguments.check && arguments.spec != "-") undo_interrupted_write(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   const planner::pipeline::Formatted formatted = planner::pipeline::format(text, file);
   if (!formatted.findings.empty()) return report_invalid(formatted.findings, {{file, text}}, streams);
   if (arguments.check) {
-    if (formatted.text == text) return 0;
+    if (formatted.text == text) return ExitCode::done;
     tell(streams, "{}: not in canonical form; fix it with swarmplan fmt --write {}\n", file, arguments.spec);
-    return 1;
+    return ExitCode::check_failed;
   }
   if (!arguments.write || arguments.spec == "-")
     print(streams, formatted.text, Look::source);
   else if (formatted.text != text)
     rewrite_file(arguments.spec, text, formatted.text);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

@@ -7,19 +7,19 @@
 
 namespace cli {
 
-int command(const ImportArguments& arguments, Streams& streams) {
+ExitCode command(const ImportArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.dump, arguments.swarm, streams.in);
   planner::text::Sources read;
   const planner::pipeline::Imported imported =
       planner::pipeline::import_swarm(text, file, input_files(read, {}, arguments.places, bounds_of(arguments.root)));
   if (!imported.findings.empty()) return report_invalid(imported.findings, {{file, text}}, streams);
   print(streams, imported.spec, Look::source);
-  if (imported.to_mend.empty()) return 0;
+  if (imported.to_mend.empty()) return ExitCode::done;
   streams.out.flush();
   tell(streams,
        "swarmplan: this Swarm has values that a spec does not allow; change them in the spec before you use it\n");
   report_invalid(imported.to_mend, {{std::string(planner::pipeline::kImportedSpec), imported.spec}}, streams);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

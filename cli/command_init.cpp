@@ -6,15 +6,15 @@
 
 namespace cli {
 
-int command(const InitArguments& arguments, Streams& streams) {
+ExitCode command(const InitArguments& arguments, Streams& streams) {
   if (arguments.path == "-") {
     print(streams, planner::pipeline::starter(), Look::source);
-    return 0;
+    return ExitCode::done;
   }
   write_file(arguments.path, std::string(planner::pipeline::starter()), false, false);
   tell(streams, "wrote {}: three zones of one region. Edit it, then: swarmplan plan {}\n", arguments.path,
        arguments.path);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

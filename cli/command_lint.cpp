@@ -129,12 +129,13 @@ void check_fixes(const LintArguments& arguments) {
   if (option == nullptr) return;
   for (const auto* paths : {&arguments.paths, &arguments.merged})
     if (std::ranges::find(*paths, "-") != paths->end())
-      throw Error(2, fmt::format("{}: standard input is no file that could be changed; name the file", option));
+      throw Error(ExitCode::bad_input,
+                  fmt::format("{}: standard input is no file that could be changed; name the file", option));
   if (!arguments.diff) return;
   if (!arguments.write_baseline.empty())
-    throw Error(2, "--diff: prints changes and writes no baseline; leave --write-baseline out");
+    throw Error(ExitCode::bad_input, "--diff: prints changes and writes no baseline; leave --write-baseline out");
   if (arguments.formats != std::vector<std::string>{"text"})
-    throw Error(2, "--diff: prints changes and no findings; leave --format out");
+    throw Error(ExitCode::bad_input, "--diff: prints changes and no findings; leave --format out");
 }
 
 /// All files that the run depends on. One that was found and left alone is none: it may be an earlier report.
@@ -148,13 +149,7 @@ std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettin
   return inputs;
 }
 
-}  // namespace
-
-int command(const LintArguments& arguments, Streams& streams) {
-  check_fixes(arguments);
-  const std::vector<FormatAndFile> outputs = outputs_of(arguments);
-  const Bounds bounds = arguments.root.empty() ? repositories_of(arguments) : bounds_of(arguments.root);
-  for (const std::string& file : {arguments.baseline, arguments.write_baseline}) refuse_link_out(file, arguments.root);
+Reading read_named(const LintArguments& arguments, Streams& streams) {
   Reading reading{streams, arguments.verbose, arguments.root, arguments.fix && !arguments.diff};
   planner::pipeline::LintInput& input = reading.input;
   input.today = today();
@@ -170,66 +165,111 @@ int command(const LintArguments& arguments, Streams& streams) {
     if (!is_folder(path)) reading.read(path, input.order);
   for (const std::string& path : arguments.paths)
     if (is_folder(path)) reading.search(path);
-  const LintSettings settings = read_settings(arguments, reading.sources, input, streams);
-  const bool changes = arguments.fix || arguments.diff;  // with a mistake in the settings, it might change too much
-  if (settings.config_invalid || (changes && !settings.findings.empty()))
-    return report_invalid(settings.findings, settings.sources, streams);
-  input.practice = planner::pipeline::asks_for_practice(settings.choices);
-  planner::text::Sources read;
-  planner::model::InputFiles files = input_files(read, {}, arguments.places, bounds, reading.texts());
-  const auto judge = [&](const planner::text::Sources& sources) {
+  return reading;
+}
+
+/// The steps of lint after the files and the settings are read.
+struct Linter {
+  const LintArguments& arguments;
+  const Bounds& bounds;
+  const LintSettings& settings;
+  Reading& reading;
+  Streams& streams;
+  planner::text::Sources named_by_files{};
+  planner::model::InputFiles files{};
+
+  planner::pipeline::Linted judge(const planner::text::Sources& sources) {
     const Patience patience(streams, "judging " + planner::text::counted(static_cast<int>(sources.size()), "file"));
-    read.clear();
-    planner::pipeline::Linted linted = planner::pipeline::lint(sources, input, files);
+    named_by_files.clear();
+    planner::pipeline::Linted linted = planner::pipeline::lint(sources, reading.input, files);
     planner::pipeline::apply_settings(settings.choices, linted.findings, absolute_path);
     return linted;
-  };
-  planner::pipeline::Linted linted = judge(reading.sources);
-  spare_inputs(outputs, inputs_of(arguments, settings, linted, read));
-  if (changes) {
+  }
+
+  /// Reads the files that specs and stack files name again, because --fix may have changed them.
+  planner::pipeline::Linted judge_afresh() {
+    files = input_files(named_by_files, {}, arguments.places, bounds, reading.texts());
+    return judge(reading.sources);
+  }
+
+  /// Findings that the baseline lists are not fixed.
+  Fixes fixes_for(planner::pipeline::Linted linted) {
     const auto judge_new = [&](const planner::text::Sources& sources) {
       planner::pipeline::Linted fresh = judge(sources);
       take_known(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const planner::pipeline::MendOptions options{arguments.unsafe, arguments.merged.size() > 1, input.today};
-    planner::pipeline::Linted fresh = linted;
-    take_known(arguments.baseline, {reading.sources, reading.folders}, fresh.findings, streams);
-    const Fixes fixes = find_fixes(reading.sources, std::move(fresh), options, judge_new);
-    if (arguments.diff) {
-      const int differs = print_fixes(fixes, reading.sources, streams);
-      if (linted.invalid) tell(streams, "swarmplan: not every file could be read; lint without --diff says why\n");
-      return reading.unreadable || linted.invalid ? 2 : differs;
-    }
+    const planner::pipeline::MendOptions options{arguments.unsafe, arguments.merged.size() > 1, reading.input.today};
+    take_known(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
+    return find_fixes(reading.sources, std::move(linted), options, judge_new);
+  }
+
+  ExitCode print_diff(const planner::pipeline::Linted& linted) {
+    const ExitCode differs = print_fixes(fixes_for(linted), reading.sources, streams);
+    if (linted.invalid) tell(streams, "swarmplan: not every file could be read; lint without --diff says why\n");
+    return reading.unreadable || linted.invalid ? ExitCode::bad_input : differs;
+  }
+
+  /// Writes the fixes, and leaves the remaining findings in `linted`.
+  void fix(planner::pipeline::Linted& linted) {
+    const Fixes fixes = fixes_for(linted);
     write_fixes(fixes, arguments.quiet, streams);
-    for (const Fix& fix : fixes.files) reading.sources[fix.file] = fix.text;
-    if (!fixes.files.empty()) {
-      files = input_files(read, {}, arguments.places, bounds, reading.texts());
-      linted = judge(reading.sources);
+    for (const Fix& each : fixes.files) reading.sources[each.file] = each.text;
+    if (!fixes.files.empty()) linted = judge_afresh();
+  }
+
+  /// Says what became of the files in folders. Returns whether any file was judged.
+  bool account_for_files(const planner::pipeline::Linted& linted) {
+    for (const planner::pipeline::FoundFile& file : linted.found)
+      reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
+    const bool judged = !reading.input.order.empty() || !reading.input.merged.empty() || !settings.findings.empty() ||
+                        !std::ranges::all_of(linted.found, &planner::pipeline::FoundFile::left_alone);
+    if (!judged && !reading.folders.empty())
+      reading.complain(
+          fmt::format("{}: no spec, stack file, compose file or dump of a Swarm is in this folder; --verbose "
+                      "says what was seen",
+                      fmt::join(reading.folders, ", ")));
+    return judged;
+  }
+
+  /// Prints the findings, or writes them as a baseline.
+  ExitCode report(planner::pipeline::Linted linted, const std::vector<FormatAndFile>& outputs) {
+    reading.sources.merge(named_by_files);
+    linted.findings.insert(linted.findings.begin(), settings.findings.begin(), settings.findings.end());
+    const bool judged = account_for_files(linted);
+    const bool invalid = reading.unreadable || linted.invalid || !settings.findings.empty();
+    const LintRun run{reading.sources, reading.folders,
+                      !invalid && std::ranges::all_of(linted.findings, planner::pipeline::may_be_known)};
+    if (!arguments.write_baseline.empty()) {
+      write_baseline(arguments.write_baseline, linted.findings, run, streams);
+      return run.complete ? ExitCode::done : ExitCode::bad_input;
     }
+    const bool outdated = !pass_over_known(arguments, run, settings, linted.findings, streams);
+    if (judged) print_findings(outputs, linted, reading.sources, arguments.quiet, streams);
+    if (invalid) return ExitCode::bad_input;
+    return outdated ? ExitCode::check_failed : exit_code_of(linted.findings, arguments.fail_on);
   }
-  reading.sources.merge(read);
-  linted.findings.insert(linted.findings.begin(), settings.findings.begin(), settings.findings.end());
-  for (const planner::pipeline::FoundFile& file : linted.found)
-    reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
-  const bool judged = !input.order.empty() || !input.merged.empty() || !settings.findings.empty() ||
-                      !std::ranges::all_of(linted.found, &planner::pipeline::FoundFile::left_alone);
-  if (!judged && !reading.folders.empty())
-    reading.complain(
-        fmt::format("{}: no spec, stack file, compose file or dump of a Swarm is in this folder; --verbose "
-                    "says what was seen",
-                    fmt::join(reading.folders, ", ")));
-  const bool invalid = reading.unreadable || linted.invalid || !settings.findings.empty();
-  const LintRun run{reading.sources, reading.folders,
-                    !invalid && std::ranges::all_of(linted.findings, planner::pipeline::may_be_known)};
-  if (!arguments.write_baseline.empty()) {
-    write_baseline(arguments.write_baseline, linted.findings, run, streams);
-    return run.complete ? 0 : 2;
-  }
-  const bool outdated = !pass_over_known(arguments, run, settings, linted.findings, streams);
-  if (judged) print_findings(outputs, linted, reading.sources, arguments.quiet, streams);
-  if (invalid) return 2;
-  return outdated ? 1 : exit_code_of(linted.findings, arguments.fail_on);
+};
+
+}  // namespace
+
+ExitCode command(const LintArguments& arguments, Streams& streams) {
+  check_fixes(arguments);
+  const std::vector<FormatAndFile> outputs = outputs_of(arguments);
+  const Bounds bounds = arguments.root.empty() ? repositories_of(arguments) : bounds_of(arguments.root);
+  for (const std::string& file : {arguments.baseline, arguments.write_baseline}) refuse_link_out(file, arguments.root);
+  Reading reading = read_named(arguments, streams);
+  const LintSettings settings = read_settings(arguments, reading.sources, reading.input, streams);
+  const bool changes = arguments.fix || arguments.diff;  // with a mistake in the settings, it might change too much
+  if (settings.config_invalid || (changes && !settings.findings.empty()))
+    return report_invalid(settings.findings, settings.sources, streams);
+  reading.input.practice = planner::pipeline::asks_for_practice(settings.choices);
+  Linter linter{arguments, bounds, settings, reading, streams};
+  planner::pipeline::Linted linted = linter.judge_afresh();
+  spare_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
+  if (arguments.diff) return linter.print_diff(linted);
+  if (arguments.fix) linter.fix(linted);
+  return linter.report(std::move(linted), outputs);
 }
 
 }  // namespace cli

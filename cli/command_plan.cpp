@@ -56,7 +56,7 @@ std::string spec_from(const std::string& folder, const std::string& spec) {
 }
 
 /// Compares and writes nothing.
-int check(const PlanArguments& arguments, const planner::pipeline::Planned& planned, Streams& streams) {
+ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned& planned, Streams& streams) {
   const Written differences = compare_artifacts(arguments.directory, planned.artifacts);
   if (arguments.diff) print(streams, diff_of(differences, planned.artifacts, arguments.directory), Look::diff);
   Message outdated = outdated_words(differences, planned.artifacts, arguments.directory);
@@ -64,12 +64,12 @@ int check(const PlanArguments& arguments, const planner::pipeline::Planned& plan
   outdated += Message("{}: not up to date; swarmplan plan {} -o {} writes it, with --force also over edited files\n",
                       arguments.directory, arguments.spec, arguments.directory);
   tell(streams, outdated);
-  return 1;
+  return ExitCode::check_failed;
 }
 
 }  // namespace
 
-int command(const PlanArguments& arguments, Streams& streams) {
+ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string file = is_stream(arguments.spec) ? shown_name("-") : one_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   planner::text::Sources read;
@@ -81,7 +81,7 @@ int command(const PlanArguments& arguments, Streams& streams) {
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
   if (!planned.refusal.empty()) {
     tell(streams, "swarmplan: {}. Nothing was written\n", planned.refusal);
-    return 2;
+    return ExitCode::bad_input;
   }
   if (arguments.check) return check(arguments, planned, streams);
   if (arguments.diff)  // first, for it shows the edit for which a file is refused

@@ -11,7 +11,7 @@ namespace cli {
 
 namespace {
 
-int print_live_stack(const PrintArguments& arguments, Streams& streams) {
+ExitCode print_live_stack(const PrintArguments& arguments, Streams& streams) {
   const bool asked = arguments.spec.empty();
   const std::string file = asked ? "the running Swarm" : shown_name(arguments.spec);
   const std::string text = asked ? ask_swarm(arguments.context, true, true).text.text()
@@ -19,12 +19,12 @@ int print_live_stack(const PrintArguments& arguments, Streams& streams) {
   const planner::pipeline::WrittenStack written = planner::pipeline::write_live_stack(text, file, arguments.from_live);
   if (!written.findings.empty()) return report_invalid(written.findings, {{file, text}}, streams);
   print(streams, written.content, Look::source);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace
 
-int command(const PrintArguments& arguments, Streams& streams) {
+ExitCode command(const PrintArguments& arguments, Streams& streams) {
   if (!arguments.from_live.empty()) return print_live_stack(arguments, streams);
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
@@ -36,7 +36,7 @@ int command(const PrintArguments& arguments, Streams& streams) {
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
   if (!printed.refusal.empty()) {
     tell(streams, "swarmplan: {}\n", printed.refusal);
-    return 2;
+    return ExitCode::bad_input;
   }
   if (arguments.explain)
     print(streams, printed.content, Look::headings);
@@ -44,7 +44,7 @@ int command(const PrintArguments& arguments, Streams& streams) {
     print(streams, printed.content);
   else
     print(streams, printed.content, Look::source);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

@@ -7,7 +7,7 @@
 
 namespace cli {
 
-int command(const RebalanceArguments& arguments, Streams& streams) {
+ExitCode command(const RebalanceArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.dump, arguments.swarm, streams.in);
   planner::text::Sources read;
   const planner::pipeline::RebalanceAnswer answer =
@@ -15,7 +15,7 @@ int command(const RebalanceArguments& arguments, Streams& streams) {
                                    streams.columns_out.value_or(planner::text::kPageWidth));
   if (!answer.findings.empty()) return report_invalid(answer.findings, {{file, text}}, streams);
   print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

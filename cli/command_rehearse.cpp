@@ -12,7 +12,7 @@
 
 namespace cli {
 
-int command(const RehearseArguments& arguments, Streams& streams) {
+ExitCode command(const RehearseArguments& arguments, Streams& streams) {
   const std::string file = shown_name(arguments.spec);
   const std::string text = read_input(arguments.spec, streams.in, planner::text::kLargestInput);
   planner::text::Sources read;
@@ -21,10 +21,11 @@ int command(const RehearseArguments& arguments, Streams& streams) {
       arguments.fail, arguments.stop,     arguments.drain,   arguments.cut,  arguments.all,   arguments.scale,
       this_machine(), arguments.distance, arguments.one_way, arguments.slow, arguments.lossy, arguments.flap};
   if (arguments.network && arguments.distance)
-    throw Error(2, "--network has no distance: remove --distance, or rehearse the Swarm alone");
+    throw Error(ExitCode::bad_input, "--network has no distance: remove --distance, or rehearse the Swarm alone");
   if (arguments.network) {
     if (!arguments.image_tar.empty() || arguments.keep)
-      throw Error(2, "--network runs its own web servers, and ends with the drills: remove --image-tar and --keep");
+      throw Error(ExitCode::bad_input,
+                  "--network runs its own web servers, and ends with the drills: remove --image-tar and --keep");
     const auto planned = planner::pipeline::plan_network_rehearsal(text, file, question, inputs);
     read[file] = text;
     if (!planned.valid) return report_invalid(planned.findings, read, streams);

@@ -7,7 +7,7 @@
 
 namespace cli {
 
-int command(const ReportArguments& arguments, Streams& streams) {
+ExitCode command(const ReportArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.spec, arguments.swarm, streams.in);
   planner::text::Sources read;
   const planner::pipeline::Printed printed = planner::pipeline::print(

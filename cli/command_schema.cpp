@@ -6,10 +6,10 @@
 
 namespace cli {
 
-int command(const SchemaArguments& arguments, Streams& streams) {
+ExitCode command(const SchemaArguments& arguments, Streams& streams) {
   print(streams,
         (arguments.what == "man" ? manual_page(describe_program()) : planner::pipeline::schema(arguments.what)));
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

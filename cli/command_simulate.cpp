@@ -8,7 +8,7 @@
 
 namespace cli {
 
-int command(const SimulateArguments& arguments, Streams& streams) {
+ExitCode command(const SimulateArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.spec, arguments.swarm, streams.in);
   planner::text::Sources read;
   const planner::pipeline::WhatIfAnswer answer = planner::pipeline::simulate(
@@ -22,7 +22,7 @@ int command(const SimulateArguments& arguments, Streams& streams) {
     print(streams, answer.content, Look::report);
   else
     print(streams, answer.content);
-  return answer.holds ? 0 : 1;
+  return exit_code_of_check(answer.holds);
 }
 
 }  // namespace cli

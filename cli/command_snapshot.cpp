@@ -6,7 +6,7 @@
 
 namespace cli {
 
-int command(const SnapshotArguments& arguments, Streams& streams) {
+ExitCode command(const SnapshotArguments& arguments, Streams& streams) {
   const planner::emit::Snapshot snapshot = ask_swarm(arguments.context, arguments.environment);
   print(streams, snapshot.text);
   streams.out.flush();
@@ -14,7 +14,7 @@ int command(const SnapshotArguments& arguments, Streams& streams) {
   tell(streams, "left out: secrets, contents of configs, join tokens{}{}. Commands and labels are included\n",
        variables == 0 ? "" : ", values of " + planner::text::counted(variables, "environment variable"),
        options == 0 ? "" : ", values of " + planner::text::counted(options, "driver option"));
-  return 0;
+  return ExitCode::done;
 }
 
 }  // namespace cli

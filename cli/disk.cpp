@@ -40,7 +40,7 @@ bool write_all(int file, std::string_view content) {
 
 void fail(const std::filesystem::path& path, std::string_view what) {
   const int reason = errno;
-  throw Error(3, fmt::format("{}: {}: {}", path.string(), what, std::strerror(reason)));
+  throw Error(ExitCode::machine, fmt::format("{}: {}: {}", path.string(), what, std::strerror(reason)));
 }
 
 std::optional<struct stat> look_at(const std::filesystem::path& path) {

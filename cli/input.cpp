@@ -27,7 +27,8 @@ namespace cli {
 namespace {
 
 void check_size(const std::string& name, std::size_t size, std::size_t limit) {
-  if (size > limit) throw Error(2, fmt::format("{}: larger than the limit of {} MiB", name, limit >> 20));
+  if (size > limit)
+    throw Error(ExitCode::bad_input, fmt::format("{}: larger than the limit of {} MiB", name, limit >> 20));
 }
 
 std::string read_stream(std::istream& in, std::size_t limit) {
@@ -38,12 +39,13 @@ std::string read_stream(std::istream& in, std::size_t limit) {
     content.append(buffer, static_cast<std::size_t>(in.gcount()));
     check_size(name, content.size(), limit);
   }
-  if (in.bad()) throw Error(2, fmt::format("{}: reading failed", name));
+  if (in.bad()) throw Error(ExitCode::bad_input, fmt::format("{}: reading failed", name));
   return content;
 }
 
 std::string read_all(const std::string& name, const OpenFile& file, std::size_t expected, std::size_t limit) {
-  if (file.number < 0) throw Error(2, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
+  if (file.number < 0)
+    throw Error(ExitCode::bad_input, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
   std::string content;
   content.reserve(expected);
   char buffer[1 << 16];
@@ -51,7 +53,7 @@ std::string read_all(const std::string& name, const OpenFile& file, std::size_t 
     const ssize_t got = read(file.number, buffer, sizeof buffer);
     if (got == 0) return content;
     if (got < 0 && errno == EINTR) continue;
-    if (got < 0) throw Error(2, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
+    if (got < 0) throw Error(ExitCode::bad_input, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
     content.append(buffer, static_cast<std::size_t>(got));
     check_size(name, content.size(), limit);
   }
@@ -123,16 +125,18 @@ std::string read_file(const std::string& name, std::size_t limit) {
   struct stat info {};
   if (stat(name.c_str(), &info) != 0) {
     if (errno == ENOENT || errno == ENOTDIR)
-      throw Error(2, fmt::format("{}: there is no such file{}", name, file_meant(name)));
-    throw Error(2, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
+      throw Error(ExitCode::bad_input, fmt::format("{}: there is no such file{}", name, file_meant(name)));
+    throw Error(ExitCode::bad_input, fmt::format("{}: cannot be read: {}", name, std::strerror(errno)));
   }
   if (const std::string_view kind = unreadable_kind(info); !kind.empty())
-    throw Error(2, fmt::format("{}: is {}, not a file{}", name, kind,
-                               S_ISFIFO(info.st_mode) ? "; - reads standard input, also from a pipe" : ""));
+    throw Error(ExitCode::bad_input,
+                fmt::format("{}: is {}, not a file{}", name, kind,
+                            S_ISFIFO(info.st_mode) ? "; - reads standard input, also from a pipe" : ""));
   if (is_of_kernel(name))
-    throw Error(2, fmt::format("{}: is a file of /proc or /sys, which swarmplan never reads", name));
+    throw Error(ExitCode::bad_input, fmt::format("{}: is a file of /proc or /sys, which swarmplan never reads", name));
   const auto size = static_cast<std::size_t>(info.st_size);
-  if (size > limit) throw Error(2, fmt::format("{}: has {} MiB; the limit is {}", name, size >> 20, limit >> 20));
+  if (size > limit)
+    throw Error(ExitCode::bad_input, fmt::format("{}: has {} MiB; the limit is {}", name, size >> 20, limit >> 20));
   // Does not wait, whatever is in its place by now.
   return read_all(name, OpenFile(open(name.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK | O_NOCTTY)), size, limit);
 }

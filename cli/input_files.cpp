@@ -106,7 +106,7 @@ Bounds bounds_of(const std::string& root) {
   std::error_code failed;
   const std::filesystem::path folder = std::filesystem::canonical(root, failed);
   if (failed || !std::filesystem::is_directory(folder, failed))
-    throw Error(2, fmt::format("--root {}: there is no such folder", root));
+    throw Error(ExitCode::bad_input, fmt::format("--root {}: there is no such folder", root));
   return {{folder}, "--root " + root};
 }
 
@@ -127,7 +127,7 @@ void refuse_link_out(const std::string& path, const std::string& root) {
       root.empty() && !repository.empty())
     bounds = {{real_path(repository)}, "the repository"};
   if (!is_inside(real, bounds))
-    throw Error(2, fmt::format("{}: is reached by a symbolic link, and {}", path, outside(bounds)));
+    throw Error(ExitCode::bad_input, fmt::format("{}: is reached by a symbolic link, and {}", path, outside(bounds)));
 }
 
 planner::model::InputFiles input_files(planner::text::Sources& read, const VariableArguments& arguments,
@@ -155,7 +155,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
     if (const std::string wrong =
             planner::pipeline::add_variables(read_input(file, nothing, planner::text::kLargestInput), variables, own);
         !wrong.empty())
-      throw Error(2, file + ": " + wrong);
+      throw Error(ExitCode::bad_input, file + ": " + wrong);
   for (const auto& [name, value] : own) variables[name] = value;
   return result;
 }

@@ -42,7 +42,8 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
   if (fs::is_regular_file(file, failed) &&
       planner::pipeline::wrong_line(read_input(file, streams.in, kLargestInput)) != 0)
     throw Error(
-        2, fmt::format("{}: is no baseline and was not changed; --write-baseline needs the name of a new file", file));
+        ExitCode::bad_input,
+        fmt::format("{}: is no baseline and was not changed; --write-baseline needs the name of a new file", file));
   const Renamed renamed = rename_from(folder_of(file), findings, run.sources);
   const std::string text = planner::pipeline::print_baseline(renamed.findings, renamed.sources);
   write_file(file, text, false, true);
@@ -55,7 +56,8 @@ planner::pipeline::Compared take_known(const std::string& file, const LintRun& r
   if (file.empty()) return {};
   const std::string baseline = read_input(file, streams.in, kLargestInput);
   if (const int line = planner::pipeline::wrong_line(baseline); line != 0)
-    throw Error(2, fmt::format("{}:{}: is no line of a baseline: rule, file and place, separated by tabs", file, line));
+    throw Error(ExitCode::bad_input,
+                fmt::format("{}:{}: is no line of a baseline: rule, file and place, separated by tabs", file, line));
   const fs::path from = folder_of(file);
   std::vector<std::string> folders;
   for (const std::string& folder : run.folders) {

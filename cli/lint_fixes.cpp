@@ -86,11 +86,11 @@ void write_fixes(const Fixes& fixes, bool quiet, Streams& streams) {
          planner::text::counted(fixes.unsafe, "more finding"));
 }
 
-int print_fixes(const Fixes& fixes, const planner::text::Sources& sources, Streams& streams) {
+ExitCode print_fixes(const Fixes& fixes, const planner::text::Sources& sources, Streams& streams) {
   const auto reader = streams.columns_out ? planner::text::DiffFor::people : planner::text::DiffFor::patch;
   for (const Fix& fix : fixes.files)
     print(streams, planner::text::unified_diff(sources.find(fix.file)->second, fix.text, fix.file, reader), Look::diff);
-  return fixes.files.empty() ? 0 : 1;
+  return exit_code_of_check(fixes.files.empty());
 }
 
 }  // namespace cli

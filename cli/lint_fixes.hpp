@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/pipeline/lint.hpp"
 #include "planner/pipeline/mend_file.hpp"
@@ -34,6 +35,6 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::pipeline::Linte
 void write_fixes(const Fixes& fixes, bool quiet, Streams& streams);
 
 /// Prints a diff of each file, which `patch -p0` takes unless it goes to a terminal. Returns 1 if there is one.
-int print_fixes(const Fixes& fixes, const planner::text::Sources& sources, Streams& streams);
+ExitCode print_fixes(const Fixes& fixes, const planner::text::Sources& sources, Streams& streams);
 
 }  // namespace cli

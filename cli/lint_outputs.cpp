@@ -59,9 +59,10 @@ std::vector<FormatAndFile> outputs_of(const LintArguments& arguments) {
     FormatAndFile output{each.substr(0, end), each.substr(std::min(end + 1, each.size()))};
     if (output.file == "-") output.file.clear();
     if (!files.insert(output.file.empty() ? "" : fs::weakly_canonical(output.file, failed).string()).second)
-      throw Error(2, output.file.empty() ? "--format: only one format goes to standard output; write the others into "
-                                           "files: --format sarif=FILE"
-                                         : fmt::format("--format: {} would hold two formats", output.file));
+      throw Error(ExitCode::bad_input, output.file.empty()
+                                           ? "--format: only one format goes to standard output; write the others into "
+                                             "files: --format sarif=FILE"
+                                           : fmt::format("--format: {} would hold two formats", output.file));
     refuse_link_out(output.file, arguments.root);
     outputs.push_back(std::move(output));
   }
@@ -74,7 +75,8 @@ void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std:
     if (!fs::is_regular_file(output.file, failed)) continue;
     for (const std::string& input : inputs)
       if (fs::equivalent(input, output.file, failed))
-        throw Error(2, fmt::format("--format: {} is a file that lint reads, and was not changed", output.file));
+        throw Error(ExitCode::bad_input,
+                    fmt::format("--format: {} is a file that lint reads, and was not changed", output.file));
   }
 }
 

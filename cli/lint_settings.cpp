@@ -110,7 +110,7 @@ std::vector<std::string> specs_among(const planner::pipeline::LintInput& input, 
 void check_names(const std::vector<std::string>& names, std::string_view option) {
   for (const std::string& name : names)
     if (const std::string wrong = planner::pipeline::wrong_rule(name); !wrong.empty())
-      throw Error(2, fmt::format("{}: {}; swarmplan explain lists them", option, wrong));
+      throw Error(ExitCode::bad_input, fmt::format("{}: {}; swarmplan explain lists them", option, wrong));
 }
 
 /// Reads "port-clash=warning".
@@ -120,7 +120,8 @@ std::pair<std::string, planner::text::Severity> severity_of(const std::string& s
   check_names({name}, "--severity");
   for (const Severity each : {Severity::error, Severity::warning, Severity::info})
     if (setting == fmt::format("{}={}", name, planner::text::name_of(each))) return {name, each};
-  throw Error(2, fmt::format("--severity {0}: write {1}=error, {1}=warning or {1}=info", setting, name));
+  throw Error(ExitCode::bad_input,
+              fmt::format("--severity {0}: write {1}=error, {1}=warning or {1}=info", setting, name));
 }
 
 /// "a, b" in a variable is a list too.

@@ -75,7 +75,8 @@ std::string manual_page(const ProgramDescription& program) {
   page += ".SH COMMANDS\n";
   for (const CommandDescription& command : program.commands) page += section_of(command);
   page += ".SH EXIT STATUS\n";
-  for (const ExitCode& code : program.exit_codes) page += fmt::format(".TP\n{}\n{}.\n", code.code, roff(code.when));
+  for (const ExitCodeDescription& code : program.exit_codes)
+    page += fmt::format(".TP\n{}\n{}.\n", number_of(code.code), roff(code.when));
   return page +
          ".SH ENVIRONMENT\n.TP\n.B NO_COLOR\nIf set and not empty, the output has no colours.\n"
          ".TP\n.B SWARMPLAN_MEMORY_MB\nThe most memory that a command takes, in megabytes. The default is 512.\n"

@@ -59,7 +59,7 @@ std::string target_of(const std::string& path) {
 
 void refuse_edited(const std::string& path, const std::optional<std::string>& now, const std::string& before) {
   if (now != before)
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 fmt::format("{}: was changed while swarmplan worked on it; run it again. Nothing was written", path));
 }
 
@@ -91,7 +91,8 @@ void open_alone(OpenFile& file, const std::string& path) {
   file.number = open(path.c_str(), O_WRONLY | O_CLOEXEC);
   if (file.number < 0) fail(path, "cannot be written");
   if (flock(file.number, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK)
-    throw Error(3, fmt::format("{}: another program is writing it; run this again. Nothing was written", path));
+    throw Error(ExitCode::machine,
+                fmt::format("{}: another program is writing it; run this again. Nothing was written", path));
 }
 
 bool fill(const OpenFile& file, std::string_view content) {
@@ -177,7 +178,8 @@ void write_whole(const std::string& path, const std::string* before, const std::
 }  // namespace
 
 void write_file(const std::string& path, const std::string& content, bool executable, bool replace) {
-  if (!replace && look_at(path)) throw Error(3, fmt::format("{}: exists already and was not changed", path));
+  if (!replace && look_at(path))
+    throw Error(ExitCode::machine, fmt::format("{}: exists already and was not changed", path));
   undo_interrupted_write(path);
   write_whole(path, nullptr, content, executable, replace);
 }
@@ -198,7 +200,7 @@ void undo_interrupted_write(const std::string& path) {
   const std::optional<std::string> now = content_of(target), old = content_of(old_copy), wanted = content_of(new_copy);
   if (wanted && now != wanted && now != old) {
     if (!now || !old || !is_mixture(*now, *old, *wanted))
-      throw Error(3,
+      throw Error(ExitCode::machine,
                   fmt::format("{}: was edited after a run was interrupted while writing it. Compare it with its text "
                               "before that run, {}, then remove that file. Nothing was written",
                               path, old_copy));

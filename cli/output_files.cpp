@@ -36,7 +36,8 @@ bool is_from_plan(const std::string& name, const std::string& content, const std
 void refuse_folders(const fs::path& directory, std::span<const planner::model::Artifact> artifacts) {
   const auto check = [&](const fs::path& path) {
     if (const auto info = look_at(path); info && S_ISDIR(info->st_mode))
-      throw Error(3, fmt::format("{}: is a folder, not a file; move it away. Nothing was written", path.string()));
+      throw Error(ExitCode::machine,
+                  fmt::format("{}: is a folder, not a file; move it away. Nothing was written", path.string()));
   };
   for (const planner::model::Artifact& artifact : artifacts) check(directory / artifact.path);
   check(directory / kManifestFile);
@@ -44,9 +45,10 @@ void refuse_folders(const fs::path& directory, std::span<const planner::model::A
 
 void refuse_other_plan(const fs::path& directory, const Manifest& manifest, const std::string& spec) {
   if (manifest.spec.empty() || manifest.spec == spec) return;
-  throw Error(3, fmt::format("{}: holds the plan of {}; choose another folder with -o, or replace that plan with "
-                             "--force. Nothing was written",
-                             directory.string(), (directory / manifest.spec).lexically_normal().string()));
+  throw Error(ExitCode::machine,
+              fmt::format("{}: holds the plan of {}; choose another folder with -o, or replace that plan with "
+                          "--force. Nothing was written",
+                          directory.string(), (directory / manifest.spec).lexically_normal().string()));
 }
 
 void refuse_strangers(const fs::path& directory, std::span<const planner::model::Artifact> artifacts,
@@ -59,7 +61,7 @@ void refuse_strangers(const fs::path& directory, std::span<const planner::model:
     const auto known = manifest.files.find(artifact.path);
     const bool listed = content && known != manifest.files.end() && known->second == planner::text::sha1_of(*content);
     if (listed && planner::pipeline::has_plan_head(artifact.path, *content)) continue;
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 fmt::format("{}: {}; move it away, choose another folder with -o, or use --force. Nothing was written",
                             path.string(),
                             known == manifest.files.end() || listed ? "exists and was not written by swarmplan"

@@ -66,7 +66,7 @@ void refuse_links_out(const Command& command) {
   }
 }
 
-int dispatch(const Parsed& parsed, Streams& streams) {
+ExitCode dispatch(const Parsed& parsed, Streams& streams) {
   if (parsed.colour != Colour::automatic) streams.colour_out = streams.colour_err = parsed.colour == Colour::always;
   if (!parsed.arguments) {
     print(streams, wrapped_help(parsed.out, streams.columns_out.value_or(planner::text::kPageWidth)), Look::headings);
@@ -80,22 +80,26 @@ int dispatch(const Parsed& parsed, Streams& streams) {
   return std::visit([&](const auto& arguments) { return command(arguments, streams); }, *parsed.arguments);
 }
 
-}  // namespace
-
-int run(const std::vector<std::string>& arguments, Streams streams) {
+ExitCode run_and_catch(const std::vector<std::string>& arguments, Streams& streams) {
   try {
-    const int code = dispatch(parse_arguments(arguments), streams);
+    const ExitCode code = dispatch(parse_arguments(arguments), streams);
     if (streams.out.flush()) return code;
     tell(streams, "swarmplan: standard output cannot be written\n");
-    return 3;
+    return ExitCode::machine;
   } catch (const Error& error) {
     tell(streams, "swarmplan: {}\n", Lines{error.what()});
     return error.exit_code;
   } catch (const std::bad_alloc&) {
     if (const std::new_handler at_limit = std::get_new_handler()) at_limit();  // C libraries do not call it
     streams.err.write_literal("swarmplan: out of memory\n");
-    return 3;
+    return ExitCode::machine;
   }
+}
+
+}  // namespace
+
+int run(const std::vector<std::string>& arguments, Streams streams) {
+  return number_of(run_and_catch(arguments, streams));
 }
 
 }  // namespace cli

@@ -7,7 +7,7 @@
 
 namespace cli {
 
-/// Returns the exit code: 0 done, 1 findings, 2 wrong arguments or an invalid spec, 3 a problem of the machine.
+/// Returns the number of an ExitCode.
 int run(const std::vector<std::string>& arguments, Streams streams);
 
 }  // namespace cli

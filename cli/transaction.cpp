@@ -91,7 +91,7 @@ void Transaction::lock() {
   while (flock(lock_.number, LOCK_EX | LOCK_NB) != 0) {
     if (errno != EWOULDBLOCK && errno != EINTR) return;  // a file system without locks
     if (std::chrono::steady_clock::now() > end)
-      throw Error(3,
+      throw Error(ExitCode::machine,
                   fmt::format("{}: another swarmplan has been writing into it for {} seconds; run this again when it "
                               "has ended. Nothing was written",
                               folder_.string(), kPatience.count()));
@@ -112,8 +112,9 @@ void Transaction::read_list(std::string_view list) {
         std::sscanf(line.c_str(), "%40s %llu %lld %ld %n", hash.data(), &inode, &seconds, &nanoseconds, &start) == 4;
     const std::string name = complete ? line.substr(static_cast<std::size_t>(start)) : "";
     if (name != kManifestFile && !planner::pipeline::is_plan_file(name))
-      throw Error(3, fmt::format("{}: is not the list of an interrupted swarmplan; move {} away. Nothing was written",
-                                 list_, journal_));
+      throw Error(ExitCode::machine,
+                  fmt::format("{}: is not the list of an interrupted swarmplan; move {} away. Nothing was written",
+                              list_, journal_));
     add(name);
     if (inode == 0) continue;
     struct stat fresh {};
@@ -208,7 +209,8 @@ void Transaction::check_content(const Step& step) const {
   if (!step.before) return;
   if (content_of(look_at(step.spare) ? step.spare : step.staged) == step.before) return;
   throw Error(
-      3, fmt::format("{}: was changed while swarmplan wrote the plan; run it again. Nothing was written", step.place));
+      ExitCode::machine,
+      fmt::format("{}: was changed while swarmplan wrote the plan; run it again. Nothing was written", step.place));
 }
 
 /// Judges by what is on the disk, so that it can be repeated. Allocates no memory.
@@ -265,9 +267,10 @@ void Transaction::commit() {
     } catch (const std::exception& error) {
       unlink(half.c_str());
       if (listed_ && !undo_all())
-        throw Error(3, fmt::format("{}: {}, and undoing failed too: old files that are missing now are in {}; the next "
-                                   "run puts them back",
-                                   folder_.string(), error.what(), journal_));
+        throw Error(ExitCode::machine,
+                    fmt::format("{}: {}, and undoing failed too: old files that are missing now are in {}; the next "
+                                "run puts them back",
+                                folder_.string(), error.what(), journal_));
       throw;
     }
   }

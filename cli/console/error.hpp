@@ -3,16 +3,17 @@
 #include <stdexcept>
 #include <string>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/message.hpp"
 
 namespace cli::inline console {
 
 struct Error : std::runtime_error {
-  int exit_code;  // 2: unreadable input; 3: a problem of the machine
+  ExitCode exit_code;
   /// One line, whatever the names in it hold.
-  Error(int code, const std::string& message) : Error(code, Message("{}", message)) {}
+  Error(ExitCode code, const std::string& message) : Error(code, Message("{}", message)) {}
   /// May have several lines: those of its literal, and those of another program.
-  Error(int code, const Message& message) : std::runtime_error(message.text()), exit_code(code) {}
+  Error(ExitCode code, const Message& message) : std::runtime_error(message.text()), exit_code(code) {}
 };
 
 }  // namespace cli::inline console

@@ -34,9 +34,9 @@ std::string option_of(planner::model::Asking part) {
   return "";
 }
 
-int report_wrong_question(std::span<const planner::model::QuestionError> errors, Streams& streams) {
+ExitCode report_wrong_question(std::span<const planner::model::QuestionError> errors, Streams& streams) {
   for (const planner::model::QuestionError& error : errors) tell(streams, "swarmplan: {}\n", words_of(error));
-  return 2;
+  return ExitCode::bad_input;
 }
 
 }  // namespace cli::inline console

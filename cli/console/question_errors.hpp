@@ -3,6 +3,7 @@
 #include <span>
 #include <string>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/model/question.hpp"
 
@@ -12,6 +13,6 @@ namespace cli::inline console {
 std::string option_of(planner::model::Asking part);
 
 /// Reports each error on the error stream; returns exit code 2.
-int report_wrong_question(std::span<const planner::model::QuestionError> errors, Streams& streams);
+ExitCode report_wrong_question(std::span<const planner::model::QuestionError> errors, Streams& streams);
 
 }  // namespace cli::inline console

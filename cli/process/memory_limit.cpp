@@ -33,7 +33,7 @@ std::string last_words;
   static std::atomic_flag ending;
   while (ending.test_and_set()) pause();  // another thread says it
   [[maybe_unused]] const ssize_t written = write(STDERR_FILENO, last_words.data(), last_words.size());
-  _exit(2);
+  _exit(number_of(ExitCode::bad_input));
 }
 
 std::uint32_t megabytes_in(std::string_view text) {
@@ -41,8 +41,9 @@ std::uint32_t megabytes_in(std::string_view text) {
   std::uint32_t number = 0;
   const auto [end, error] = std::from_chars(text.begin(), text.end(), number);
   if (error != std::errc() || end != text.end() || number < kLeastMegabytes)
-    throw Error(2, fmt::format("SWARMPLAN_MEMORY_MB is {}, and must be a number of megabytes, at least {}", text,
-                               kLeastMegabytes));
+    throw Error(ExitCode::bad_input,
+                fmt::format("SWARMPLAN_MEMORY_MB is {}, and must be a number of megabytes, at least {}", text,
+                            kLeastMegabytes));
   return number;
 }
 

@@ -49,7 +49,7 @@ std::vector<char*> pointers(const std::vector<std::string>& words) {
   dup2(err, STDERR_FILENO);
   if (command.directory.empty() || chdir(command.directory.c_str()) == 0)
     execve(argv[0], argv.data(), environment.data());
-  _exit(127);
+  _exit(kCannotStart);
 }
 
 void close_both(const std::array<int, 2>& ends) {
@@ -61,7 +61,7 @@ Running start(const Command& command, std::size_t number, Outcome& outcome) {
   std::array<int, 2> in{-1, -1}, out{-1, -1}, err{-1, -1};
   const int file = command.input_file.empty() ? -1 : open(command.input_file.c_str(), O_RDONLY | O_CLOEXEC);
   if (!command.input_file.empty() && file < 0) {
-    outcome.code = 127;
+    outcome.code = kCannotStart;
     outcome.err = command.input_file + ": cannot be read: " + std::strerror(errno) + "\n";
     return {};
   }
@@ -78,7 +78,7 @@ Running start(const Command& command, std::size_t number, Outcome& outcome) {
     close_both(in);
     close_both(out);
     close_both(err);
-    outcome.code = 127;
+    outcome.code = kCannotStart;
     return {};
   }
   if (!command.input.empty() && write(in[1], command.input.data(), command.input.size()) < 0) outcome.err = "no input";
@@ -105,7 +105,7 @@ void finish(Running& running, int status, Outcome& outcome) {
   drain(running.err, outcome.err);
   close(running.out);
   close(running.err);
-  outcome.code = WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+  outcome.code = WIFEXITED(status) ? WEXITSTATUS(status) : number_of(exit_code_of_signal(WTERMSIG(status)));
 }
 
 /// Returns whether the process has exited; its outcome is then complete.
@@ -157,9 +157,9 @@ Outcome run_program(const Command& command) { return run_all({command}, 1).front
 
 void expect_success(const Outcome& outcome, const std::string& what) {
   if (outcome.ok()) return;
-  throw Error(
-      3, Message("{} {}:\n{}{}", what, outcome.timed_out ? "did not end" : fmt::format("ended with {}", outcome.code),
-                 Lines{outcome.out}, Lines{outcome.err}));
+  throw Error(ExitCode::machine, Message("{} {}:\n{}{}", what,
+                                         outcome.timed_out ? "did not end" : fmt::format("ended with {}", outcome.code),
+                                         Lines{outcome.out}, Lines{outcome.err}));
 }
 
 double now() {

@@ -6,6 +6,9 @@
 
 namespace cli::inline process {
 
+/// The exit code of a child whose program cannot be started, as in shells.
+constexpr int kCannotStart = 127;
+
 struct Command {
   std::vector<std::string> argv;         // argv[0] is a path
   std::vector<std::string> environment;  // the complete environment, "KEY=value"

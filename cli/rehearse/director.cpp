@@ -41,8 +41,9 @@ void form(RehearsalContext& context) {
   run_bootstrap(context);
   context.speaker.doing(1, "labels.sh checks the labels of every node");
   if (const std::string said = run_labels(context); said.find("nothing to do") == std::string::npos)
-    throw Error(3, Message("labels.sh found wrong labels after bootstrap.sh:\n{}", Lines{said}));
-  if (!wait_until_whole(context, 600)) throw Error(3, "the Swarm from bootstrap.sh is not complete after ten minutes");
+    throw Error(ExitCode::machine, Message("labels.sh found wrong labels after bootstrap.sh:\n{}", Lines{said}));
+  if (!wait_until_whole(context, 600))
+    throw Error(ExitCode::machine, "the Swarm from bootstrap.sh is not complete after ten minutes");
   context.speaker.formed(now() - start);
 }
 

@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -80,7 +81,7 @@ bool settle(const Engine& engine) {
   dup2(log, STDERR_FILENO);
   if (!settle(engine)) {
     dprintf(STDERR_FILENO, "the machine cannot be set up: %s\n", std::strerror(errno));
-    _exit(1);
+    _exit(EXIT_FAILURE);
   }
   struct sigaction action {};
   action.sa_handler = pass_on;
@@ -94,12 +95,12 @@ bool settle(const Engine& engine) {
   if (child == 0) {
     for (const int signal : {SIGINT, SIGTERM, SIGHUP, SIGQUIT}) ::signal(signal, SIG_DFL);
     execve(argv[0], argv.data(), environment.data());
-    _exit(127);
+    _exit(kCannotStart);
   }
   engine_process = child;
   for (;;) {
     const pid_t ended = wait(nullptr);
-    if (ended == child || (ended < 0 && errno == ECHILD)) _exit(0);
+    if (ended == child || (ended < 0 && errno == ECHILD)) _exit(EXIT_SUCCESS);
   }
 }
 
@@ -149,7 +150,8 @@ void boot(Engine& engine, const Programs& programs, const std::string& group) {
   const std::vector<std::string> words = arguments(engine, programs, group);
   engine.first = fork_into(CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWUTS);
   if (engine.first == 0) be_machine(engine, words, programs);
-  if (engine.first < 0) throw Error(3, fmt::format("{} cannot be started: {}", engine.name, std::strerror(errno)));
+  if (engine.first < 0)
+    throw Error(ExitCode::machine, fmt::format("{} cannot be started: {}", engine.name, std::strerror(errno)));
 }
 
 void cut_power(Engine& engine) {

@@ -134,12 +134,13 @@ void clear_the_dead() {
 
 void claim(Claim& claim) {
   const Turn turn;
-  if (turn.lock < 0) throw Error(3, fmt::format("{} cannot be created: {}", kFolder, std::strerror(errno)));
+  if (turn.lock < 0)
+    throw Error(ExitCode::machine, fmt::format("{} cannot be created: {}", kFolder, std::strerror(errno)));
   clear_the_dead();
   claim.id = fmt::format("{}{}", kPrefix, getpid());
   claim.lock = open(path_of(claim.id).c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
   if (claim.lock < 0 || flock(claim.lock, LOCK_EX | LOCK_NB) != 0)
-    throw Error(3, fmt::format("{} cannot be locked: {}", path_of(claim.id), std::strerror(errno)));
+    throw Error(ExitCode::machine, fmt::format("{} cannot be locked: {}", path_of(claim.id), std::strerror(errno)));
 }
 
 void raise_arp_limits(const Claim& claim, std::size_t engines) {

@@ -31,7 +31,7 @@ void set_link(RehearsalContext& context, const planner::drills::PoorLink& link, 
 /// In a process of its own, since an engine may take long to answer.
 pid_t start_flapping(RehearsalContext& context, const planner::drills::PoorLink& link) {
   const pid_t process = fork();
-  if (process < 0) throw Error(3, "no process can be started for the flapping link");
+  if (process < 0) throw Error(ExitCode::machine, "no process can be started for the flapping link");
   if (process > 0) return process;
   for (bool poor = false;; poor = !poor) {
     pause_for(link.flap);

@@ -22,7 +22,7 @@ void batch(const Programs& programs, const std::string& network, const std::stri
   if (!network.empty()) argv.insert(argv.end(), {"-n", network});
   argv.insert(argv.end(), {"-batch", kBatch});
   const Outcome outcome = run_program({argv, programs.environment});
-  if (!outcome.ok()) throw Error(3, Message("ip failed: {}", Lines{outcome.err}));
+  if (!outcome.ok()) throw Error(ExitCode::machine, Message("ip failed: {}", Lines{outcome.err}));
 }
 
 /// Rules for the ends of each pair of parted engines: drop the traffic from the other end, or accept it again.

@@ -129,10 +129,10 @@ void check_wireguard(const Programs& programs) {
     return;
   }
   if (!run_program({{programs.bash, "-c", "command -v wireguard-go"}, programs.environment}).ok())
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 "this kernel has no WireGuard, and there is no wireguard-go; on Debian: apt-get install wireguard-go");
   if (!fs::is_character_file("/dev/net/tun"))
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 "this kernel has no WireGuard, and wireguard-go needs /dev/net/tun: modprobe tun; in a container: "
                 "mkdir -p /dev/net && mknod /dev/net/tun c 10 200");
 }
@@ -183,7 +183,7 @@ void Stage::deploy() const {
     std::istringstream words(command);
     std::string refusal;
     if (!through_a_manager(swarm, {std::istream_iterator<std::string>(words), {}}, kServedLimitS, refusal))
-      throw Error(3, fmt::format("docker {} failed: {}", command, refusal));
+      throw Error(ExitCode::machine, fmt::format("docker {} failed: {}", command, refusal));
   }
 }
 
@@ -244,8 +244,8 @@ void Stage::wait_for_swarm(Clients& clients) const {
       restarted = now();
     }
     if (now() > start + kWholeLimitS)
-      throw Error(3, fmt::format("the Swarm is not complete after {:.0f} s; it lacks {}", kWholeLimitS,
-                                 fmt::join(missing_nodes(swarm), ", ")));
+      throw Error(ExitCode::machine, fmt::format("the Swarm is not complete after {:.0f} s; it lacks {}", kWholeLimitS,
+                                                 fmt::join(missing_nodes(swarm), ", ")));
     clients.listen(0.5);
   }
   const double whole = now();  // a load balancer that the spec drains never gets its task
@@ -324,8 +324,8 @@ void direct_network(const NetworkPlan& plan, const Programs& programs, const std
     stage.publish();
     Clients clients(stage.doors());
     if (!settles(clients, homes_of(plan), 0, kServedLimitS))
-      throw Error(3, fmt::format("some edges got no answer, or a wrong one, in {:.0f} s: {}", kServedLimitS,
-                                 unserved(plan, clients.heard())));
+      throw Error(ExitCode::machine, fmt::format("some edges got no answer, or a wrong one, in {:.0f} s: {}",
+                                                 kServedLimitS, unserved(plan, clients.heard())));
     speaker.served(joined, now() - formed);
     for (std::size_t i = 0; i < plan.drills.size(); ++i) {
       stage.wait_for_swarm(clients);

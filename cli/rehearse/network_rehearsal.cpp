@@ -9,12 +9,13 @@
 
 namespace cli::inline rehearse {
 
-int run_network_and_report(const planner::drills::NetworkPlan& plan, const std::string& engine,
-                           const std::string& format, Streams& streams) {
+ExitCode run_network_and_report(const planner::drills::NetworkPlan& plan, const std::string& engine,
+                                const std::string& format, Streams& streams) {
   const std::size_t engines = plan.swarm.engines.size();
   Programs programs = find_network_programs(!plan.wireguard.empty(), plan.dns.has_value());
   if (engines > 0) programs = find_programs(engine, true);
-  if (const std::string reason = too_large(engines, memory_available(), {}); !reason.empty()) throw Error(3, reason);
+  if (const std::string reason = too_large(engines, memory_available(), {}); !reason.empty())
+    throw Error(ExitCode::machine, reason);
   planner::drills::NetworkSeen seen;
   std::vector<double> expected{plan.wireguard.empty() ? 1 : 2 + 2 * static_cast<double>(plan.machines.size()),
                                10 + 3 * static_cast<double>(engines)};

@@ -188,9 +188,10 @@ int open_tap(const std::string& name) {
   request.ifr_flags = IFF_TAP | IFF_NO_PI;
   if (tap < 0 || ioctl(tap, TUNSETIFF, &request) != 0)
     throw Error(
-        3, fmt::format("distance needs /dev/net/tun, which cannot be used: {}. modprobe tun; in a container: mkdir "
-                       "-p /dev/net && mknod /dev/net/tun c 10 200",
-                       std::strerror(errno)));
+        ExitCode::machine,
+        fmt::format("distance needs /dev/net/tun, which cannot be used: {}. modprobe tun; in a container: mkdir "
+                    "-p /dev/net && mknod /dev/net/tun c 10 200",
+                    std::strerror(errno)));
   return tap;
 }
 
@@ -198,7 +199,7 @@ int open_tap(const std::string& name) {
 template <class T>
 T* share(std::size_t count) {
   void* const memory = mmap(nullptr, count * sizeof(T), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
-  if (memory == MAP_FAILED) throw Error(3, "no memory for the switch between the zones");
+  if (memory == MAP_FAILED) throw Error(ExitCode::machine, "no memory for the switch between the zones");
   std::uninitialized_value_construct_n(static_cast<T*>(memory), count);
   return static_cast<T*>(memory);
 }
@@ -234,7 +235,8 @@ PacketSwitch::PacketSwitch(std::size_t ports) : ports_(ports), shared_(share<Sha
   process_ = fork();
   if (process_ == 0) be_switch(taps, *shared_);
   for (const int tap : taps) close(tap);
-  if (process_ < 0) throw Error(3, fmt::format("the switch between the zones cannot start: {}", std::strerror(errno)));
+  if (process_ < 0)
+    throw Error(ExitCode::machine, fmt::format("the switch between the zones cannot start: {}", std::strerror(errno)));
 }
 
 std::string PacketSwitch::device_of(std::size_t port) { return fmt::format("far{}", port); }

@@ -74,7 +74,8 @@ void import_placeholder(RehearsalContext& context) {
     }
     for (const Outcome& outcome : run_all(commands, 4))
       if (!outcome.ok())
-        throw Error(3, fmt::format("the placeholder image cannot be imported as {}: {}", image, words_of(outcome)));
+        throw Error(ExitCode::machine,
+                    fmt::format("the placeholder image cannot be imported as {}: {}", image, words_of(outcome)));
   }
 }
 

@@ -53,7 +53,8 @@ Missing missing_of(const std::string& path, const std::vector<Need>& needs) {
 void require_root() {
   if (geteuid() != 0)
     throw Error(
-        3, "a rehearsal makes namespaces and starts engines, so it must be run as root: sudo swarmplan rehearse …");
+        ExitCode::machine,
+        "a rehearsal makes namespaces and starts engines, so it must be run as root: sudo swarmplan rehearse …");
 }
 
 }  // namespace
@@ -66,7 +67,7 @@ Programs find_network_programs(bool tunnels, bool dns) {
   if (tunnels) needs.insert(needs.end(), {{"wg", "wireguard-tools"}, {"iptables", "iptables"}, {"sysctl", "procps"}});
   if (dns) needs.push_back({"gdnsd", "gdnsd"});
   if (const Missing missing = missing_of(programs.path, needs); !missing.programs.empty())
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 fmt::format("a rehearsal of the network runs real load balancers{}, and {} cannot be found; on Debian: "
                             "apt-get install --no-install-recommends{}",
                             tunnels ? " and tunnels" : "", missing.programs, missing.packages));
@@ -78,12 +79,13 @@ Programs find_network_programs(bool tunnels, bool dns) {
 
 Programs find_programs(const std::string& engine, bool placeholder) {
   if (!engine.empty() && !fs::is_directory(engine))
-    throw Error(3, fmt::format("--engine {}: there is no such folder", engine));
+    throw Error(ExitCode::machine, fmt::format("--engine {}: there is no such folder", engine));
   for (const char* program : {"dockerd", "containerd", "docker"})
     if (!engine.empty() && find_program(engine_path(engine), program).empty())
-      throw Error(3, fmt::format("--engine {}: no {} in it, in its usr/sbin or usr/bin: the system's engine would be "
-                                 "rehearsed instead of that one",
-                                 engine, program));
+      throw Error(ExitCode::machine,
+                  fmt::format("--engine {}: no {} in it, in its usr/sbin or usr/bin: the system's engine would be "
+                              "rehearsed instead of that one",
+                              engine, program));
   Programs programs;
   programs.path = search_path(engine);
   std::vector<Need> needs{{"dockerd", "docker.io"}, {"docker", "docker.io"},  {"containerd", "docker.io"},
@@ -92,7 +94,7 @@ Programs find_programs(const std::string& engine, bool placeholder) {
   if (placeholder) needs.push_back({"busybox", "busybox-static"});
   require_root();
   if (const Missing missing = missing_of(programs.path, needs); !missing.programs.empty())
-    throw Error(3,
+    throw Error(ExitCode::machine,
                 fmt::format("a rehearsal boots real Docker engines, and {} cannot be found; on Debian: apt-get install "
                             "--no-install-recommends{}, or give a folder that holds an engine with --engine DIR. The "
                             "machine's own Docker is never asked, and need not run",

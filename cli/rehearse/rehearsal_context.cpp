@@ -78,8 +78,8 @@ void restart_exited(RehearsalContext& context) {
   for (Engine& engine : context.engines) {
     if (!engine.on() || !has_died(engine)) continue;
     if (log_end(engine).find(kTooSlow) == std::string::npos && ++engine.exits >= kMostExits)
-      throw Error(3, Message("the engine {} exited {} times. Its last log lines:\n{}", engine.name, engine.exits,
-                             Lines{log_end(engine)}));
+      throw Error(ExitCode::machine, Message("the engine {} exited {} times. Its last log lines:\n{}", engine.name,
+                                             engine.exits, Lines{log_end(engine)}));
     context.speaker.doing(fmt::format("docker exited on {}; starting it again", engine.name));
     boot(engine, context.programs, context.group);
   }
@@ -102,8 +102,8 @@ void wait_for_engines(RehearsalContext& context) {
     return silent.empty();
   });
   if (all) return;
-  throw Error(3, Message("{} engines do not answer after {} s, {} among them. Its last log lines:\n{}", silent.size(),
-                         kBoot, silent.front()->name, Lines{log_end(*silent.front())}));
+  throw Error(ExitCode::machine, Message("{} engines do not answer after {} s, {} among them. Its last log lines:\n{}",
+                                         silent.size(), kBoot, silent.front()->name, Lines{log_end(*silent.front())}));
 }
 
 std::vector<std::string> missing_nodes(RehearsalContext& context) {

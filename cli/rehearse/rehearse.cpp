@@ -36,9 +36,9 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
   Programs programs = find_programs(options.engine, !plan.stack.empty() && options.image_tar.empty());
   if (!options.image_tar.empty()) programs.image_tar = std::filesystem::absolute(options.image_tar).string();
   if (!options.image_tar.empty() && !std::filesystem::is_regular_file(options.image_tar))
-    throw Error(3, fmt::format("--image-tar {}: there is no such file", options.image_tar));
+    throw Error(ExitCode::machine, fmt::format("--image-tar {}: there is no such file", options.image_tar));
   if (const std::string reason = too_large(plan.engines.size(), memory_available(), planned.smaller); !reason.empty())
-    throw Error(3, reason);
+    throw Error(ExitCode::machine, reason);
   Rehearsed rehearsed;
   rehearsed.interrupted =
       perform({plan.engines.size(), expected_parts(plan),
@@ -52,8 +52,8 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
 
 }  // namespace
 
-int run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
-                   const std::string& format, Streams& streams) {
+ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
+                        const std::string& format, Streams& streams) {
   const Rehearsed rehearsed = rehearse(planned, options, streams);
   const std::string text = planner::pipeline::print_rehearsal(planned.plan, rehearsed.seen, format,
                                                               streams.columns_out.value_or(planner::text::kPageWidth));

@@ -2,6 +2,7 @@
 // Runs a rehearsal from outside: checks this machine, opens the sandbox, shows the progress, cleans up.
 #include <string>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/pipeline/rehearse.hpp"
 
@@ -16,7 +17,7 @@ struct RehearseOptions {
 /// Runs the rehearsal and prints the result. Returns the exit code: 0 all predictions were right, 1 one was wrong, 3
 /// the rehearsal failed, 128 + n interrupted by signal n. Throws Error with exit code 3 if this machine lacks a program
 /// or the memory. Always cleans up before it returns.
-int run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
-                   const std::string& format, Streams& streams);
+ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
+                        const std::string& format, Streams& streams);
 
 }  // namespace cli::inline rehearse

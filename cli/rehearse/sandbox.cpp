@@ -13,6 +13,7 @@
 
 #include <array>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <exception>
 #include <filesystem>
@@ -71,9 +72,9 @@ bool furnish() {
   try {
     work(messages);
   } catch (const std::exception&) {
-    _exit(1);
+    _exit(EXIT_FAILURE);
   }
-  _exit(0);
+  _exit(EXIT_SUCCESS);
 }
 
 /// The first process of the sandbox: reaps orphans and exits with the working process.
@@ -87,7 +88,8 @@ bool furnish() {
   for (;;) {
     int status = 0;
     const pid_t ended = wait(&status);
-    if (ended == worker || (ended < 0 && errno == ECHILD)) _exit(WIFEXITED(status) ? WEXITSTATUS(status) : 1);
+    if (ended == worker || (ended < 0 && errno == ECHILD))
+      _exit(WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_FAILURE);
   }
 }
 
@@ -101,7 +103,8 @@ Sandbox::~Sandbox() { close_sandbox(*this); }
 
 void open_sandbox(Sandbox& sandbox, const std::function<void(int)>& work) {
   std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw Error(3, fmt::format("cannot create a pipe: {}", std::strerror(errno)));
+  if (pipe2(ends.data(), O_CLOEXEC) != 0)
+    throw Error(ExitCode::machine, fmt::format("cannot create a pipe: {}", std::strerror(errno)));
   sandbox.first = fork_into(CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS | CLONE_NEWIPC);
   if (sandbox.first == 0) {
     close(ends[0]);
@@ -111,9 +114,10 @@ void open_sandbox(Sandbox& sandbox, const std::function<void(int)>& work) {
   close(ends[1]);
   sandbox.messages = ends[0];
   if (sandbox.first < 0)
-    throw Error(3, fmt::format("namespaces cannot be created here: {}; run this as root, and in a container give it "
-                               "CAP_SYS_ADMIN",
-                               std::strerror(failed)));
+    throw Error(ExitCode::machine,
+                fmt::format("namespaces cannot be created here: {}; run this as root, and in a container give it "
+                            "CAP_SYS_ADMIN",
+                            std::strerror(failed)));
 }
 
 void close_sandbox(Sandbox& sandbox) noexcept {

@@ -120,7 +120,8 @@ bool deploy_stack(RehearsalContext& context) {
     return outcome.ok();
   });
   if (!outcome.ok())
-    throw Error(3, Message("docker stack deploy refused stack.yml: {}{}", Lines{outcome.out}, Lines{outcome.err}));
+    throw Error(ExitCode::machine,
+                Message("docker stack deploy refused stack.yml: {}{}", Lines{outcome.out}, Lines{outcome.err}));
   return wait_until_at_rest(context, kRest, all_on(context));
 }
 

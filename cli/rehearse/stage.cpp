@@ -82,18 +82,18 @@ int perform(const Work& work, Streams& streams) {
   return caught;
 }
 
-int conclude(const Ending& ending, const std::string& format, const std::string& result, Streams& streams) {
+ExitCode conclude(const Ending& ending, const std::string& format, const std::string& result, Streams& streams) {
   if (ending.interrupted != 0) {
     tell(streams, "swarmplan: interrupted; everything was cleaned up\n");
-    return 128 + ending.interrupted;
+    return exit_code_of_signal(ending.interrupted);
   }
   if (!ending.trouble.empty()) tell(streams, "swarmplan: {}\n", Lines{ending.trouble});
   if (format == "text")
     print(streams, result, Look::report);
   else
     print(streams, result);
-  if (!ending.trouble.empty()) return 3;
-  return ending.as_predicted ? 0 : 1;
+  if (!ending.trouble.empty()) return ExitCode::machine;
+  return exit_code_of_check(ending.as_predicted);
 }
 
 }  // namespace cli::inline rehearse

@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
 #include "cli/rehearse/messages.hpp"
 
@@ -30,6 +31,6 @@ struct Ending {
 
 /// Prints the result in its format. Returns the exit code: 0 all predictions were right, 1 one was wrong, 3 the
 /// rehearsal failed, 128 + n interrupted by signal n.
-int conclude(const Ending& ending, const std::string& format, const std::string& result, Streams& streams);
+ExitCode conclude(const Ending& ending, const std::string& format, const std::string& result, Streams& streams);
 
 }  // namespace cli::inline rehearse

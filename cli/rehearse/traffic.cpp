@@ -14,6 +14,7 @@
 #include <array>
 #include <cerrno>
 #include <charconv>
+#include <cstdlib>
 #include <cstring>
 #include <string_view>
 
@@ -31,12 +32,12 @@ constexpr int kDnsPort = 53;
 /// Forks into the namespace of the door. Returns true in the child.
 bool fork_to(const Door& door) {
   const pid_t pid = fork();
-  if (pid < 0) throw Error(3, fmt::format("cannot start a process: {}", std::strerror(errno)));
+  if (pid < 0) throw Error(ExitCode::machine, fmt::format("cannot start a process: {}", std::strerror(errno)));
   if (pid > 0) return false;
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   ::signal(SIGPIPE, SIG_IGN);
   const int network = open(("/run/netns/" + door.network).c_str(), O_RDONLY | O_CLOEXEC);
-  if (network < 0 || setns(network, CLONE_NEWNET) != 0) _exit(1);
+  if (network < 0 || setns(network, CLONE_NEWNET) != 0) _exit(EXIT_FAILURE);
   return true;
 }
 
@@ -72,7 +73,7 @@ bool send_all(int socket, std::string_view text) {
   ::setsockopt(listener, SOL_IP, IP_FREEBIND, &yes, sizeof yes);  // the address may come later, with a tunnel
   const sockaddr_in address = address_of(door);
   if (::bind(listener, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0 || ::listen(listener, 64) != 0)
-    _exit(1);
+    _exit(EXIT_FAILURE);
   const std::string answer =
       fmt::format("HTTP/1.0 200 OK\r\nContent-Length: {}\r\nConnection: close\r\n\r\n{}", name.size(), name);
   std::array<char, 4096> request;
@@ -128,7 +129,7 @@ std::string ask(const Door& door) {
     const double start = now();
     const Door found = door.name.empty() ? door : Door{door.network, resolve(door, turn), door.port};
     const std::string line = fmt::format("{} {} {}\n", number, start, found.address.empty() ? "" : ask(found));
-    if (write(news, line.data(), line.size()) < 0) _exit(0);
+    if (write(news, line.data(), line.size()) < 0) _exit(EXIT_SUCCESS);
     pause_for(kPauseS);
   }
 }
@@ -141,7 +142,8 @@ void start_server(const Door& door, const std::string& name) {
 
 Clients::Clients(const std::vector<Door>& doors) : heard_(doors.size()) {
   std::array<int, 2> ends{};
-  if (pipe2(ends.data(), O_CLOEXEC) != 0) throw Error(3, fmt::format("cannot create a pipe: {}", std::strerror(errno)));
+  if (pipe2(ends.data(), O_CLOEXEC) != 0)
+    throw Error(ExitCode::machine, fmt::format("cannot create a pipe: {}", std::strerror(errno)));
   for (std::size_t i = 0; i < doors.size(); ++i)
     if (fork_to(doors[i])) keep_asking(doors[i], i, ends[1]);
   ::close(ends[1]);
@@ -167,7 +169,7 @@ void Clients::listen(double seconds) {
     if (poll(&news, 1, 1 + static_cast<int>(left * 1000)) <= 0) continue;
     std::array<char, 4096> buffer;
     const ssize_t got = read(news_, buffer.data(), buffer.size());
-    if (got <= 0) throw Error(3, "the clients of the edges have ended");
+    if (got <= 0) throw Error(ExitCode::machine, "the clients of the edges have ended");
     rest_.append(buffer.data(), static_cast<std::size_t>(got));
     for (std::size_t line = rest_.find('\n'); line != std::string::npos; line = rest_.find('\n')) {
       take(rest_.substr(0, line));

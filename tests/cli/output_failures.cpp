@@ -300,7 +300,7 @@ End watched(const Scene& scene, const fs::path& root, const Refusal& refusal, st
   try {
     scene.act(root);
   } catch (const cli::Error& error) {
-    end = error.exit_code == 3 ? End::refused : End::other;
+    end = error.exit_code == cli::ExitCode::machine ? End::refused : End::other;
   } catch (const std::bad_alloc&) {
     end = End::out_of_memory;
   } catch (const std::exception&) {

@@ -178,8 +178,9 @@ std::string broken_by_arguments(std::string_view bytes) {
     arguments.push_back(what == 3 ? option + "=" + choices.of(values) : option);
   }
   const cli::Parsed parsed = cli::parse_arguments(arguments);
-  if (parsed.exit_code != 0 && parsed.exit_code != 2) return "another exit code than 0 and 2";
-  if ((parsed.exit_code == 2) == parsed.err.empty()) return "refused without a word, or accepted with one";
+  const int code = cli::number_of(parsed.exit_code);
+  if (code != 0 && code != 2) return "another exit code than 0 and 2";
+  if ((code == 2) == parsed.err.empty()) return "refused without a word, or accepted with one";
   return steers_a_terminal(parsed.err.text()) ? "a control character in a message" : "";
 }
 

@@ -24,7 +24,7 @@ int rehearse_network(const char* spec, const char* loss) {
   if (!planned.valid || !planned.errors.empty()) return 2;
   for (std::optional<std::string>& answer : planned.plan.drills.front().answers) answer = "";
   cli::Streams streams{std::cin, std::cout, std::cerr};
-  return cli::run_network_and_report(planned.plan, "", "text", streams);
+  return cli::number_of(cli::run_network_and_report(planned.plan, "", "text", streams));
 }
 
 }  // namespace
@@ -42,9 +42,9 @@ int main(int argc, char** argv) {
   }
   cli::Streams streams{std::cin, std::cout, std::cerr};
   try {
-    return cli::run_and_report(planned, {}, "text", streams);
+    return cli::number_of(cli::run_and_report(planned, {}, "text", streams));
   } catch (const cli::Error& error) {
     std::cerr << error.what() << '\n';
-    return error.exit_code;
+    return cli::number_of(error.exit_code);
   }
 }
