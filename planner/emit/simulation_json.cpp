@@ -66,6 +66,7 @@ Json json_stop_judged(const failure::StopJudged& stop) {
           {"traffic", !stop.needs.traffic},
           {"interrupted", stop.needs.interrupted},
           {"goals", goals},
+          {"covered_by", stop.covered_by.empty() ? Json(nullptr) : Json(stop.covered_by)},
           {"edges", stop.edges},
           {"gone", stop.gone},
           {"networks", stop.networks}};

@@ -189,6 +189,23 @@ StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, Ser
   return judged;
 }
 
+std::string covering_goal(const model::Cluster& cluster, const Failure& failure) {
+  const model::Topology& topology = cluster.topology;
+  const capacity::Stopped stopped = without_tasks(failure);
+  std::vector<model::NodeIndex> nodes;
+  for (const model::NodeIndex node : topology.nodes.indices())
+    if (stopped.nodes[node]) nodes.push_back(node);
+  std::vector<model::PlaceIndex> places;
+  for (const model::PoolIndex pool : topology.pools.indices())
+    if (topology.pools[pool].scaling && stopped.pools[pool]) places.push_back(topology.pools[pool].place);
+  for (const model::SurvivalGoal& goal : cluster.goals.survive)
+    if (promised(topology, goal, nodes, places)) return name_of(goal);
+  for (const model::CapacityGoal& goal : cluster.goals.capacity)
+    if (promised(topology, {{{goal.level, goal.count}}, false, goal.where}, nodes, places))
+      return "capacity." + goal.level;
+  return "";
+}
+
 capacity::Stopped without_tasks(const Failure& failure) {
   capacity::Stopped stopped{failure.down, failure.down_pools};
   for (const model::NodeIndex node : failure.drained.indices())

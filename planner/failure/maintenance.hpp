@@ -49,15 +49,23 @@ struct StopJudged {
   std::vector<std::string> edges = {};  // "no home serves pop.ams"; whoever knows the edges adds them
   // From a forecast: services that the stop leaves without a replica, and networks without addresses for new tasks.
   std::vector<std::string> gone = {}, networks = {};
+  /// A goal that plans for this loss: "survive.zone". The stop may then use up the goals: none promises a second loss.
+  std::string covered_by = {};
+  std::vector<std::string> broken = {};  // goals that the stop itself breaks, each with its reason; from a simulation
 
+  bool uses_up_goals() const { return !goals.empty() || !needs.goals.empty(); }
   bool allowed() const {
-    return quorum && goals.empty() && !needs.any() && edges.empty() && gone.empty() && networks.empty();
+    return quorum && !needs.room && !needs.traffic && needs.interrupted.empty() && edges.empty() && gone.empty() &&
+           networks.empty() && broken.empty() && (!uses_up_goals() || !covered_by.empty());
   }
 };
 
 /// Judges whether everything in `failure` may be stopped together. `needs` must start with nothing stopped; without it
 /// only the managers are judged.
 StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, ServiceNeeds* needs);
+
+/// The first survival or capacity goal whose losses hold everything that fails or is drained; empty if there is none.
+std::string covering_goal(const model::Cluster& cluster, const Failure& failure);
 
 /// Returns the nodes and pools that fail or are drained.
 capacity::Stopped without_tasks(const Failure& failure);

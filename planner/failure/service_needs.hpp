@@ -15,8 +15,6 @@ struct NeedsBroken {
   bool traffic = false;                  // no load balancer is left
   std::vector<std::string> interrupted;  // services with several replicas that may all stop at the same moment
   std::vector<std::string> goals;        // "capacity.zone"
-
-  bool any() const { return room || traffic || !interrupted.empty() || !goals.empty(); }
 };
 
 /// Judges many sets of nodes. If the needs are met for a set, they are met for every subset.

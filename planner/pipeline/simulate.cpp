@@ -81,6 +81,14 @@ void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop)
     for (const capacity::Bottleneck& network : simulated.short_networks) stop.networks.push_back(network.what);
 }
 
+/// What `simulate` reports without --max: the answer is no for all of it. Call it after the edges are added.
+void add_simulation(const failure::Simulation& simulation, failure::StopJudged& stop) {
+  if (simulation.quorum && !simulation.quorum->kept) stop.quorum = false;
+  for (const failure::GoalAfter& goal : simulation.goals)
+    if (!goal.met && std::ranges::find(stop.edges, goal.why) == stop.edges.end())
+      stop.broken.push_back(goal.goal + ": " + goal.why);
+}
+
 /// How much may be stopped on top of the failure, whether the failure itself may, and an order for all nodes.
 void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& stack, const failure::Failure& failure,
                        std::string_view level, std::string_view leader, report::Simulated& simulated) {
@@ -95,7 +103,9 @@ void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& st
   const failure::FailureQuestion& asked = simulated.simulation.asked;
   if (!asked.fail.empty() || !asked.drain.empty()) {
     simulated.stop = failure::judge_stop(cluster, failure, needs ? &*needs : nullptr);
+    simulated.stop->covered_by = failure::covering_goal(cluster, failure);
     simulated.stop->edges = broken_for_edges(cluster, simulated);
+    add_simulation(simulated.simulation, *simulated.stop);
     if (simulated.forecast) add_forecast(simulated, *simulated.stop);
   } else if (asked.cut.empty()) {
     simulated.order = failure::reboot_order(cluster, stack, needs ? &*needs : nullptr, leader);

@@ -21,6 +21,10 @@ const failure::LargestStop& best_of(const Simulated& simulated) {
   return has_goals(simulated.cluster.goals) || !most.with_services ? most.with_goals : *most.with_services;
 }
 
+const failure::LargestStop& without_goals(const failure::Maintenance& most) {
+  return most.with_services ? *most.with_services : most.quorum_only;
+}
+
 std::vector<std::string> asked_of(const failure::FailureQuestion& asked) {
   std::vector<std::string> names = asked.fail;
   names.insert(names.end(), asked.drain.begin(), asked.drain.end());
@@ -42,11 +46,36 @@ std::string answer_of(const Simulated& simulated) {
     return fmt::format("{} {} be {}{}{}", text::folded(asked_of(simulated.simulation.asked), kStopNamesAtOnce),
                        simulated.stop->allowed() ? "may" : "may not", action_of(simulated.simulation.asked),
                        asked_of(simulated.simulation.asked).size() > 1 ? " together" : "", judged);
-  if (best_of(simulated).at_most == 0) return fmt::format("no {} may be stopped{}", most.level, judged);
+  if (best_of(simulated).at_most == 0)
+    return fmt::format("no {} may be stopped{}{}", most.level,
+                       without_goals(most).largest > 0 ? " without using up a goal" : "", judged);
   return fmt::format("{}{} of {} may be stopped{}{}{}",
                      best_of(simulated).largest == best_of(simulated).at_most ? "at most " : "",
                      best_of(simulated).largest, text::counted(most.domains, most.level),
                      best_of(simulated).largest > 1 ? " together" : "", judged, edges);
+}
+
+/// Of a stop that is allowed.
+std::string kept_words(const Simulated& simulated) {
+  std::vector<std::string> kept{"the quorum is kept"};
+  if (simulated.maintenance->with_services)
+    kept.insert(kept.end(), {"every task has a node", "every service with several replicas keeps running"});
+  if (simulated.stop->uses_up_goals()) return fmt::format("Meanwhile {}.", text::enumerate(kept));
+  return fmt::format("Meanwhile {}, and every goal that is met now stays met.", fmt::join(kept, ", "));
+}
+
+/// A reason against the stop, unless a goal plans for it.
+Paragraph goals_used_up(const failure::StopJudged& stop) {
+  std::vector<std::string> goals = stop.goals;
+  goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
+  if (!stop.covered_by.empty())
+    return {fmt::format("{} plans for this loss, but not for another one on top of it. One more failure before these "
+                        "nodes return may break {}.",
+                        stop.covered_by, text::enumerate(goals)),
+            "CAREFUL:", "", 0};
+  return {fmt::format("{}. One more failure before these nodes return may break {}.", text::enumerate(goals),
+                      goals.size() == 1 ? "this goal" : "these goals"),
+          "GOAL MISSED MEANWHILE:", "", 0};
 }
 
 /// Says why not, or what is kept.
@@ -72,18 +101,10 @@ Section reasons_section(const Simulated& simulated) {
         fmt::format("new tasks get none on {}. The tasks of a stopped node keep theirs: drain it first.",
                     text::enumerate(stop.networks)));
   if (stop.needs.traffic) add("NO TRAFFIC:", "no load balancer is left.");
-  std::vector<std::string> goals = stop.goals;
-  goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
-  if (!goals.empty())
-    add("GOAL MISSED MEANWHILE:", fmt::format("{}. One more failure before these nodes return may break {}.",
-                                              text::enumerate(goals), goals.size() == 1 ? "this goal" : "these goals"));
+  for (const std::string& goal : stop.broken) add("GOAL BROKEN:", goal + ".");
   if (!stop.edges.empty()) add("EDGES:", text::enumerate(stop.edges) + ".");
-  if (stop.allowed())
-    section.blocks.emplace_back(plain(
-        simulated.maintenance->with_services
-            ? "Meanwhile the quorum is kept, every task has a node, every service with several replicas keeps running, "
-              "and every goal that is met now stays met."
-            : "Meanwhile the quorum is kept, and every goal that is met now stays met."));
+  if (stop.allowed()) section.blocks.emplace_back(plain(kept_words(simulated)));
+  if (stop.uses_up_goals() && stop.quorum) section.blocks.emplace_back(goals_used_up(stop));
   return section;
 }
 
@@ -132,8 +153,7 @@ void add_unknown(const failure::Maintenance& most, Section& section) {
 /// What the stop of any one domain or node would break.
 std::string why_none(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
-  const failure::LargestStop& aside = most.with_services ? *most.with_services : most.quorum_only;
-  if (aside.largest > 0) return "break a goal";
+  if (without_goals(most).largest > 0) return "use up a goal";
   if (most.quorum_only.largest > 0) return "leave tasks without a node or interrupt a service with several replicas";
   return "lose the quorum";
 }
@@ -159,11 +179,14 @@ Section largest_section(const Simulated& simulated) {
   const failure::LargestStop& best = best_of(simulated);
   const bool goals = has_goals(simulated.cluster.goals);
   Section section;
-  if (!most.missed.empty())
-    section.blocks.emplace_back(
-        Paragraph{fmt::format("{}. The answer ignores {}.", text::enumerate(most.missed),
-                              most.missed.size() == 1 ? "it" : "them"),
-                  simulated.stop && !simulated.stop->allowed() ? "MISSED THEN:" : "MISSED ALREADY:", "", 0});
+  std::vector<std::string> missed = most.missed;
+  if (simulated.stop && simulated.stop->allowed())  // those that the stop uses up are named above
+    for (const auto* used : {&simulated.stop->goals, &simulated.stop->needs.goals})
+      for (const std::string& goal : *used) std::erase(missed, goal);
+  if (!missed.empty())
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("{}. The answer ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
+        simulated.stop && !simulated.stop->allowed() ? "MISSED THEN:" : "MISSED ALREADY:", "", 0});
   std::vector<std::string> kept{"the quorum is kept"};
   const bool room = std::ranges::find(most.missed, "room for all tasks") == most.missed.end();
   if (most.with_services && room) kept.emplace_back("every task has a node");
@@ -179,7 +202,7 @@ Section largest_section(const Simulated& simulated) {
     section.blocks.emplace_back(Paragraph{
         "whether the edges still reach a home, and how far it is. Ask for the places that you want to stop: --fail.",
         "NOT JUDGED:", "", 0});
-  const failure::LargestStop& aside = most.with_services ? *most.with_services : most.quorum_only;
+  const failure::LargestStop& aside = without_goals(most);
   if (goals && aside.largest > best.largest)
     section.blocks.emplace_back(
         plain(fmt::format("Without the goals you may stop {}; one more failure may then break a goal.",

@@ -31,7 +31,7 @@ struct Simulated {
   geodns::Load load_before = {}, load = {};               // empty where `dns` is
   std::vector<model::NodeIndex> in_doubt = {};            // managers that may be in a place that fails or is stopped
 
-  /// Returns true if the quorum and all goals are kept, every service has a replica left, and `stop` allows the stop.
+  /// Returns whether `stop` is allowed; without one, whether the quorum, the goals and a replica of each service stay.
   bool holds() const;
 };
 

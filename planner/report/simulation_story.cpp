@@ -252,8 +252,8 @@ std::string not_judged(const Simulated& simulated) {
 }  // namespace
 
 bool Simulated::holds() const {
-  return simulation.holds() && (!forecast || failure::services_gone(cluster, *forecast).empty()) &&
-         (!stop || stop->allowed());
+  if (stop) return stop->allowed();
+  return simulation.holds() && (!forecast || failure::services_gone(cluster, *forecast).empty());
 }
 
 Story simulation_story(const Simulated& simulated) {
