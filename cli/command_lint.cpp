@@ -60,6 +60,10 @@ struct Reading {
     tell(streams, "swarmplan: {}\n", words);
     unreadable = true;
   }
+  void complain(const Error& error) {
+    tell(streams, "swarmplan: {}\n", Lines{error.what()});
+    unreadable = true;
+  }
   void note(std::string_view path, std::string_view words) {
     if (verbose) tell(streams, "{}: {}\n", path, words);
   }
@@ -75,7 +79,7 @@ struct Reading {
       if (!sources.contains(name)) sources[name] = read_input(path, streams.in, kLargestInput);
       names.push_back(name);
     } catch (const Error& error) {  // go on with the other files
-      complain(error.what());
+      complain(error);
     }
   }
   /// For specs that name a file which is judged by itself too.
@@ -89,7 +93,7 @@ struct Reading {
     try {
       refuse_link_out(path, root);
     } catch (const Error& error) {  // go on with the other paths
-      return complain(error.what());
+      return complain(error);
     }
     folders.push_back(path);
     const FilesInFolder found = find_files(path);

@@ -80,6 +80,8 @@ std::string outside(const Bounds& bounds) {
   return fmt::format("it is outside of {}; --root DIR allows all files in DIR", bounds.name);
 }
 
+constexpr const char* kWiderRoot = "add --root with a folder that holds both files, or move the file inside";
+
 /// Every path outside of the bounds gets the same answer, whether there is a file or not.
 planner::model::FileFound size_of(const std::string& path, const Bounds& bounds) {
   if (!is_inside(real_path(path), bounds)) return {.barred = outside(bounds)};
@@ -127,7 +129,9 @@ void refuse_link_out(const std::string& path, const std::string& root) {
       root.empty() && !repository.empty())
     bounds = {{real_path(repository)}, "the repository"};
   if (!is_inside(real, bounds))
-    throw Error(ExitCode::bad_input, fmt::format("{}: is reached by a symbolic link, and {}", path, outside(bounds)));
+    throw Error(ExitCode::bad_input, Message("{}: is reached by a symbolic link, and {}\n  fix: add --root with a "
+                                             "folder that holds the link's target, or name the target itself",
+                                             path, outside(bounds)));
 }
 
 planner::model::InputFiles input_files(planner::text::Sources& read, const VariableArguments& arguments,
@@ -141,7 +145,7 @@ planner::model::InputFiles input_files(planner::text::Sources& read, const Varia
     if (!table.empty() && path == table)  // --places: the user names it
       return reading_of(path, [&] { return read_input(path, nothing, planner::text::kLargestInput); });
     const std::filesystem::path real = real_path(path);
-    if (!is_inside(real, bounds)) return {std::nullopt, outside(bounds)};
+    if (!is_inside(real, bounds)) return {std::nullopt, outside(bounds), kWiderRoot};
     planner::model::FileReading file = shelf->take(path, real);
     if (file.text && may_be_quoted(*file.text)) read[path] = *file.text;
     return file;

@@ -61,7 +61,8 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
                                  .message = fmt::format("stack.compose: {} cannot be read: {}", shown, reading.why),
                                  .file = std::string(spec),
                                  .where = file.where,
-                                 .help = reading.why.find("no such file") == std::string::npos
+                                 .help = !reading.fix.empty() ? reading.fix
+                                         : reading.why.find("no such file") == std::string::npos
                                              ? "name a file of at most 4 MiB that can be read"
                                              : "paths are relative to the spec"});
     return std::nullopt;

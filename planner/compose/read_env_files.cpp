@@ -154,7 +154,7 @@ void EnvFiles::add(const yaml::YamlValue& file) {
                   : docker::read_env_file(*reading.text));
   else if (docker::docker_boolean(text_of("required")) != false)
     conversion_.error(file, path_, fmt::format("{} cannot be read: {}", shown, reading.why),
-                      "create it, or remove it here");
+                      reading.fix.empty() ? "create it, or remove it here" : reading.fix);
 }
 
 }  // namespace

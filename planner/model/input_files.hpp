@@ -13,6 +13,7 @@ namespace planner::model {
 struct FileReading {
   std::optional<std::string> text;
   std::string why;  // why there is no text: "there is no such file"
+  std::string fix = {};  // if the file was not looked at: how to allow it
 };
 
 /// Reads a file. `path` is relative to the working directory, as in messages.

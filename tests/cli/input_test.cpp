@@ -107,6 +107,40 @@ TEST_CASE("files outside of the repository, or of --root, are not read for a spe
         "swarmplan: --root " + folder.file("nowhere") + ": there is no such folder\n");
 }
 
+TEST_CASE("the fix for a file outside of the repository names --root, and works") {
+  const TemporaryFolder folder;
+  const std::string service = "services:\n  api:\n    image: box:1\n";
+  const auto spec = [&](const std::string& name, const std::string& compose) {
+    return folder.write("repository/" + name, "[stack]\ncompose = \"" + compose + "\"\n" + kZones);
+  };
+  const auto link = [&](const std::string& name, const std::string& text) {
+    std::filesystem::create_symlink(folder.write("outside/" + name, text), folder.file("repository/" + name));
+    return folder.file("repository/" + name);
+  };
+  folder.write("repository/.git/HEAD", "ref: refs/heads/main\n");
+  folder.write("outside/api.env", "LEVEL=debug\n");
+  const std::string with_env = folder.write("repository/env.yml", service + "    env_file: ../outside/api.env\n");
+  const std::string linked_stack = link("stack.yml", service);
+  const std::vector<std::pair<std::string, int>> cases{{spec("compose.toml", "../outside/stack.yml"), 1},
+                                                       {spec("env.toml", "env.yml"), 1},
+                                                       {spec("link.toml", "stack.yml"), 1},
+                                                       {with_env, 0},
+                                                       {linked_stack, 2},
+                                                       {link("cluster.toml", kZones), 2}};
+  for (const auto& [file, code] : cases) {
+    const Outcome refused = run({"lint", file});
+    const std::string said = refused.out + refused.err;
+    CAPTURE(said);
+    CHECK(refused.code == code);
+    const std::size_t fix = said.find("  fix: ", said.find(code == 0 ? "was not read" : "outside of"));
+    REQUIRE(fix != std::string::npos);
+    CHECK(contains(said.substr(fix, said.find('\n', fix) - fix), "--root"));
+    const Outcome allowed = run({"lint", file, "--root", folder.path.string()});
+    CHECK(allowed.code == 0);
+    CHECK(!contains(allowed.out + allowed.err, "--root"));
+  }
+}
+
 TEST_CASE("the lines of a file that is no YAML are not quoted") {
   const TemporaryFolder folder;
   const std::string spec = folder.write("cluster.toml", std::string("[stack]\ncompose = \"credentials\"\n") + kZones);
