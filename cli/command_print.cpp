@@ -44,6 +44,11 @@ ExitCode command(const PrintArguments& arguments, Streams& streams) {
     print(streams, printed.content);
   else
     print(streams, printed.content, Look::source);
+  if (!printed.relabel.empty()) {
+    streams.out.flush();
+    tell(streams, "note: {}.\nRun labels.sh again before the deploy; swarmplan labels {} prints it.\n", printed.relabel,
+         arguments.spec);
+  }
   return ExitCode::done;
 }
 

@@ -8,6 +8,8 @@
 #include "planner/docker/template.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/stackfile/spread_labels.hpp"
+#include "planner/text/wording.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -55,6 +57,14 @@ bool has_passwords(const model::Cluster& cluster) {
   return cluster.has_env_values || !cluster.env_passwords.empty();
 }
 
+std::string relabel_words(const rules::Facts& facts) {
+  constexpr std::size_t kLabelsAtOnce = 3;
+  const std::vector<std::string> keys = stackfile::derived_spread_labels(facts.cluster.topology, facts.stack);
+  if (keys.empty()) return "";
+  return fmt::format("the stack spreads over the node {} {}, which an earlier labels.sh may not have set",
+                     keys.size() == 1 ? "label" : "labels", text::folded(keys, kLabelsAtOnce));
+}
+
 }  // namespace
 
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, int columns) {
@@ -65,7 +75,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   if (!assessed.compose.empty()) return {false, {}, std::move(assessed.compose), {}, {}};
   report::Report& report = *assessed.report;
   report.columns = columns;
-  Planned planned{true, {}, report.findings, emit::emit_report_text(report), {}};
+  Planned planned{true, {}, report.findings, emit::emit_report_text(report), {}, relabel_words(report.facts)};
   report.columns = text::kPageWidth;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
@@ -97,7 +107,11 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   std::string refusal = refusal_of(*assessed.report, emitter);
   assessed.report->columns = columns;
   if (!refusal.empty()) return {true, {}, std::move(refusal), std::move(assessed.report->findings)};
-  return {true, emitter.emit(*assessed.report), {}, std::move(assessed.report->findings)};
+  return {true,
+          emitter.emit(*assessed.report),
+          {},
+          std::move(assessed.report->findings),
+          emitter.name == "stack-yaml" ? relabel_words(assessed.report->facts) : ""};
 }
 
 }  // namespace planner::pipeline

@@ -18,6 +18,7 @@ struct Planned {
   std::vector<text::Finding> findings;
   std::string summary;  // the text report
   std::string refusal;  // why this layout cannot be planned completely; then write nothing
+  std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
 };
 
 /// `columns`: of the summary; the files have 80.
@@ -37,6 +38,7 @@ struct Printed {
   std::string content;
   std::string refusal;
   std::vector<text::Finding> findings;  // of a report; other artifacts are printed without running the rules
+  std::string relabel = {};             // of a stack file; as in Planned
 };
 
 /// `within`: the largest cut sets to list. `columns`: the width of a text report.

@@ -12,6 +12,8 @@
 namespace planner::stackfile {
 namespace {
 
+constexpr const char* kOfService = "-of-";
+
 /// What decides where a service may run, and the label over which it spreads.
 using Limits = std::tuple<std::vector<model::Role>, std::vector<std::string>, std::vector<std::string>, std::string>;
 
@@ -99,11 +101,27 @@ void add_spread_labels(model::Cluster& cluster) {
     const bool on_workers = service.on.size() == 1 && service.on.front() == model::Role::worker;
     const std::string over = on_workers ? layout::spread_label(labeller->nodes.levels, level) : level;
     const auto [found, fresh] = known.try_emplace({service.on, service.constraints, service.arch, over});
-    if (const std::string key = level + "-of-" + service.name;
+    if (const std::string key = level + kOfService + service.name;
         fresh && !is_taken(cluster.topology, key) && labeller->label(service, over, key))
       found->second = key;
     if (!found->second.empty()) service.spread.front() = found->second;
   }
+}
+
+std::vector<std::string> derived_spread_labels(const model::Topology& topology, const Stack& stack) {
+  const std::vector<std::string> levels = layout::level_labels(topology);
+  const auto replaces_level = [&](const std::string& key) {
+    return std::ranges::any_of(
+        levels, [&](const std::string& level) { return level != key && layout::spread_label(levels, level) == key; });
+  };
+  std::set<std::string> keys;
+  for (const StackService& part : stack.services)
+    for (const std::string& preference : part.preferences) {
+      std::string key = preference.substr(std::string_view("node.labels.").size());
+      if (replaces_level(key) || (!part.service.spread_written && key.find(kOfService) != std::string::npos))
+        keys.insert(std::move(key));
+    }
+  return {keys.begin(), keys.end()};
 }
 
 }  // namespace planner::stackfile

@@ -138,6 +138,33 @@ TEST_CASE("plan says what changed, --diff shows it, --check writes nothing") {
   CHECK(run({"plan", spec, "-o", out, "--diff"}).out.empty());
 }
 
+TEST_CASE("stack and plan ask for labels.sh where the stack spreads over a label that is not a level") {
+  const std::string zones = "[fra]\na = { managers = 1, workers = 2 }\nb = { managers = 1, workers = 2 }\n";
+  const std::string witness = zones + "c = { managers = 1 }\n", even = zones + "c = { managers = 1, workers = 2 }\n";
+  const std::string web = "[services.web]\nimage = \"nginx:1.27\"\n", four = web + "replicas = 4\n";
+  const std::vector<std::pair<std::string, std::string>> cases{
+      {witness + four, "worker-zone"},
+      {even + four + "where = \"node.labels.zone != fra.c\"\n", "zone-of-web"},
+      {even + four, ""},
+      {witness + web + "global = true\n", ""},
+      {even + four + "spread = [\"row-of-racks\"]\n", ""}};
+  for (const auto& [text, label] : cases) {
+    const TemporaryFolder folder;
+    const std::string spec = folder.write("c.toml", text);
+    const Outcome stack = run({"stack", spec}), plan = run({"plan", spec, "-o", folder.file("plan")});
+    CAPTURE(stack.err);
+    CHECK(stack.code == 0);
+    CHECK(plan.code == 0);
+    CHECK(stack.out == read_file(folder.file("plan/stack.yml")));
+    CHECK(stack.err.empty() == label.empty());
+    CHECK(run({"labels", spec}).err.empty());
+    for (const std::string& said : {stack.err, plan.err}) {
+      CHECK(contains(said, "labels.sh again before the deploy") == !label.empty());
+      CHECK(contains(said, "node label " + label) == !label.empty());
+    }
+  }
+}
+
 TEST_CASE("the plan of another spec is not replaced unless forced") {
   const TemporaryFolder folder;
   const std::string one = folder.write("one.toml", kZone), two = folder.write("deep/two.toml", kZone);
