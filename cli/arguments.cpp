@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <memory>
 #include <sstream>
+#include <utility>
 
 #include "cli/command_table.hpp"
 #include "planner/text/abbreviation.hpp"
@@ -20,6 +21,10 @@ constexpr std::string_view kAbout =
     "Plans Docker Swarm clusters across regions and availability zones. Reads a TOML spec of the layout, proves what "
     "it survives, and writes the files needed to run it.";
 
+constexpr std::string_view kInputs =
+    "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
+    "has printed. Without an argument, plan, report and lint read cluster.toml.";
+
 constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},
     {ExitCode::check_failed,
@@ -32,9 +37,20 @@ constexpr ExitCodeDescription kExitCodes[] = {
 std::string footer() {
   std::string text = "Exit codes:\n";
   for (const ExitCodeDescription& code : kExitCodes) text += fmt::format("  {}  {}\n", number_of(code.code), code.when);
-  return text +
-         "\nStart with: swarmplan init && swarmplan plan cluster.toml\n"
-         "Options and examples of a command: swarmplan COMMAND --help";
+  return text + "\nOptions and examples of a command: swarmplan COMMAND --help\n";
+}
+
+/// The program's own --help: how to start, then the commands by job.
+std::string overview(const CLI::App& app) {
+  std::string text = fmt::format(
+      "Usage: swarmplan COMMAND [OPTIONS] [FILE]\n\n{}\n\nStart with: swarmplan init && swarmplan plan\n\n{}\n", kAbout,
+      kInputs);
+  std::string_view job;
+  for (const CommandEntry& command : command_table()) {
+    if (std::exchange(job, command.job) != command.job) text += fmt::format("\n{}:\n", job);
+    text += fmt::format("  {:<12}{}\n", command.name, command.summary);
+  }
+  return text + CLI::Formatter().make_groups(&app, CLI::AppFormatMode::Normal) + "\n" + footer();
 }
 
 std::string examples_of(const CommandEntry& command) {
@@ -124,7 +140,6 @@ struct Tree {
 
   /// `only`: the one command that gets its options, which is most of the time of a start; nullopt: all do.
   explicit Tree(std::optional<std::string_view> only = std::nullopt) {
-    app.footer(footer());
     app.set_version_flag("-V,--version", "swarmplan " SWARMPLAN_VERSION);
     add_options(app, {{"--color",
                        &colour,
@@ -144,6 +159,8 @@ struct Tree {
       }
       apps.push_back(added);
     }
+    // Last, or the commands would inherit it.
+    app.formatter_fn([](const CLI::App* top, const std::string&, CLI::AppFormatMode) { return overview(*top); });
   }
 };
 
@@ -228,6 +245,23 @@ Colour colour_asked(const std::vector<std::string>& arguments) {
   return Colour::automatic;
 }
 
+/// Gives plan, report and lint the default spec if no input is named; returns whether it did. An empty argument counts
+/// as named: a script with an unset variable must not get another spec.
+bool take_default_spec(const CLI::App& command, Arguments& arguments) {
+  for (const char* name : {"SPEC", "PATH", "--compose-file", "--live", "--context"})
+    if (const CLI::Option* input = command.get_option_no_throw(name); input != nullptr && input->count() > 0)
+      return false;
+  if (auto* plan = std::get_if<PlanArguments>(&arguments))
+    plan->spec = kDefaultSpec;
+  else if (auto* report = std::get_if<ReportArguments>(&arguments))
+    report->spec = kDefaultSpec;
+  else if (auto* lint = std::get_if<LintArguments>(&arguments))
+    lint->paths = {kDefaultSpec};
+  else
+    return false;
+  return true;
+}
+
 /// Returns what a command needs that reads a file or, with --live, a running Swarm; empty if it has one.
 std::string missing_input(const Arguments& arguments) {
   return std::visit(
@@ -309,7 +343,10 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
   }
   parsed.colour = colour_of(tree->colour);
   for (std::size_t i = 0; i < tree->apps.size(); ++i)
-    if (tree->apps[i]->parsed()) parsed.arguments = tree->arguments[i];
+    if (tree->apps[i]->parsed()) {
+      parsed.arguments = tree->arguments[i];
+      parsed.default_spec = take_default_spec(*tree->apps[i], *parsed.arguments);
+    }
   if (parsed.arguments)
     if (const std::string missing = missing_input(*parsed.arguments); !missing.empty())
       return wrong(missing + " is required", command);
@@ -319,12 +356,13 @@ Parsed parse_arguments(std::vector<std::string> arguments) {
 
 ProgramDescription describe_program() {
   const auto tree = std::make_unique<Tree>();
-  ProgramDescription program{SWARMPLAN_VERSION, SWARMPLAN_DATE, std::string(kAbout), options_of(tree->app), {},
-                             kExitCodes};
+  ProgramDescription program{
+      SWARMPLAN_VERSION, SWARMPLAN_DATE, std::string(kAbout), std::string(kInputs), options_of(tree->app), {},
+      kExitCodes};
   for (std::size_t i = 0; i < tree->apps.size(); ++i) {
     const CommandEntry& entry = command_table()[i];
-    CommandDescription command{
-        std::string(entry.name), std::string(entry.summary), options_of(*tree->apps[i]), help_of(*tree->apps[i]), {}};
+    CommandDescription command{std::string(entry.job),     std::string(entry.name), std::string(entry.summary),
+                               options_of(*tree->apps[i]), help_of(*tree->apps[i]), {}};
     for (const Example& example : entry.examples)
       command.examples.push_back({std::string(example.line), std::string(example.purpose), example.shown});
     program.commands.push_back(std::move(command));

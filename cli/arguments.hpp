@@ -13,6 +13,9 @@
 
 namespace cli {
 
+/// What init writes, and what plan, report and lint read if nothing is named.
+constexpr const char* kDefaultSpec = "cluster.toml";
+
 /// The lowest severity that makes the exit code 1.
 enum class FailOn { error, warning, info, never };
 
@@ -162,7 +165,7 @@ struct DiagramArguments {
 };
 
 struct InitArguments {
-  std::string path = "cluster.toml";
+  std::string path = kDefaultSpec;
 };
 
 struct FmtArguments {
@@ -194,6 +197,7 @@ enum class Colour { automatic, always, never };
 
 struct Parsed {
   std::optional<Arguments> arguments;  // empty: print `out` or `err` and exit
+  bool default_spec = false;           // nothing was named, so `arguments` has kDefaultSpec
   Colour colour = Colour::automatic;
   ExitCode exit_code = ExitCode::done;
   std::string out;  // help or version
@@ -219,6 +223,7 @@ struct ExampleDescription {
 };
 
 struct CommandDescription {
+  std::string job;  // "Write a spec"
   std::string name;
   std::string summary;
   std::vector<OptionDescription> options;
@@ -233,8 +238,9 @@ struct ExitCodeDescription {
 
 struct ProgramDescription {
   std::string version;
-  std::string date;  // of the version: 2026-12-18
+  std::string date;  // of the version: 2026-12-26
   std::string about;
+  std::string inputs;                      // what commands read in place of a named spec
   std::vector<OptionDescription> options;  // that every command takes
   std::vector<CommandDescription> commands;
   std::span<const ExitCodeDescription> exit_codes;

@@ -7,6 +7,7 @@ namespace cli {
 namespace {
 
 constexpr const char* kContext = "Docker context to ask; default: the current one";
+constexpr const char* kSpec = "Spec of the layout, a TOML file; - reads standard input";
 constexpr const char* kFormat = "Output format";
 
 /// `value` is the default.
@@ -15,7 +16,7 @@ Option choice(const char* names, std::string& value, const char* help, std::vect
 }
 
 void add_spec(Options& options, std::string& spec) {
-  options.push_back({"SPEC", &spec, "", "Spec of the layout, a TOML file; - reads standard input", {.required = true}});
+  options.push_back({"SPEC", &spec, "", kSpec, {.required = true}});
 }
 
 void add_live(Options& options, LiveArguments& swarm) {
@@ -92,7 +93,7 @@ void add_root(Options& options, std::string& root, const std::string& preset = "
 
 void add_plan(Options& options, Arguments& arguments) {
   PlanArguments& plan = std::get<PlanArguments>(arguments);
-  add_spec(options, plan.spec);
+  options.push_back({"SPEC", &plan.spec, "", kSpec, {.preset = kDefaultSpec}});
   options.push_back({"-o,--out", &plan.directory, "DIR", "Directory for the files", {.preset = plan.directory}});
   options.push_back({"--force", &plan.force, "",
                      "Overwrite files that you edited or that swarmplan did not write, and the plan of another spec"});
@@ -108,6 +109,7 @@ void add_plan(Options& options, Arguments& arguments) {
 void add_report(Options& options, Arguments& arguments) {
   ReportArguments& report = std::get<ReportArguments>(arguments);
   add_layout(options, report.spec, &report.swarm);
+  options.front().more.preset = kDefaultSpec;
   add_places(options, report.places);
   options.push_back(choice("--format", report.format, kFormat, {"text", "json", "markdown"}));
   options.push_back({"--within", &report.within, "K", "List only cut sets of at most K losses"});
@@ -122,7 +124,7 @@ void add_lint(Options& options, Arguments& arguments) {
                      "",
                      "Specs (.toml), stack files (.yml, .yaml), running Swarms (.json), as docker node inspect or "
                      "swarmplan snapshot prints them, and folders that have such files",
-                     {.several = true}});
+                     {.several = true, .preset = kDefaultSpec}});
   options.push_back(
       {"-c,--compose-file", &lint.merged, "FILE",
        "A stack file of one deployment, merged as docker stack deploy -c merges them; repeatable, later files win"});
@@ -173,7 +175,7 @@ void add_lint(Options& options, Arguments& arguments) {
   options.push_back({"--strict-baseline",
                      &lint.strict_baseline,
                      "",
-                     "Exit with 1 if the baseline lists a finding that is mended",
+                     "Exit with 1 if the baseline lists a finding that is fixed",
                      {.needs = "--baseline"}});
   options.push_back({"--write-baseline",
                      &lint.write_baseline,
@@ -319,7 +321,7 @@ void add_drift(Options& options, Arguments& arguments) {
   add_spec(options, drift.spec);
   add_dump(options, drift.dump, drift.swarm);
   options.push_back(choice("--format", drift.format,
-                           "Output format; sh is a script that mends the Swarm, with --dry-run",
+                           "Output format; sh is a script that fixes the Swarm, with --dry-run",
                            {"text", "json", "sh"}));
   add_root(options, drift.root);
 }
@@ -409,7 +411,7 @@ constexpr Example kLint[] = {{"lint cluster.toml", "risks in the layout", 10},
                              {"lint cluster.toml stack.yml", "the stack on this layout", 0},
                              {"lint .", "all of these files in a folder, without those that .gitignore names", 0},
                              {"lint . --format github --format sarif=lint.sarif", "in GitHub's CI", 0},
-                             {"lint . --fix", "mend what has one safe cure", 0},
+                             {"lint . --fix", "fix what can be fixed safely", 0},
                              {"lint . --ignore all --select stackfile", "one group of rules", 0},
                              {"lint . --baseline known.txt", "only findings that are new since --write-baseline", 0},
                              {"lint -c base.yml -c production.yml", "several files that are deployed together", 0}};
@@ -439,7 +441,7 @@ constexpr Example kImport[] = {{"import swarm.json >cluster.toml", "a spec of th
                                {"import --live >cluster.toml", "the same without a file", 0}};
 constexpr Example kDrift[] = {{"drift cluster.toml swarm.json", "how the Swarm differs from its spec", 0},
                               {"drift cluster.toml --live", "exit with 1 if it does, in CI or cron", 0},
-                              {"drift cluster.toml --live --format sh >mend.sh", "what mends it", 0}};
+                              {"drift cluster.toml --live --format sh >fix.sh", "a script that fixes it", 0}};
 constexpr Example kRebalance[] = {{"rebalance swarm.json", "which services are uneven, and what evens them out", 0},
                                   {"rebalance --live --format sh | sh", "do it", 0}};
 constexpr Example kInit[] = {{"init", "write cluster.toml", 2}};
@@ -452,32 +454,43 @@ constexpr Example kCompletion[] = {
     {"completion zsh >~/.zfunc/_swarmplan", "zsh, if ~/.zfunc is in fpath", 0},
     {"completion fish >~/.config/fish/completions/swarmplan.fish", "fish", 0}};
 
+constexpr std::string_view kWrite = "Write a spec";
+constexpr std::string_view kCheck = "Check a spec or a running Swarm";
+constexpr std::string_view kDeploy = "Make the files to deploy";
+constexpr std::string_view kOperate = "Look after a running Swarm";
+constexpr std::string_view kLookUp = "Get help";
+
 constexpr std::array<CommandEntry, 19> kCommands{{
-    {"plan", "Write every file needed to run the layout, and print the report", start<PlanArguments>, add_plan, kPlan},
-    {"report", "Print what the layout survives", start<ReportArguments>, add_report, kReport},
-    {"lint", "Report mistakes and risks in specs, stack files and running Swarms", start<LintArguments>, add_lint,
+    {kWrite, "init", "Write a commented spec to start from", start<InitArguments>, add_init, kInit},
+    {kWrite, "import", "Print a running Swarm as a spec", start<ImportArguments>, add_import, kImport},
+    {kWrite, "fmt", "Print a spec in canonical TOML", start<FmtArguments>, add_fmt, kFmt},
+    {kCheck, "report", "Print what the layout survives", start<ReportArguments>, add_report, kReport},
+    {kCheck, "lint", "Find mistakes and risks in specs, stack files and running Swarms", start<LintArguments>, add_lint,
      kLint},
-    {"simulate", "Print what is left after failures, drains or network cuts", start<SimulateArguments>, add_simulate,
-     kSimulate},
-    {"rehearse", "Boot the layout as real engines on this machine, cause failures, and compare with the prediction",
-     start<RehearseArguments>, add_rehearse, kRehearse},
-    {"dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
-    {"explain", "Explain a rule: reason, example, cure", start<ExplainArguments>, add_explain, kExplain},
-    {"stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack},
-    {"labels", "Print the script that labels the nodes", start_labels, add_labels, kLabels},
-    {"bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},
-    {"diagram", "Print a picture of the layout, also after a failure", start<DiagramArguments>, add_diagram, kDiagram},
-    {"snapshot", "Print what runs in a Swarm, as one file that other commands read", start<SnapshotArguments>,
+    {kCheck, "simulate", "Print what is left after failures, drains or network cuts", start<SimulateArguments>,
+     add_simulate, kSimulate},
+    {kCheck, "rehearse", "Try failures on real engines that it boots on this machine", start<RehearseArguments>,
+     add_rehearse, kRehearse},
+    {kCheck, "diagram", "Print a picture of the layout, also after a failure", start<DiagramArguments>, add_diagram,
+     kDiagram},
+    {kCheck, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
+    {kDeploy, "plan", "Write every file needed to run the layout, and print the report", start<PlanArguments>, add_plan,
+     kPlan},
+    {kDeploy, "bootstrap", "Print the script that creates the Swarm", start_bootstrap, add_bootstrap, kBootstrap},
+    {kDeploy, "labels", "Print the script that labels the nodes", start_labels, add_labels, kLabels},
+    {kDeploy, "stack", "Print the stack file for docker stack deploy", start_stack, add_stack, kStack},
+    {kOperate, "snapshot", "Print what runs in a Swarm, as one file that other commands read", start<SnapshotArguments>,
      add_snapshot, kSnapshot},
-    {"import", "Print a running Swarm as a spec", start<ImportArguments>, add_import, kImport},
-    {"drift", "Print how a running Swarm differs from its spec, and what mends it", start<DriftArguments>, add_drift,
-     kDrift},
-    {"rebalance", "Print the updates that spread the tasks of a running Swarm evenly again", start<RebalanceArguments>,
+    {kOperate, "drift", "Print how a running Swarm differs from its spec, and the fixes", start<DriftArguments>,
+     add_drift, kDrift},
+    {kOperate, "rebalance", "Print the updates that spread the tasks evenly again", start<RebalanceArguments>,
      add_rebalance, kRebalance},
-    {"init", "Write a commented spec to start from", start<InitArguments>, add_init, kInit},
-    {"fmt", "Print a spec in canonical TOML", start<FmtArguments>, add_fmt, kFmt},
-    {"schema", "Print a JSON Schema or a reference page", start<SchemaArguments>, add_schema, kSchema},
-    {"completion", "Print a completion script for a shell", start<CompletionArguments>, add_completion, kCompletion},
+    {kLookUp, "explain", "Explain a rule of lint: its reason, an example and the fix", start<ExplainArguments>,
+     add_explain, kExplain},
+    {kLookUp, "schema", "Print a JSON Schema, a reference page or the manual page", start<SchemaArguments>, add_schema,
+     kSchema},
+    {kLookUp, "completion", "Print a completion script for a shell", start<CompletionArguments>, add_completion,
+     kCompletion},
 }};
 
 }  // namespace

@@ -40,6 +40,7 @@ struct Example {
 };
 
 struct CommandEntry {
+  std::string_view job;  // its heading in --help; commands of one job are neighbours
   std::string_view name;
   std::string_view summary;
   Arguments (*start)();                                 // the defaults

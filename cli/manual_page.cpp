@@ -62,6 +62,18 @@ std::string section_of(const CommandDescription& command) {
   return text;
 }
 
+/// An entry for each job, with the names of its commands.
+std::string commands_by_job(const ProgramDescription& program) {
+  std::string text;
+  std::string_view job;
+  for (const CommandDescription& command : program.commands) {
+    text += job == command.job ? ", " : fmt::format("{}.TP\n{}\n", job.empty() ? "" : "\n", roff(command.job));
+    text += bold(command.name);
+    job = command.job;
+  }
+  return text + "\n";
+}
+
 }  // namespace
 
 std::string manual_page(const ProgramDescription& program) {
@@ -69,10 +81,10 @@ std::string manual_page(const ProgramDescription& program) {
       ".TH SWARMPLAN 1 {} \"swarmplan {}\" \"User Commands\"\n"
       ".SH NAME\nswarmplan \\- plan and judge Docker Swarm clusters\n"
       ".SH SYNOPSIS\n.B swarmplan\n\\fICOMMAND\\fR [\\fIOPTIONS\\fR] [\\fIFILE\\fR ...]\n"
-      ".SH DESCRIPTION\n{}\n.SH OPTIONS\n",
-      program.date, program.version, roff(program.about));
+      ".SH DESCRIPTION\n{}\n.PP\n{}\n.SH OPTIONS\n",
+      program.date, program.version, roff(program.about), roff(program.inputs));
   for (const OptionDescription& option : program.options) page += entry(option);
-  page += ".SH COMMANDS\n";
+  page += ".SH COMMANDS\n" + commands_by_job(program);
   for (const CommandDescription& command : program.commands) page += section_of(command);
   page += ".SH EXIT STATUS\n";
   for (const ExitCodeDescription& code : program.exit_codes)

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cstdlib>
+#include <filesystem>
 #include <new>
 #include <string_view>
+#include <system_error>
 #include <type_traits>
 
 #include "cli/arguments.hpp"
@@ -66,6 +68,24 @@ void refuse_links_out(const Command& command) {
   }
 }
 
+/// Says that the default spec is read, or refuses if there is none.
+void announce_default_spec(const Arguments& arguments, Streams& streams) {
+  const auto* lint = std::get_if<LintArguments>(&arguments);
+  std::error_code failed;
+  if (std::filesystem::symlink_status(kDefaultSpec, failed).type() == std::filesystem::file_type::not_found) {
+    const char* other =
+        lint != nullptr
+            ? "name a spec, a stack file or a folder (swarmplan lint .), or add --live for the running Swarm"
+        : std::holds_alternative<ReportArguments>(arguments) ? "name a spec, or add --live for the running Swarm"
+                                                             : "name a spec";
+    throw Error(
+        ExitCode::bad_input,
+        Message("no file is named, and this folder has no {}\n  fix: {}; swarmplan init writes a spec to start from",
+                kDefaultSpec, other));
+  }
+  if (lint == nullptr || !lint->quiet) tell(streams, "no file is named: reading {}\n", kDefaultSpec);
+}
+
 ExitCode dispatch(const Parsed& parsed, Streams& streams) {
   if (parsed.colour != Colour::automatic) streams.colour_out = streams.colour_err = parsed.colour == Colour::always;
   if (!parsed.arguments) {
@@ -76,6 +96,7 @@ ExitCode dispatch(const Parsed& parsed, Streams& streams) {
   if (streams.may_limit_memory && !std::holds_alternative<RehearseArguments>(*parsed.arguments))
     limit_memory(std::getenv("SWARMPLAN_MEMORY_MB"));
   if (streams.may_give_up_rights && !runs_programs(*parsed.arguments)) give_up_rights();
+  if (parsed.default_spec) announce_default_spec(*parsed.arguments, streams);
   std::visit([](const auto& arguments) { refuse_links_out(arguments); }, *parsed.arguments);
   return std::visit([&](const auto& arguments) { return command(arguments, streams); }, *parsed.arguments);
 }

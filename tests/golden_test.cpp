@@ -48,12 +48,6 @@ std::vector<std::string> lines_of(const std::string& text) {
 }
 
 /// Runs in the repository, so that messages have the examples' relative names.
-struct WorkingFolder {
-  fs::path before = fs::current_path();
-  explicit WorkingFolder(const fs::path& folder) { fs::current_path(folder); }
-  ~WorkingFolder() { fs::current_path(before); }
-};
-
 struct InRepository : WorkingFolder {
   InRepository() : WorkingFolder(repository("")) {}
 };

@@ -43,6 +43,18 @@ TEST_CASE("the running Swarm is a layout") {
   CHECK(contains(run({"lint", "--live"}).out, "swarm: 1 manager, 0 workers"));
 }
 
+TEST_CASE("--live does not read the cluster.toml of the working folder") {
+  const FakeDocker docker(one_node);
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  folder.write("cluster.toml", "[broken");
+  for (const char* command : {"report", "lint"}) {
+    const Outcome asked = run({command, "--live"});
+    CHECK(asked.code == 0);
+    CHECK_FALSE(contains(asked.err, "cluster.toml"));
+  }
+}
+
 TEST_CASE("a refusal of docker says what to do") {
   const FakeDocker docker("*) echo 'Error: This node is not a swarm manager. Use docker swarm init' >&2; exit 1;;\n");
   const Outcome asked = run({"report", "--live"});

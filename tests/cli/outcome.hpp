@@ -27,6 +27,13 @@ struct TemporaryFolder {
   std::string write(const std::string& name, const std::string& content) const;
 };
 
+/// Makes a folder the working folder, until it is destroyed.
+struct WorkingFolder {
+  std::filesystem::path before = std::filesystem::current_path();
+  explicit WorkingFolder(const std::filesystem::path& folder) { std::filesystem::current_path(folder); }
+  ~WorkingFolder() { std::filesystem::current_path(before); }
+};
+
 using planner::test::read_file;
 using planner::test::repository;
 

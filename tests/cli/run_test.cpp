@@ -6,6 +6,7 @@
 #include <ostream>
 #include <sstream>
 
+#include "cli/arguments.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace cli::test::run_test {
@@ -28,11 +29,53 @@ TEST_CASE("--version, --help, no argument") {
   }
 }
 
+TEST_CASE("--help and the manual page list every command under its job, and name the running Swarm") {
+  const std::string help = run({"--help"}).out, manual = run({"schema", "man"}).out;
+  for (const CommandDescription& command : describe_program().commands) {
+    CAPTURE(command.name);
+    const std::size_t heading = help.find("\n" + command.job + ":\n");
+    REQUIRE(heading != std::string::npos);
+    const std::string group = help.substr(heading, help.find("\n\n", heading) + 1 - heading);
+    CHECK(contains(group, "\n  " + command.name + " "));
+    CHECK(contains(group, command.summary + "\n"));  // on one line
+    CHECK(contains(manual, ".TP\n" + command.job + "\n"));
+  }
+  for (const std::string& text : {help, manual}) CHECK(contains(text, "A running Swarm works in place of a spec"));
+}
+
+TEST_CASE("plan, report and lint read cluster.toml if no file is named") {
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  for (const char* command : {"plan", "report", "lint"}) {
+    const Outcome refused = run({command});
+    CHECK(refused.code == 2);
+    CHECK(refused.out.empty());
+    CHECK(refused.err.starts_with("swarmplan: no file is named, and this folder has no cluster.toml\n  fix: name a"));
+  }
+  CHECK(std::filesystem::is_empty(folder.path));
+  folder.write("cluster.toml", kZone);
+  for (const char* command : {"plan", "report", "lint"}) {
+    CAPTURE(command);
+    const Outcome taken = run({command, "--fail-on", "warning"}), named = run({command, "cluster.toml"});
+    CHECK(taken.code == 1);
+    CHECK(taken.out == named.out);
+    CHECK(taken.err.starts_with("no file is named: reading cluster.toml\n"));
+    CHECK_FALSE(contains(named.err, "no file is named"));
+    CHECK(run({command, ""}).code == 2);
+  }
+  CHECK(run({"plan", "--check"}).code == 0);
+  CHECK(run({"lint", "--quiet"}).err.empty());
+  CHECK(run({"report", "--context", ""}).code == 2);
+  CHECK(run({"stack"}).code == 2);
+  const Outcome merged = run({"lint", "-c", folder.write("stack.yml", "services:\n  api:\n    image: box:1\n")});
+  CHECK_FALSE(contains(merged.out + merged.err, "cluster.toml"));
+}
+
 TEST_CASE("wrong arguments give exit code 2 and a suggestion") {
   const Outcome mistyped = run({"repotr", "x.toml"});
   CHECK(mistyped.code == 2);
   CHECK(contains(mistyped.err, "did you mean report?"));
-  CHECK(run({"report"}).code == 2);
+  CHECK(run({"simulate"}).code == 2);
   CHECK(run({"report", "a.toml", "--format", "yaml"}).code == 2);
   CHECK(run({"plan", "a.toml", "--fail-on", "sometimes"}).code == 2);
   CHECK(run({"plan", "a.toml", "b.toml"}).code == 2);
