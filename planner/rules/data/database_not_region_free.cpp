@@ -28,7 +28,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                                   "is down all of them are without their records",
                                   engine.product, data->region, data->regions, data->nodes),
            .where = database->where,
-           .help = fmt::format("region-free by the document: {}. Or one that is replicated to several regions and "
+           .help = fmt::format("use a region-free database: {}. Or one that is replicated to several regions and "
                                "fails over: database.regions = [\"…\", \"…\"]",
                                alternatives())}};
 }

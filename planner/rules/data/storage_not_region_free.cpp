@@ -30,7 +30,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                                   "afar, and when that region is down all of them are without their files",
                                   driver.company, data->region, data->regions, data->nodes),
            .where = storage->where,
-           .help = fmt::format("region-free by the document: {}. Or keep copies in several regions and say so: "
+           .help = fmt::format("use a region-free driver: {}. Or keep copies in several regions and say so: "
                                "storage.regions = [\"…\", \"…\"]",
                                alternatives())}};
 }
