@@ -1,0 +1,54 @@
+#!/usr/bin/env python3
+"""check.py SWARMPLAN: checks that this build keeps the promises of every release in this folder."""
+
+import os
+import sys
+from pathlib import Path
+
+sys.dont_write_bytecode = True
+from observe import copy_of, new_facts, observe  # noqa: E402
+
+
+def read_promises(path):
+    """Returns the command lines in their order, each with its facts."""
+    runs = []
+    for line in path.read_text(encoding="utf-8").splitlines():
+        if line.startswith("$ "):
+            runs.append((line[2:], new_facts()))
+        elif line and not line.startswith("#"):
+            subject, words = line.split(": ", 1)
+            runs[-1][1][subject].update(words.split())
+    return runs
+
+
+def broken_promises(binary, line, promised, folder):
+    """Returns a sentence for each subject that lacks a promised word. New words and subjects are welcome."""
+    try:
+        facts, errors = observe(binary, line, folder)
+    except ValueError as error:
+        return [f"the output is not valid JSON or UTF-8: {error}"]
+    if facts["exit"] != promised["exit"]:
+        return [f"the exit code is {min(facts['exit'])}, and was {min(promised['exit'])}\n{errors}".rstrip()]
+    return [f"{subject} lacks {' '.join(sorted(words - facts[subject]))}"
+            for subject, words in promised.items() if words - facts[subject]]
+
+
+def main():
+    if len(sys.argv) != 2:
+        sys.exit(__doc__)
+    binary = os.path.abspath(sys.argv[1])
+    passed = failed = 0
+    for promises in sorted(Path(__file__).parent.glob("*/promises.txt")):
+        with copy_of(promises.parent) as folder:
+            for line, promised in read_promises(promises):
+                broken = broken_promises(binary, line, promised, folder)
+                for sentence in broken:
+                    print(f"{promises.parent.name}: swarmplan {line}: {sentence}")
+                passed += not broken
+                failed += bool(broken)
+    print(f"{passed} passed, {failed} failed")
+    return 1 if failed or not passed else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,146 @@
+"""Runs swarmplan on the files of a release, and turns what it does into facts that can be compared."""
+
+import contextlib
+import json
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import tarfile
+import tempfile
+from collections import defaultdict
+from pathlib import Path
+from urllib.parse import quote
+
+# The only program in PATH. It answers with the file inspect.json, so that no command reaches an engine.
+DOCKER = """#!/bin/sh
+case "$*" in
+  'node ls -q') echo node ;;
+  'node inspect node') while IFS= read -r line; do printf '%s\\n' "$line"; done <inspect.json ;;
+  info*) echo null ;;
+esac
+"""
+JSON_TYPES = {dict: "object", list: "array", str: "string", int: "number", float: "number", bool: "boolean",
+              type(None): "null"}
+PLAN_JSON = ("report.json", "dns.json", "route53.json", "bunny.json")
+
+
+def new_facts():
+    """Facts are sets of words by subject, such as {"exit": {"0"}, ".summary": {"error=number"}}."""
+    return defaultdict(set)
+
+
+def add_json(facts, value, path=""):
+    """Adds the keys of every object with the types of their values."""
+    if isinstance(value, list):
+        for item in value:
+            if not isinstance(item, dict):
+                facts[path + "[]"].add(JSON_TYPES[type(item)])
+            add_json(facts, item, path + "[]")
+    elif isinstance(value, dict):
+        for key, item in value.items():
+            facts[path or "."].add(f"{quote(key)}={JSON_TYPES[type(item)]}")
+            add_json(facts, item, f"{path}.{quote(key)}")
+
+
+def forms_of(schema, root, inside):
+    """Yields the schema, its alternatives and what it refers to, each with the references that lead to it."""
+    if not isinstance(schema, dict):
+        return
+    yield schema, inside
+    reference = schema.get("$ref")
+    if reference and reference not in inside:
+        target = root
+        for step in reference.split("/")[1:]:
+            target = target[step]
+        yield from forms_of(target, root, inside | {reference})
+    for other in schema.get("oneOf", []) + schema.get("anyOf", []) + schema.get("allOf", []):
+        yield from forms_of(other, root, inside)
+
+
+def values_of(form):
+    """Returns the types and the fixed values that one form of a schema allows."""
+    types = form.get("type", [])
+    fixed = form.get("enum", []) + ([form["const"]] if "const" in form else [])
+    return ([types] if isinstance(types, str) else types) + [f"'{quote(str(value))}'" for value in fixed]
+
+
+def add_schema(facts, schema, root, path="", inside=frozenset()):
+    """Adds the keys that a JSON Schema describes, with their types. * stands for any key, [] for the items."""
+    for form, references in forms_of(schema, root, inside):
+        parts = [(quote(key), part) for key, part in form.get("properties", {}).items()]
+        for key, part in parts + [("*", form.get("additionalProperties")), ("[]", form.get("items"))]:
+            for inner, _ in forms_of(part, root, references):
+                facts[path or "."].update(f"{key}={value}" for value in values_of(inner))
+            add_schema(facts, part, root, path + ("" if key == "[]" else ".") + key, references)
+
+
+def add_help(facts, text):
+    """Adds each option with whether it takes a value, its choices, its default and its environment variable."""
+    text = re.sub(r"(?m)^(  \S+)\n  (?=[^- ])", r"\1 ", text)  # a long heading is broken after the name
+    for heading in re.findall(r"(?m)^  ((?:-|[A-Z]+ )\S*(?: \S+)*)", text.split("\nExamples:")[0]):
+        names, _, rest = heading.partition(" ")
+        kind = re.sub(r" ?(Excludes:|Needs:|\(Env:|REQUIRED|\.\.\.).*", "", rest)
+        words = {"takes-value" if kind else "flag"}
+        for choices in re.findall(r"\{(.*)\}", kind):
+            words.update(choices.split(","))
+        words.update("default=" + value for value in re.findall(r"(?:\}|TEXT|DIR)=(\S+)$", kind))
+        words.update("variable=" + name for name in re.findall(r"\(Env:(\w+)\)", rest))
+        if "REQUIRED" not in rest:
+            words.add("optional")
+        for name in names.split(","):
+            facts[name].update(words)
+
+
+def add_output(facts, words, text):
+    """Adds what the standard output of this command line promises."""
+    if "--help" in words:
+        add_help(facts, text)
+    elif words == ["explain"]:
+        facts["rules"].update(re.findall(r"(?m)^([a-z0-9-]+) +(?:error|warning|info) ", text))
+    elif text.startswith(("{", "[\n", "[{", "[]")):
+        value = json.loads(text)
+        if words[0] == "schema":
+            add_schema(facts, value, value)
+        else:
+            add_json(facts, value)
+
+
+def files_in(folder):
+    return {path for path in folder.rglob("*") if path.is_file()}
+
+
+@contextlib.contextmanager
+def copy_of(release):
+    """Yields a temporary repository with the files of a release and its unpacked plan folder."""
+    with tempfile.TemporaryDirectory(prefix="swarmplan-compatibility-") as name:
+        folder = Path(name) / "repository"
+        shutil.copytree(release / "files", folder)
+        with tarfile.open(release / "plan.tar.gz") as archive:
+            archive.extraction_filter = getattr(tarfile, "data_filter", None)
+            archive.extractall(folder)
+        (folder / ".git").mkdir()
+        docker = Path(name) / "bin" / "docker"
+        docker.parent.mkdir()
+        docker.write_text(DOCKER, encoding="utf-8")
+        docker.chmod(0o755)
+        yield folder
+
+
+def observe(binary, line, folder):
+    """Runs a command line in a folder from copy_of. Returns its facts and its standard error."""
+    words = shlex.split(line)
+    environment = {name: value for name, value in os.environ.items() if name.endswith("SAN_OPTIONS")}
+    environment.update(PATH=str(folder.parent / "bin"), SOURCE_DATE_EPOCH="1797552000")
+    before = files_in(folder)
+    run = subprocess.run([binary, *words], cwd=folder, env=environment, stdin=subprocess.DEVNULL, capture_output=True,
+                         encoding="utf-8", timeout=300, check=False)
+    facts = new_facts()
+    facts["exit"].add(str(run.returncode))
+    add_output(facts, words, run.stdout)
+    for path in files_in(folder) - before:
+        facts["writes"].add(quote(str(path.relative_to(folder))) + ("*" if path.stat().st_mode & 0o100 else ""))
+        if path.name in PLAN_JSON:
+            add_json(facts, json.loads(path.read_text(encoding="utf-8")), path.name)
+    return facts, run.stderr
