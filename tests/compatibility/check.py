@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""check.py SWARMPLAN: checks that this build keeps the promises of every release in this folder."""
+"""check.py SWARMPLAN: checks that this build keeps the promises of every release in the folder releases."""
 
 import os
 import sys
@@ -38,7 +38,7 @@ def main():
         sys.exit(__doc__)
     binary = os.path.abspath(sys.argv[1])
     passed = failed = 0
-    for promises in sorted(Path(__file__).parent.glob("*/promises.txt")):
+    for promises in sorted(Path(__file__).parent.glob("releases/*/promises.txt")):
         with copy_of(promises.parent) as folder:
             for line, promised in read_promises(promises):
                 broken = broken_promises(binary, line, promised, folder)
