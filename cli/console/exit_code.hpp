@@ -1,7 +1,8 @@
 #pragma once
 // The exit codes of swarmplan. Scripts rely on their numbers.
 
-namespace cli::inline console {
+namespace cli {
+inline namespace console {
 
 enum class ExitCode {
   done = 0,
@@ -20,4 +21,5 @@ constexpr ExitCode exit_code_of_signal(int signal) {
 
 constexpr int number_of(ExitCode code) { return static_cast<int>(code); }
 
-}  // namespace cli::inline console
+}  // namespace console
+}  // namespace cli
