@@ -252,6 +252,7 @@ endif()
 
 # The program as it is shipped: goldens, and a smoke run of the benchmarks.
 add_test(NAME golden COMMAND ${CMAKE_SOURCE_DIR}/tests/golden/compare $<TARGET_FILE:swarmplan>)
+add_test(NAME compatibility COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compatibility/check.py $<TARGET_FILE:swarmplan>)
 foreach(part capacity cuts dns edges loss partitions placement)
   add_planner_program(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)
 endforeach()
