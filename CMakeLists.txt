@@ -90,6 +90,7 @@ function(json_first list_name)
   set(${list_name} ${with} ${without} PARENT_SCOPE)
 endfunction()
 
+include(cmake/embed.cmake)
 include(planner/CMakeLists.txt)
 include(cli/CMakeLists.txt)
 

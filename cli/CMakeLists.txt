@@ -6,6 +6,7 @@ room(rehearse IN cli USES process pipeline LIBRARIES nlohmann_json::nlohmann_jso
 file(GLOB CLI_FILES CONFIGURE_DEPENDS cli/*.cpp)
 list(REMOVE_ITEM CLI_FILES ${CMAKE_SOURCE_DIR}/cli/main.cpp)
 add_library(cli STATIC ${CLI_FILES})
+embed(cli cli/completion)
 file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/rooms/cli)
 file(CREATE_LINK ${CMAKE_SOURCE_DIR}/cli ${CMAKE_BINARY_DIR}/rooms/cli/cli SYMBOLIC)
 target_include_directories(cli PUBLIC ${CMAKE_BINARY_DIR}/rooms/cli)

@@ -15,6 +15,7 @@ function(room name)
   file(GLOB_RECURSE files CONFIGURE_DEPENDS ${ROOM_IN}/${name}/*.cpp)
   json_first(files)
   add_library(${room} STATIC ${files} ${ROOM_SOURCES})
+  embed(${room} ${ROOM_IN}/${name})
   # The one way to its headers: an include path that holds nothing but this room.
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/rooms/${name}/${ROOM_IN})
   file(CREATE_LINK ${CMAKE_SOURCE_DIR}/${ROOM_IN}/${name} ${CMAKE_BINARY_DIR}/rooms/${name}/${ROOM_IN}/${name} SYMBOLIC)
@@ -50,16 +51,6 @@ set(TOML_CODE planner/toml_text/toml_code.cpp)
 set_source_files_properties(${FMT_CODE} ${TOML_CODE} PROPERTIES
   COMPILE_OPTIONS -w SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 
-# The schemas of what the program prints are written by hand; it prints them too.
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
-  schemas/report.schema.json schemas/simulate.schema.json schemas/rehearse.schema.json schemas/lint.schema.json
-  schemas/drift.schema.json)
-file(READ schemas/report.schema.json REPORT_SCHEMA)
-file(READ schemas/simulate.schema.json SIMULATE_SCHEMA)
-file(READ schemas/rehearse.schema.json REHEARSE_SCHEMA)
-file(READ schemas/lint.schema.json LINT_SCHEMA)
-file(READ schemas/drift.schema.json DRIFT_SCHEMA)
-configure_file(planner/emit/written_schemas.cpp.in written_schemas.cpp @ONLY)
 include(planner/rules/registry.cmake)
 
 room(text LIBRARIES ${NETTLE_LIBRARY})
@@ -88,8 +79,10 @@ room(rules USES edges geodns residency live
   SOURCES ${CMAKE_BINARY_DIR}/rule_registry.cpp ${CMAKE_BINARY_DIR}/rule_pages.cpp)
 room(report USES drills rules)
 room(diagram USES catalogue edges geodns)
-room(emit USES report diagram drift SOURCES ${CMAKE_BINARY_DIR}/written_schemas.cpp LIBRARIES nlohmann_json::nlohmann_json)
+room(emit USES report diagram drift LIBRARIES nlohmann_json::nlohmann_json)
 room(pipeline USES compose emit)
+embed(planner_pipeline schemas)
+embed(planner_emit planner/scripts)
 
 # All of them, for tests.
 get_property(ROOMS GLOBAL PROPERTY ROOMS)

@@ -22,6 +22,7 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/sandbox.hpp"
+#include "embedded/on_engine.sh.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -126,14 +127,7 @@ void furnish_machines(const Engines& engines) {
   fs::create_directories(home / "names");
   mkdir("/run/docker", 0755);
   std::ofstream(home / "daemon.json") << "{}\n";
-  std::ofstream(home / "on") << "#!/bin/sh\n"
-                                "# HOST COMMAND ARGUMENT...: replaces ssh.\n"
-                                "machine=$(readlink \"/run/rehearsal/names/$1\") || {\n"
-                                "  echo \"no route to $1\" >&2\n"
-                                "  exit 255\n"
-                                "}\n"
-                                "shift\n"
-                                "DOCKER_HOST=unix://$machine/sock exec \"$@\"\n";
+  std::ofstream(home / "on") << embedded::on_engine_sh;
   fs::permissions(home / "on", fs::perms::owner_all);
   for (const Engine& engine : engines) {
     fs::create_directories(folder_of(engine));

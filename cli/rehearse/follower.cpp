@@ -8,6 +8,9 @@
 
 #include "cli/rehearse/docker.hpp"
 #include "cli/rehearse/scripts.hpp"
+#include "embedded/fake_ssh.sh.hpp"
+#include "embedded/fake_sudo.sh.hpp"
+#include "embedded/fake_systemctl.sh.hpp"
 #include "planner/docker/release.hpp"
 #include "planner/text/ascii.hpp"
 
@@ -21,30 +24,6 @@ constexpr double kOneCommand = 180;
 constexpr double kHanging = 20;      // a command that does not return
 constexpr double kLongWait = 300;    // a step that waits
 constexpr double kTwoMinutes = 120;  // a step that waits, if something cures what did not come
-
-/// A command that ssh hands to a shell on the machine, which sees its own disk.
-constexpr const char* kSsh = R"sh(#!/bin/sh
-# ssh [-t] HOST COMMAND...
-[ "$1" != -t ] || shift
-MACHINE=$(readlink "/run/rehearsal/names/$1") || {
-  echo "no route to $1" >&2
-  exit 255
-}
-shift
-export MACHINE DOCKER_HOST="unix://$MACHINE/sock"
-exec unshare --mount sh -c 'mount --bind "$MACHINE/data" /var/lib/docker && eval "$0"' "$*"
-)sh";
-
-constexpr const char* kSudo = "#!/bin/sh\nexec \"$@\"\n";
-
-/// The rehearsal restarts the engine when the command has ended.
-constexpr const char* kSystemctl = R"sh(#!/bin/sh
-[ "$*" = 'restart docker' ] || {
-  echo "systemctl $*: not in a rehearsal" >&2
-  exit 1
-}
-: >"$MACHINE/restart"
-)sh";
 
 void write_program(const fs::path& file, const char* text) {
   std::ofstream(file) << text;
@@ -180,9 +159,9 @@ void furnish_follower() {
   const fs::path programs = fs::path(kHome) / "bin";
   fs::create_directories(programs);
   fs::create_directories("/var/lib/docker");
-  write_program(programs / "ssh", kSsh);
-  write_program(programs / "sudo", kSudo);
-  write_program(programs / "systemctl", kSystemctl);
+  write_program(programs / "ssh", embedded::fake_ssh_sh);
+  write_program(programs / "sudo", embedded::fake_sudo_sh);
+  write_program(programs / "systemctl", embedded::fake_systemctl_sh);
 }
 
 }  // namespace cli::inline rehearse

@@ -18,6 +18,7 @@
 #include "cli/rehearse/messages.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/traffic.hpp"
+#include "embedded/on_machine.sh.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -39,16 +40,6 @@ constexpr int kSteady = 5;            // answers in a row
 
 constexpr const char* kEveryAddress = "0.0.0.0";
 constexpr const char* kDnsServer = "20.255.0.53";
-
-/// Replaces ssh. Each machine has its own configuration of WireGuard, its own sockets, and its own engine.
-constexpr const char* kOn = R"sh(#!/bin/sh
-machine=$(readlink "/run/rehearsal/names/$1") || { echo "no route to $1" >&2; exit 255; }
-shift
-export DOCKER_HOST="unix://$machine/sock"
-exec ip netns exec "e${machine##*/}" unshare --mount sh -c '
-  mount --bind "$0/wireguard" /etc/wireguard && mount --bind "$0/run" /run/wireguard &&
-  mount --bind "$0/run" /run/haproxy && exec "$@"' "$machine" "$@"
-)sh";
 
 struct Stage {
   const NetworkPlan& plan;
@@ -84,7 +75,7 @@ void Stage::furnish() const {
   const fs::path home(kHome);
   furnish_machines(swarm.engines);
   for (const char* folder : {"/etc/wireguard", "/run/wireguard", "/run/haproxy"}) fs::create_directories(folder);
-  std::ofstream(home / "on") << kOn;
+  std::ofstream(home / "on") << embedded::on_machine_sh;
   fs::permissions(home / "on", fs::perms::owner_all);
   CableEnds cables;
   for (const MachineIndex i : plan.machines.indices()) {

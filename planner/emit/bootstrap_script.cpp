@@ -5,11 +5,12 @@
 #include <array>
 #include <cmath>
 
+#include "embedded/bootstrap.sh.hpp"
+#include "embedded/label_nodes.sh.hpp"
 #include "planner/docker/swarm_defaults.hpp"
-#include "planner/emit/bootstrap_functions.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/label_functions.hpp"
 #include "planner/emit/label_groups.hpp"
+#include "planner/emit/remote_functions.hpp"
 #include "planner/emit/shell.hpp"
 #include "planner/stackfile/stack.hpp"
 
@@ -127,12 +128,13 @@ Shell emit_bootstrap_script(const report::Report& report) {
     return refusing(script,
                     "nodes have addresses in 10.0.0.0/8 and in every other private range, so no address pool for the "
                     "Swarm's own networks is free: set address_pool under [network] to a range that no machine uses");
-  append_bootstrap_head(script);
-  append_label_functions(script);
+  script += embedded::bootstrap_sh::head;
+  append_remote_functions(script, "bootstrap.sh");
+  script += embedded::bootstrap_sh::docker;
+  script += embedded::label_nodes_sh::functions;
   append_plan(script, cluster);
   if (cluster.network.wireguard_port) append_way_in(script, cluster.topology);
-  append_bootstrap_checks(script);
-  append_bootstrap_steps(script);
+  script += embedded::bootstrap_sh::main;
   return script;
 }
 

@@ -2,162 +2,12 @@
 // while another one is unreachable, and none before the last one is complete.
 #include <fmt/format.h>
 
+#include "embedded/mend.sh.hpp"
 #include "planner/emit/drift_formats.hpp"
 #include "planner/emit/shell.hpp"
 
 namespace planner::emit {
 namespace {
-
-constexpr char kMendHead[] = R"sh(#
-# Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
-# `--help` explains more. Printed by swarmplan drift; print it again when the Swarm has changed.
-#
-# Docker templates are in single quotes on purpose:
-# shellcheck disable=SC2016
-set -euo pipefail
-export LC_ALL=C
-
-usage() {
-  cat <<'END'
-usage: mend.sh [--dry-run]
-
-Changes a running Swarm to what its spec says, one step after the other.
-
-  --dry-run   say what would be run, change nothing
-
-It changes no manager while another one is unreachable, and waits after each change until the managers and the service
-are settled. The first step that fails ends it. It can be run again.
-
-Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
-END
-}
-
-say() { printf '%s\n' "$*"; }
-complain() { printf 'mend.sh: %s\n' "$*" >&2; }
-swarm() { docker "$@"; }
-
-# change ARGUMENT...: runs docker. It fails if the object changes at that moment, so it is tried again.
-change() {
-  local attempt answer=''
-  if [[ $dry_run ]]; then
-    printf 'would run: docker'
-    printf ' %q' "$@"
-    printf '\n'
-    return
-  fi
-  say "docker $*"
-  for attempt in 1 2 3 4 5; do
-    if { answer=$(swarm "$@" 2>&1 >&3); } 3>&1; then
-      [[ -z $answer ]] || complain "$answer"
-      return
-    fi
-    [[ $answer == *'out of sequence'* ]] || break
-    sleep 1
-  done
-  complain "docker $* failed, attempt $attempt: $answer"
-  exit 1
-}
-
-# wait_until WHAT COMMAND...: up to three minutes.
-wait_until() {
-  local what=$1 end=$((SECONDS + 180))
-  shift
-  [[ $dry_run ]] && return
-  until "$@"; do
-    ((SECONDS < end)) || { complain "$what: not so within 3 minutes; nothing more was changed" && exit 1; }
-    sleep 1
-  done
-}
-
-id_of() { swarm node inspect --format '{{.ID}}' "$1"; }
-managers() { swarm node ls --format '{{.ID}} {{.ManagerStatus}}' --filter role=manager; }
-
-# all_reachable ID: all managers but ID are.
-all_reachable() {
-  local list id status
-  list=$(managers) || return 1
-  while read -r id status; do
-    [[ $id == "$1" || $status == Leader || $status == Reachable ]] || return 1
-  done <<<"$list"
-}
-
-# is_member ID
-is_member() { [[ $(swarm node inspect --format '{{with .ManagerStatus}}{{.Reachability}}{{end}}' "$1") == reachable ]]; }
-is_no_member() { [[ -z $(swarm node inspect --format '{{with .ManagerStatus}}{{.Reachability}}{{end}}' "$1") ]]; }
-
-need_managers() {
-  [[ $dry_run ]] || all_reachable "$1" || {
-    complain "$2 waits: another manager is unreachable. Start it, or demote it if it is gone; then run this again"
-    exit 1
-  }
-}
-
-promote() {
-  local id
-  id=$(id_of "$1")
-  need_managers '' "the promotion of $1"
-  change node promote "$1"
-  wait_until "$1 is a reachable manager" is_member "$id"
-}
-
-demote() {
-  local id
-  id=$(id_of "$1")
-  if [[ $(swarm info --format '{{.Swarm.NodeID}}') == "$id" ]]; then
-    complain "$1 is the manager that docker speaks to: run this again through another one to demote it"
-    exit 1
-  fi
-  need_managers "$id" "the demotion of $1"
-  change node demote "$1"
-  wait_until "$1 is no manager" is_no_member "$id"
-}
-
-# A manager that is gone counts in the majority until it is demoted.
-demote_lost() {
-  local id
-  id=$(id_of "$1")
-  if is_member "$id"; then
-    complain "$1 is reachable again: compare the Swarm with its spec once more"
-    exit 1
-  fi
-  change node demote "$1"
-  wait_until "$1 is no manager" is_no_member "$id"
-}
-
-remove_lost() {
-  demote_lost "$1"
-  change node rm --force "$1"
-}
-
-# Docker itself waits until the tasks run, and fails if the update is paused. Ctrl-C ends the waiting, not the update.
-service() { change service update --detach=false "${@:2}" "$1"; }
-node() { change node update "${@:2}" "$1"; }
-remove() { change node rm "$1"; }
-
-if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
-  complain "this is bash $BASH_VERSION, 4.4 or later is needed"
-  exit 2
-fi
-)sh";
-
-constexpr char kMendMain[] = R"sh(
-main() {
-  local argument
-  dry_run=''
-  for argument; do
-    case $argument in
-      --dry-run) dry_run=yes ;;
-      -h | --help) usage && exit 0 ;;
-      *) complain "unknown argument $argument, see --help" && exit 2 ;;
-    esac
-  done
-  swarm node ls -q >/dev/null || { complain 'docker must reach a manager of a Swarm that has a leader' && exit 1; }
-  plan
-  if [[ $dry_run ]]; then say 'nothing was changed'; else say 'done'; fi
-}
-
-main "$@"
-)sh";
 
 std::string_view function_of(drift::Mend::Act act) {
   switch (act) {
@@ -205,7 +55,7 @@ Shell mend_plan(const drift::Drift& drift) {
 Shell emit_drift_script(const drift::Drift& drift, const Compared& compared) {
   return Shell("#!/usr/bin/env bash\n# Mends the Swarm {}: it differs from its spec in {} points.\n",
                shell_comment(compared.cluster), drift.differences.size()) +
-         kMendHead + mend_plan(drift) + kMendMain;
+         embedded::mend_sh::head + mend_plan(drift) + embedded::mend_sh::main;
 }
 
 }  // namespace planner::emit

@@ -11,9 +11,10 @@
 #include <array>
 #include <vector>
 
+#include "embedded/firewall.sh.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/firewall_flows.hpp"
-#include "planner/emit/firewall_functions.hpp"
+#include "planner/emit/remote_functions.hpp"
 #include "planner/emit/shell.hpp"
 
 namespace planner::emit {
@@ -123,38 +124,6 @@ void append_forgeries(Shell& text, const model::Cluster& cluster, const std::vec
   }
 }
 
-constexpr char kEveryMachine[] =
-    R"nft(    ct state vmap { established : accept, related : accept, invalid : drop }
-    iif lo accept
-    # Path MTU discovery and neighbour discovery need ICMP: https://www.rfc-editor.org/rfc/rfc4890#section-4.4
-    icmp type { echo-request, destination-unreachable, time-exceeded, parameter-problem } accept
-    icmpv6 type { echo-request, destination-unreachable, packet-too-big, time-exceeded, parameter-problem } accept
-    icmpv6 type { nd-router-solicit, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept
-    icmpv6 type { mld-listener-query, mld-listener-report, mld-listener-done, mld2-listener-report } accept
-    udp sport 67 udp dport 68 accept comment "DHCP"
-    ip6 saddr fe80::/10 udp dport 546 accept comment "DHCPv6"
-)nft";
-
-constexpr char kHooks[] = R"nft(    include "/etc/swarmplan/firewall.d/*.nft"
-  }
-  # For this machine itself. Docker has rewritten what `published` let through.
-  chain input {
-    type filter hook input priority filter; policy drop
-    ct status dnat accept
-    jump allowed
-  }
-  # Before Docker sends published ports to containers.
-  chain published {
-    type filter hook prerouting priority mangle; policy accept
-    fib daddr type != local accept
-    jump allowed
-    drop
-  }
-}
-END
-}
-)nft";
-
 void append_rules(Shell& script, const report::Report& report, const std::vector<Kind>& kinds) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<AddressSet> sets = address_sets(cluster);
@@ -165,18 +134,14 @@ void append_rules(Shell& script, const report::Report& report, const std::vector
     append_flows(script, kind, flows, sets);
     script += "END\n      ;;\n";
   }
-  script +=
-      "    *) return 1 ;;\n  esac\n}\n\n# print_rules KIND: all rules of such a machine, for nft -f.\nprint_rules() {\n"
-      "  cat <<'END'\ntable inet swarmplan\ndelete table inet swarmplan\ntable inet swarmplan {\n";
+  script += "    *) return 1 ;;\n  esac\n}\n";
+  script += embedded::firewall_sh::table;
   for (const AddressSet& set : sets) {
     append_set(script, set.name, 4, set.addresses.v4);
     append_set(script, set.name, 6, set.addresses.v6);
   }
-  script += "  chain allowed {\n";
+  script += embedded::firewall_sh::chain;
   append_forgeries(script, cluster, sets);
-  script += kEveryMachine;
-  script += "END\n  rules_of \"$1\"\n  cat <<'END'\n";
-  script += kHooks;
 }
 
 void append_machines_of(Shell& script, const model::Cluster& cluster, const Kind& kind) {
@@ -208,12 +173,14 @@ Shell emit_firewall_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   const std::vector<Kind> kinds = kinds_of(cluster.topology);
   Shell script = "#!/usr/bin/env bash\n# The firewall of " + shell_comment(cluster.name) + ".\n";
-  append_firewall_head(script);
+  script += embedded::firewall_sh::head;
+  append_remote_functions(script, "firewall.sh");
+  script += embedded::firewall_sh::machines;
   script += "\nmachines_of_plan() {\n";
   for (const Kind& kind : kinds) append_machines_of(script, cluster, kind);
   script += "}\n";
   append_rules(script, report, kinds);
-  append_firewall_steps(script);
+  script += embedded::firewall_sh::main;
   return script;
 }
 

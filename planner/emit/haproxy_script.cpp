@@ -5,8 +5,8 @@
 
 #include <algorithm>
 
+#include "embedded/haproxy.sh.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/haproxy_functions.hpp"
 #include "planner/emit/haproxy_text.hpp"
 #include "planner/emit/machine_lines.hpp"
 #include "planner/emit/remote_functions.hpp"
@@ -212,11 +212,11 @@ std::vector<int> ports_of_haproxy(const model::Cluster& cluster) { return balanc
 Shell emit_haproxy_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   Shell script = "#!/usr/bin/env bash\n# Load balancers of " + shell_comment(cluster.name) + ".\n";
-  append_haproxy_head(script);
+  script += embedded::haproxy_sh::head;
   append_remote_functions(script, "haproxy.sh");
-  append_haproxy_configuration(script);
+  script += embedded::haproxy_sh::configuration;
   append_haproxy_plan(script, cluster);
-  append_haproxy_rollout(script);
+  script += embedded::haproxy_sh::main;
   return script;
 }
 

@@ -1,76 +1,19 @@
 // labels.sh: sets the planned labels on a running Swarm, from any machine where docker reaches a manager.
+#include "embedded/label_nodes.sh.hpp"
+#include "embedded/labels.sh.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/label_functions.hpp"
 #include "planner/emit/label_groups.hpp"
 #include "planner/emit/shell.hpp"
 
 namespace planner::emit {
-namespace {
-
-constexpr char kLabelsHead[] = R"sh(#
-# Needs bash 4.4 or later and a docker client that reaches a manager: run it there, or set DOCKER_HOST or the context.
-# `labels.sh --help` explains more. Printed by swarmplan: to change it, change the spec and print it again.
-#
-# Label values and Docker templates are in single quotes on purpose:
-# shellcheck disable=SC1003,SC2016
-set -euo pipefail
-export LC_ALL=C
-
-usage() {
-  cat <<'END'
-usage: labels.sh [--dry-run]
-
-Labels the nodes of a Swarm with their places, their role and the spec's own labels.
-
-  --dry-run   say what would change, change nothing
-
-Every host name of the plan must be that of exactly one Ready node; otherwise all that are missing, not Ready or
-ambiguous are listed and nothing is changed. Nodes that come and go are found by their pool's `match`.
-Run again, it changes only what is not right: a second run changes nothing. It adds and corrects labels; it never
-removes one, so a label that the spec has dropped stays until `docker node update --label-rm KEY NODE`.
-A label that changes can move running tasks, where a constraint speaks of it.
-
-Exit code: 0 done, 1 refused or failed, 2 unknown arguments.
-END
-}
-
-say() { printf '%s\n' "$*"; }
-complain() { printf 'labels.sh: %s\n' "$*" >&2; }
-swarm() { docker "$@"; }
-
-if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
-  complain "this is bash $BASH_VERSION, 4.4 or later is needed"
-  exit 2
-fi
-)sh";
-
-constexpr char kLabelsMain[] = R"sh(
-main() {
-  local argument
-  dry_run=''
-  for argument; do
-    case $argument in
-      --dry-run) dry_run=yes ;;
-      -h | --help) usage && exit 0 ;;
-      *) complain "unknown argument $argument, see labels.sh --help" && exit 2 ;;
-    esac
-  done
-  plan
-  label_all || exit 1
-}
-
-main "$@"
-)sh";
-
-}  // namespace
 
 Shell emit_labels_script(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   Shell script = "#!/usr/bin/env bash\n# Node labels of the Swarm " + shell_comment(cluster.name) + ".\n";
-  script += kLabelsHead;
-  append_label_functions(script);
+  script += embedded::labels_sh::head;
+  script += embedded::label_nodes_sh::functions;
   append_label_plan(script, cluster.topology);
-  script += kLabelsMain;
+  script += embedded::labels_sh::main;
   return script;
 }
 

@@ -1,39 +1,12 @@
 #include "planner/emit/remote_functions.hpp"
 
-#include <fmt/format.h>
+#include "embedded/remote.sh.hpp"
 
 namespace planner::emit {
-namespace {
-
-constexpr char kRemote[] = R"sh(say() { printf '%s\n' "$*"; }
-complain() { printf '%s: %s\n' "$self" "$*" >&2; }
-die() {
-  complain "$@"
-  exit 1
-}
-
-if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
-  complain "this is bash $BASH_VERSION, 4.4 or later is needed"
-  exit 2
-fi
-
-on() {
-  local host=$1 word line='' quote="'\\''"
-  shift
-  if [[ ${SWARMPLAN_ON-} ]]; then
-    "$SWARMPLAN_ON" "$host" "$@"
-    return
-  fi
-  for word; do line+=" '${word//\'/"$quote"}'"; done
-  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 -- "$host" "${line# }"
-}
-)sh";
-
-}  // namespace
 
 void append_remote_functions(Shell& script, std::string_view name) {
   script += Shell("\nself={}\n", name);
-  script += kRemote;
+  script += embedded::remote_sh::functions;
 }
 
 }  // namespace planner::emit

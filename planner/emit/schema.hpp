@@ -13,13 +13,4 @@ std::string emit_spec_reference();
 /// How each key of a compose file is converted, in Markdown.
 std::string emit_compose_reference();
 
-/// JSON Schema of `report --format json`.
-std::string emit_report_schema();
-
-/// JSON Schemas of other commands' `--format json`.
-std::string emit_simulate_schema();
-std::string emit_rehearse_schema();
-std::string emit_lint_schema();
-std::string emit_drift_schema();
-
 }  // namespace planner::emit

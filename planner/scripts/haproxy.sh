@@ -1,9 +1,7 @@
-#include "planner/emit/haproxy_functions.hpp"
-
-namespace planner::emit {
-namespace {
-
-constexpr char kHaproxyHead[] = R"sh(#
+## The fixed text of haproxy.sh, which configures the load balancers. haproxy_script.cpp adds the data.
+# shellcheck shell=bash
+## [head]
+#
 # Runs on the operator's machine. Needs bash 4.4 or later; `haproxy.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -32,9 +30,8 @@ It may be run again at any time: a load balancer that has its configuration is l
 Exit code: 0 done, 1 a load balancer was not reached or did not take its configuration, 2 arguments.
 END
 }
-)sh";
+## [configuration] follows remote.sh.
 
-constexpr char kHaproxyConfiguration[] = R"sh(
 # Filled by `plan`. Lists are separated by blanks, a machine is NAME=ADDRESS, and every word is quoted for HAProxy.
 ports=() load_balancers=()
 declare -A mode=() at_edge=() edge=() next=() zones=() region_of=() zone_of=() address_of=()
@@ -156,9 +153,8 @@ END
   done
   [[ ! $asks_dns ]] || printf '\nresolvers system\n  parse-resolv-conf\n'
 }
-)sh";
+## [main] follows the function `plan`.
 
-constexpr char kHaproxyRollout[] = R"sh(
 # Runs on a load balancer, in its POSIX shell, with the configuration as standard input. $1: look or apply; $2: this text.
 install=$(
   cat <<'END'
@@ -271,12 +267,3 @@ main() {
 }
 
 main "$@"
-)sh";
-
-}  // namespace
-
-void append_haproxy_head(Shell& script) { script += kHaproxyHead; }
-void append_haproxy_configuration(Shell& script) { script += kHaproxyConfiguration; }
-void append_haproxy_rollout(Shell& script) { script += kHaproxyRollout; }
-
-}  // namespace planner::emit

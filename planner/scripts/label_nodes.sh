@@ -1,11 +1,13 @@
-#include "planner/emit/label_functions.hpp"
+## The functions of labels.sh and bootstrap.sh that set the planned labels on the nodes of a Swarm.
+## `plan` calls `labelled`, `nodes` and `pool`; `label_all` does the work. The script defines `swarm`, `say` and
+## `complain`, and sets `dry_run`.
+##
+## Read arrays whose keys come from the Swarm only by plain expansion. Inside (( )) and [[ -v ]] bash evaluates a
+## subscript a second time, and a remote engine can report any text as its host name.
+# shellcheck shell=bash
+# shellcheck disable=SC2016  # Docker templates are in single quotes on purpose
+## [functions]
 
-namespace planner::emit {
-namespace {
-
-// The scripts read arrays whose keys come from the Swarm only by plain expansion. Inside (( )) and [[ -v ]] bash
-// evaluates a subscript a second time, and a remote engine can report any text as its host name.
-constexpr char kPlan[] = R"sh(
 # Filled by `plan`: `labels` contains all sets one after another; set_of and pool_set map nodes and pools to their set.
 labels=() set_start=() set_size=()
 names=()
@@ -35,9 +37,7 @@ pool() {
   pool_match+=("$3")
   pool_set+=("$((${#set_start[@]} - 1))")
 }
-)sh";
 
-constexpr char kRead[] = R"sh(
 # The nodes of the Swarm: Ready ones by host name, the others as text, their properties by node id.
 # shellcheck disable=SC2034  # bootstrap.sh reads availability and lost_manager, labels.sh does not
 read_swarm() {
@@ -114,9 +114,7 @@ inspect_all() {
     [[ ${address_of[$id]+x} ]] || problems+=("${host_name[$id]}: docker node inspect $id gave no answer")
   done
 }
-)sh";
 
-constexpr char kPools[] = R"sh(
 # hex_of ADDRESS: sets `hex` to 8 digits for IPv4, 32 for IPv6, and to nothing for other text.
 hex_of() {
   local left right part missing
@@ -189,9 +187,7 @@ resolve_pools() {
     fi
   done
 }
-)sh";
 
-constexpr char kApply[] = R"sh(
 # update ID OPTION...: runs docker node update. It fails if the node reports its state at that moment, so it retries.
 update() {
   local id=$1 attempt answer=''
@@ -249,15 +245,3 @@ label_all() {
     say "nothing to do: all ${#targets[@]} nodes have their labels already"
   fi
 }
-)sh";
-
-}  // namespace
-
-void append_label_functions(Shell& script) {
-  script += kPlan;
-  script += kRead;
-  script += kPools;
-  script += kApply;
-}
-
-}  // namespace planner::emit

@@ -1,17 +1,13 @@
-// firewall.sh loads rules in three connections to a machine, so that a mistake in them locks nobody out:
-//   arm      saves the old rules, checks the new ones, and starts a timer that brings the old ones back
-//   load     finds the timer alive, though the connection that started it is closed, and loads the new rules
-//   confirm  is the proof that a new connection gets through; it takes the timer away and keeps the rules for every
-//   start
-// Timer and confirmation race for one file, pending/ID: who removes it decides.
-#include "planner/emit/firewall_functions.hpp"
-
-#include "planner/emit/remote_functions.hpp"
-
-namespace planner::emit {
-namespace {
-
-constexpr char kFirewallHead[] = R"sh(#
+## The fixed text of firewall.sh, which loads nftables rules on each machine. firewall_script.cpp adds the data.
+##
+## It uses three connections to a machine, so that a mistake in the rules locks nobody out:
+##   arm      saves the old rules, checks the new ones, and starts a timer that restores the old ones
+##   load     checks that the timer has outlived the connection that started it, and loads the new rules
+##   confirm  proves that a new connection gets through, cancels the timer, and keeps the rules for every boot
+## The timer and the confirmation race for one file, pending/ID: the one that removes it wins.
+# shellcheck shell=bash
+## [head]
+#
 # Runs on the operator's machine. Needs bash 4.4 or later; `firewall.sh --help` explains the options.
 # Printed by swarmplan: to change it, change the spec and print it again.
 #
@@ -47,9 +43,8 @@ ssh is accepted on the port through which this script comes, without ssh on port
 Exit code: 0 done, 1 a machine has not got its rules, 2 arguments.
 END
 }
-)sh";
+## [machines] follows remote.sh.
 
-constexpr char kFirewallReach[] = R"sh(
 # A connection that was open before the rules changed proves nothing: no connection is shared.
 ssh() { command ssh -o ControlPath=none "$@"; }
 
@@ -66,9 +61,48 @@ machines_are() {
     address_of[${machine%=*}]=${machine##*=}
   done
 }
-)sh";
+## [table] follows the functions `machines_of_plan` and `rules_of`.
 
-constexpr char kOnFirewalledMachine[] = R"sh(
+# print_rules KIND: all rules of such a machine, for nft -f.
+print_rules() {
+  cat <<'END'
+table inet swarmplan
+delete table inet swarmplan
+table inet swarmplan {
+## [chain] follows the sets of addresses.
+  chain allowed {
+## [main] follows the rules against forged addresses.
+    ct state vmap { established : accept, related : accept, invalid : drop }
+    iif lo accept
+    # Path MTU discovery and neighbour discovery need ICMP: https://www.rfc-editor.org/rfc/rfc4890#section-4.4
+    icmp type { echo-request, destination-unreachable, time-exceeded, parameter-problem } accept
+    icmpv6 type { echo-request, destination-unreachable, packet-too-big, time-exceeded, parameter-problem } accept
+    icmpv6 type { nd-router-solicit, nd-router-advert, nd-neighbor-solicit, nd-neighbor-advert } accept
+    icmpv6 type { mld-listener-query, mld-listener-report, mld-listener-done, mld2-listener-report } accept
+    udp sport 67 udp dport 68 accept comment "DHCP"
+    ip6 saddr fe80::/10 udp dport 546 accept comment "DHCPv6"
+END
+  rules_of "$1"
+  cat <<'END'
+    include "/etc/swarmplan/firewall.d/*.nft"
+  }
+  # For this machine itself. Docker has rewritten what `published` let through.
+  chain input {
+    type filter hook input priority filter; policy drop
+    ct status dnat accept
+    jump allowed
+  }
+  # Before Docker sends published ports to containers.
+  chain published {
+    type filter hook prerouting priority mangle; policy accept
+    fib daddr type != local accept
+    jump allowed
+    drop
+  }
+}
+END
+}
+
 # What runs on a machine, as root, in sh. Its arguments: ssh's port, the step, the id of this change, seconds to wait.
 IFS= read -r -d '' on_machine <<'END' || true
 set -eu
@@ -167,9 +201,7 @@ set -- sh -c "$script" sh "${port##* }" "$@"
 [ "$(id -u)" = 0 ] || set -- sudo -n -- "$@"
 exec "$@"' sh "$on_machine" "$2" "$id" "$seconds"
 }
-)sh";
 
-constexpr char kFirewallSteps[] = R"sh(
 # roll_out NAME: prints one line, NAME|passed or failed|what was said.
 roll_out() {
   local name=$1 answer='' result=failed
@@ -240,19 +272,3 @@ main() {
 }
 
 main "$@"
-)sh";
-
-}  // namespace
-
-void append_firewall_head(Shell& script) {
-  script += kFirewallHead;
-  append_remote_functions(script, "firewall.sh");
-  script += kFirewallReach;
-}
-
-void append_firewall_steps(Shell& script) {
-  script += kOnFirewalledMachine;
-  script += kFirewallSteps;
-}
-
-}  // namespace planner::emit

@@ -1,0 +1,3 @@
+#!/bin/sh
+## Replaces sudo in the steps of the runbook: a rehearsal already runs as root.
+exec "$@"

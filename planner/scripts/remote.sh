@@ -1,0 +1,26 @@
+## The functions with which a script reports errors and runs commands on the machines.
+# shellcheck shell=bash
+# shellcheck disable=SC2154  # the script sets self, its name in messages
+## [functions]
+say() { printf '%s\n' "$*"; }
+complain() { printf '%s: %s\n' "$self" "$*" >&2; }
+die() {
+  complain "$@"
+  exit 1
+}
+
+if ((BASH_VERSINFO[0] * 100 + BASH_VERSINFO[1] < 404)); then
+  complain "this is bash $BASH_VERSION, 4.4 or later is needed"
+  exit 2
+fi
+
+on() {
+  local host=$1 word line='' quote="'\\''"
+  shift
+  if [[ ${SWARMPLAN_ON-} ]]; then
+    "$SWARMPLAN_ON" "$host" "$@"
+    return
+  fi
+  for word; do line+=" '${word//\'/"$quote"}'"; done
+  ssh -o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 -- "$host" "${line# }"
+}

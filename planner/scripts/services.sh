@@ -1,0 +1,108 @@
+## The fixed text of services.sh, which starts the services on each host. services_script.cpp adds the data.
+# shellcheck shell=bash
+# shellcheck disable=SC2154,SC2317  # the data sets folder and calls hosts_with
+## [head]
+#
+# Runs on the operator's machine. Needs bash 4.4 or later; `services.sh --help` explains the options.
+# Printed by swarmplan: to change it, change the spec and print it again.
+#
+# Texts for the shells of the hosts are in single quotes on purpose:
+# shellcheck disable=SC2016,SC2209
+set -euo pipefail
+export LC_ALL=C
+
+usage() {
+  cat <<'END'
+usage: services.sh [--dry-run] [HOST...]
+
+Copies compose.yml to every service host of the plan, edge.yml to those at edges, and runs `docker compose up -d` there: one
+host after another, so that the others serve meanwhile. If Docker fails on a host, the script stops, and all later hosts keep
+what they have. A host that cannot be reached is left out and named at the end.
+
+  --dry-run   ask every host whether it has this file, change nothing
+
+The files are those in the folder of this script, and with them .env, secrets and configs if they exist. On the host they are
+in a folder in the home directory, which has the name of the plan.
+
+SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh. The user there
+must be allowed to run docker.
+
+It may be run again at any time: Docker replaces only containers whose configuration or image changed.
+
+Exit code: 0 done, 1 a host was not reached or failed, 2 arguments.
+END
+}
+## [hosts] follows remote.sh.
+
+hosts=()
+declare -A address_of=() file_of=()
+
+# hosts_with FILE NAME=ADDRESS...: without an address, the name must lead to the host.
+hosts_with() {
+  local host file=$1
+  shift
+  for host; do
+    hosts+=("${host%=*}")
+    file_of[${host%=*}]=$file
+    address_of[${host%=*}]=${host##*=}
+    [[ ${host##*=} ]] || address_of[${host%=*}]=${host%=*}
+  done
+}
+## [main] follows the data: `folder` and the function `plan`.
+
+# Run on a host, in its POSIX shell. $1: the folder, $2: compose.yml or edge.yml; standard input: the files, or $2.
+start='umask 077 && mkdir -p "$HOME/$1" && cd "$HOME/$1" && tar -xf - || exit 1
+[ "$2" = compose.yml ] || export COMPOSE_FILE="$2"
+docker compose up -d'
+look='docker compose version >/dev/null || exit 1
+if cmp -s - "$HOME/$1/$2"; then echo "has this $2"; else echo "would get this $2"; fi'
+
+# send_files FILE
+send_files() {
+  local file files=("$1")
+  for file in .env secrets configs; do [[ ! -e $file ]] || files+=("$file"); done
+  tar -cf - "${files[@]}"
+}
+
+main() {
+  local argument dry_run='' name file answer code at=0 chosen=() lost=()
+  for argument; do
+    case $argument in
+      --dry-run) dry_run=yes ;;
+      -h | --help) usage && exit 0 ;;
+      -*) complain "unknown argument $argument, see services.sh --help" && exit 2 ;;
+      *) chosen+=("$argument") ;;
+    esac
+  done
+  plan
+  for name in "${chosen[@]}"; do
+    [[ ${address_of[$name]-} ]] || { complain "$name is no service host of this plan" && exit 2; }
+  done
+  ((${#chosen[@]})) || chosen=("${hosts[@]}")
+  cd -- "$(dirname -- "$0")"
+  for name in "${chosen[@]}"; do
+    [[ -e ${file_of[$name]} ]] || die "there is no ${file_of[$name]} in $PWD"
+  done
+  for name in "${chosen[@]}"; do
+    at=$((at + 1)) code=0 file=${file_of[$name]}
+    if [[ $dry_run ]]; then
+      answer=$(on "${address_of[$name]}" sh -c "$look" services.sh "$folder" "$file" 2>&1 <"./$file") || code=$?
+    else
+      answer=$(send_files "$file" | on "${address_of[$name]}" sh -c "$start" services.sh "$folder" "$file" 2>&1) || code=$?
+    fi
+    if ((code == 0)); then
+      [[ $dry_run ]] || answer='runs its services'
+      say "[$at/${#chosen[@]}] $name $answer"
+      continue
+    fi
+    lost+=("$name, ${address_of[$name]}: ${answer//[^[:print:]]/ }")
+    if [[ ! $dry_run ]] && ((code != 255)); then break; fi # 255: ssh found no connection
+  done
+  ((${#lost[@]})) || exit 0
+  complain 'these service hosts failed or were not reached:'
+  for name in "${lost[@]}"; do complain "  $name"; done
+  ((at == ${#chosen[@]})) || complain "stopped at host $at of ${#chosen[@]}: those after it keep what they have"
+  exit 1
+}
+
+main "$@"
