@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
+#include <fstream>
 #include <iterator>
 #include <set>
 #include <sstream>
@@ -12,6 +13,8 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
+#include "planner/pipeline/plan.hpp"
+#include "planner/text/shell_word.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/updating.hpp"
 
@@ -100,6 +103,36 @@ std::string commands_page() {
   return page;
 }
 
+std::string output_of(const std::string& command) {
+  FILE* const output = popen(command.c_str(), "r");
+  REQUIRE(output != nullptr);
+  std::string printed;
+  for (int c = fgetc(output); c != EOF; c = fgetc(output)) printed += static_cast<char>(c);
+  CHECK(pclose(output) == 0);
+  return printed;
+}
+
+/// The one example whose scripts are kept whole. The others keep only their data: see tests/golden/script_part.
+constexpr char kWholeScripts[] = "examples/edge/network.toml";
+
+std::string script_part(const std::string& part, const fs::path& script) {
+  return output_of(planner::text::shell_word(repository("tests/golden/script_part")) + " " + part + " " +
+                   planner::text::shell_word(script.string()));
+}
+
+/// Replaces each script of a plan by its data, and checks that the rest equals that of the whole script of its kind.
+void abridge_scripts(const fs::path& plan) {
+  const std::vector<fs::path> files(fs::directory_iterator(plan), {});
+  for (const fs::path& script : files) {
+    if (script.extension() != ".sh") continue;
+    CAPTURE(script);
+    CHECK(planner::pipeline::has_plan_head(script.filename().string(), read_file(script)));
+    CHECK(script_part("shared", script) == script_part("shared", golden_folder(kWholeScripts) / script.filename()));
+    std::ofstream(script.string() + ".data") << script_part("data", script);
+    fs::remove(script);
+  }
+}
+
 void check_files(const fs::path& golden, const fs::path& made) {
   std::set<std::string> names;
   for (const auto& entry : fs::directory_iterator(made)) {
@@ -123,7 +156,9 @@ void check_files(const fs::path& golden, const fs::path& made) {
 
 TEST_CASE("the plans of the examples are unchanged") {
   const InRepository there;
-  const std::vector<std::string> specs = specs_under("examples");
+  std::vector<std::string> specs = specs_under("examples");
+  // An update must write the whole scripts before it compares the others with them.
+  std::stable_partition(specs.begin(), specs.end(), [](const std::string& spec) { return spec == kWholeScripts; });
   CHECK(specs.size() >= 8);
   for (const std::string& spec : specs) {
     CAPTURE(spec);
@@ -136,6 +171,7 @@ TEST_CASE("the plans of the examples are unchanged") {
     CAPTURE(planned.err);
     REQUIRE(planned.code == 0);
     CHECK(planned.out == read_file(plan + "/report.txt"));
+    if (spec != kWholeScripts) abridge_scripts(plan);
     check_files(golden, plan);
     CHECK(same_as_golden(golden / "lint.txt", with_exit_code(run({"lint", spec}))));
     CHECK(same_as_golden(golden / "report.md", run({"report", spec, "--format", "markdown"}).out));
@@ -242,12 +278,7 @@ std::string answer_to(const std::string& command) {
   const std::string program = arguments.front();
   if (program == "swarmplan") return run({arguments.begin() + 1, arguments.end()}).out;
   REQUIRE(program.starts_with("./"));
-  FILE* const script = popen(("bash tests/golden/edge-network/" + command.substr(2)).c_str(), "r");
-  REQUIRE(script != nullptr);
-  std::string printed;
-  for (int c = fgetc(script); c != EOF; c = fgetc(script)) printed += static_cast<char>(c);
-  CHECK(pclose(script) == 0);
-  return printed;
+  return output_of("bash tests/golden/edge-network/" + command.substr(2));
 }
 
 }  // namespace
