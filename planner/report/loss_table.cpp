@@ -23,6 +23,7 @@ constexpr std::size_t kDigitsAtMost = 6;  // longer counts are not printed
 struct Row {
   std::vector<std::string> cells;
   int rank = 0;
+  std::optional<RowSubject> counted = {};  // set if the first cell has a count
 };
 
 std::string more_may_fail(const quorum::Quorum& quorum, int left) {
@@ -101,15 +102,21 @@ std::vector<const quorum::DomainQuorum*> with_managers(const Outlook& outlook, c
 std::vector<Row> named_rows(const Outlook& outlook, const std::vector<const quorum::DomainQuorum*>& entries) {
   const quorum::DomainQuorum& first = *entries.front();
   if (entries.size() == 2 && first.managers == entries[1]->managers) {
-    const std::string both = fmt::format("{} or {} ({} each)", domain_of(outlook, first).id,
-                                         domain_of(outlook, *entries[1]).id, first.managers);
-    if (both.size() <= kSharedNameAtMost) return {domain_row(outlook, first, both, 1)};
+    const std::string either = domain_of(outlook, first).id + " or " + domain_of(outlook, *entries[1]).id;
+    const std::string both = fmt::format("{} ({} each)", either, first.managers);
+    if (both.size() <= kSharedNameAtMost) {
+      Row row = domain_row(outlook, first, both, 1);
+      row.counted = RowSubject{either, std::to_string(first.managers)};
+      return {row};
+    }
   }
   std::vector<Row> rows;
   for (const quorum::DomainQuorum* entry : entries) {
     const std::string& id = domain_of(outlook, *entry).id;
-    const std::string full = fmt::format("{} ({})", id, text::counted(entry->managers, "manager"));
+    const std::string count = text::counted(entry->managers, "manager");
+    const std::string full = fmt::format("{} ({})", id, count);
     rows.push_back(domain_row(outlook, *entry, full.size() <= kNameAtMost ? full : id, entry->kept ? 3 : 1));
+    if (full.size() <= kNameAtMost) rows.back().counted = RowSubject{id, count};
   }
   return rows;
 }
@@ -227,6 +234,7 @@ Section losses_section(const Outlook& outlook) {
   drop_least_telling(rows);
   Table table{{"dies", "managers left", "quorum", "more may fail then"}, {}, {}, static_cast<int>(all - rows.size())};
   for (Row& row : rows) {
+    table.subjects.push_back(row.counted.value_or(RowSubject{row.cells.front(), ""}));
     table.rows.push_back(std::move(row.cells));
     table.ranks.push_back(row.rank);
   }

@@ -99,6 +99,7 @@ Section service_losses_section(const std::vector<failure::ServiceLoss>& losses) 
       table.rows.back().insert(table.rows.back().end(), row.cells.begin(), row.cells.end());
       const bool skewed = level == 0 && row.cells.back() == "skewed";  // the line below the table speaks of it
       table.ranks.push_back(table.ranks.empty() ? 2 : skewed ? 4 : i == 0 ? 5 : 6);
+      table.subjects.push_back({table.rows.back().front(), ""});
     }
   }
   section.blocks.emplace_back(std::move(table));

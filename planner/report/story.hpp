@@ -34,11 +34,18 @@ struct Names {
   int depth = 0;
 };
 
+/// The parts of a first cell such as "a (1 manager)", so that two rows can become "a, b (1 manager each)".
+struct RowSubject {
+  std::string names;  // "a"
+  std::string count;  // "1 manager"; may be empty
+};
+
 struct Table {
   std::vector<std::string> head;
   std::vector<std::vector<std::string>> rows;  // each has as many cells as the head
   std::vector<int> ranks;  // one per row, or empty; if there is no room, rows of rank 3 and more go, the highest first
   int left_out = 0;        // rows that are gone; Story::in_full prints them
+  std::vector<RowSubject> subjects = {};  // one per row if there are ranks
 };
 
 /// One line per finding. If there is no room, the text report shows only some and the number of the others.

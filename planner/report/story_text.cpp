@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <span>
 #include <sstream>
 #include <utility>
 
@@ -58,24 +59,29 @@ NameLines place_names(const Names& names, int at, int columns) {
   return hang + widest <= columns && hang <= columns / 2 ? NameLines{label, hang} : NameLines{label, at + 2};
 }
 
+struct PrintedNames {
+  Lines lines;
+  std::size_t left_out = 0;
+};
+
 /// Prints the names that fit on a few lines and the number of the others.
-Lines print(const Names& names, int indent, int columns) {
+PrintedNames print(const Names& names, int indent, int columns) {
   const auto [label, hang] = place_names(names, indent + 3 * names.depth, columns);
   const bool below = hang <= text::width_of(label);
   std::string text;
-  Lines fitting;
+  PrintedNames fitting;
   for (std::size_t i = 0; i < names.names.size(); ++i) {
     text += (i == 0 ? "" : " ") + text::visible_text(names.names[i]);
     const std::size_t rest = names.names.size() - i - 1;
     const std::string so_far = rest == 0 ? text : fmt::format("{} and {} more", text, rest);
     const Lines lines = hanging(below ? blanks(hang) : label, hang, so_far, columns);
     if (i > 0 && lines.size() > kNameLines) break;
-    fitting = lines;
+    fitting = {lines, rest};
   }
   if (below) {
     const int at = indent + 3 * names.depth;
     const Lines title = hanging(blanks(at), at, names.label + ":", columns);
-    fitting.insert(fitting.begin(), title.begin(), title.end());
+    fitting.lines.insert(fitting.lines.begin(), title.begin(), title.end());
   }
   return fitting;
 }
@@ -150,10 +156,12 @@ Lines heading(const Story& story) {
   return {left, file};
 }
 
+int indent_of(const Section& section) { return section.title.empty() ? 0 : 2; }
+
 Lines print(const Section& section, std::size_t room, int columns) {
   Lines lines;
   if (!section.title.empty()) lines.push_back(text::upper(section.title));
-  const int indent = section.title.empty() ? 0 : 2;
+  const int indent = indent_of(section);
   for (const Block& block : section.blocks) {
     if (const auto* findings = std::get_if<FindingList>(&block)) {
       add(lines, print(*findings, room, columns));
@@ -162,7 +170,7 @@ Lines print(const Section& section, std::size_t room, int columns) {
     } else if (const auto* command = std::get_if<Command>(&block)) {
       add(lines, print(*command, indent));
     } else if (const auto* names = std::get_if<Names>(&block)) {
-      add(lines, print(*names, indent, columns));
+      add(lines, print(*names, indent, columns).lines);
     } else if (const auto* table = std::get_if<Table>(&block)) {
       add(lines, print(*table, indent, columns));
     }
@@ -178,26 +186,21 @@ std::size_t count_lines(const Story& story, std::size_t room) {
 
 constexpr std::size_t kJoinedNameAtMost = 28;
 
-/// "a (1 manager)" → "a", " (1 manager"; "a, b (1 manager each)" → "a, b", " (1 manager".
-std::pair<std::string, std::string> name_and_count(const std::string& name) {
-  const std::size_t start = std::min(name.find(" ("), name.size());
-  std::string count = name.substr(start);
-  for (const std::string_view end : {")", " each"})
-    if (count.ends_with(end)) count.erase(count.size() - end.size());
-  return {name.substr(0, start), count};
-}
-
 /// Names a row in the next one if they say the same, so that nobody misses it: "a, b (1 manager each)".
-bool join_next(Table& table, std::vector<std::vector<std::string>>::iterator row) {
-  const auto next = row + 1;
-  if (next == table.rows.end() || row->front().empty() || next->front().empty() ||
-      !std::equal(row->begin() + 1, row->end(), next->begin() + 1, next->end()))
+bool join_next(Table& table, std::size_t row) {
+  if (row + 1 == table.rows.size()) return false;
+  const std::vector<std::string>& cells = table.rows[row];
+  std::vector<std::string>& next_cells = table.rows[row + 1];
+  const RowSubject& subject = table.subjects[row];
+  RowSubject& next = table.subjects[row + 1];
+  if (subject.names.empty() || next.names.empty() || subject.count != next.count ||
+      !std::equal(cells.begin() + 1, cells.end(), next_cells.begin() + 1, next_cells.end()))
     return false;
-  const auto [first, count] = name_and_count(row->front());
-  const auto [second, same] = name_and_count(next->front());
-  const std::string joined = first + ", " + second + (count.empty() ? "" : count + " each)");
-  if (count != same || joined.size() > kJoinedNameAtMost) return false;
-  next->front() = joined;
+  const std::string names = subject.names + ", " + next.names;
+  const std::string joined = next.count.empty() ? names : fmt::format("{} ({} each)", names, next.count);
+  if (joined.size() > kJoinedNameAtMost) return false;
+  next.names = names;
+  next_cells.front() = joined;
   return true;
 }
 
@@ -216,17 +219,18 @@ bool drop_a_row(Story& story) {
     }
   }
   if (from == nullptr) return false;
-  const auto rank = std::find(from->ranks.begin(), from->ranks.end(), highest);
-  const auto row = from->rows.begin() + (rank - from->ranks.begin());
-  if (!join_next(*from, row)) ++from->left_out;
-  from->rows.erase(row);
-  from->ranks.erase(rank);
+  const auto row = std::find(from->ranks.begin(), from->ranks.end(), highest) - from->ranks.begin();
+  if (!join_next(*from, static_cast<std::size_t>(row))) ++from->left_out;
+  from->rows.erase(from->rows.begin() + row);
+  from->ranks.erase(from->ranks.begin() + row);
+  from->subjects.erase(from->subjects.begin() + row);
   return true;
 }
 
-/// Returns true if a list ends in "and 12 more" or "or 2 more ways". After "more:" the text itself names the command.
-bool leaves_out(const std::string& text) {
-  std::istringstream stream(text);
+/// Returns true if a sentence has a list that ends in "and 12 more" or "or 2 more ways". Rules and analyses shorten
+/// such lists as they write plain strings. After "more:" the sentence itself names the command.
+bool has_shortened_list(const std::string& sentence) {
+  std::istringstream stream(sentence);
   std::string before, number, word;
   for (; stream >> word; before = std::exchange(number, word))
     if (word.starts_with("more") && word != "more:" && (before == "and" || before == "or") &&
@@ -235,13 +239,27 @@ bool leaves_out(const std::string& text) {
   return false;
 }
 
-bool leaves_out_rows(const Story& story) {
-  return std::ranges::any_of(story.sections, [](const Section& section) {
-    return std::ranges::any_of(section.blocks, [](const Block& block) {
-      const auto* table = std::get_if<Table>(&block);
-      return table != nullptr && table->left_out > 0;
-    });
-  });
+/// Returns true if the printed block omits a row, a name or an item of a list. `room` findings are printed.
+bool leaves_out(const Block& block, std::size_t room, int indent, int columns) {
+  if (const auto* paragraph = std::get_if<Paragraph>(&block))
+    return has_shortened_list(paragraph->lead) || has_shortened_list(paragraph->text);
+  if (const auto* names = std::get_if<Names>(&block))
+    return print(*names, indent, columns).left_out > 0 || has_shortened_list(names->label);
+  if (const auto* table = std::get_if<Table>(&block))
+    return table->left_out > 0 || std::ranges::any_of(table->rows, [](const std::vector<std::string>& cells) {
+             return std::ranges::any_of(cells, has_shortened_list);
+           });
+  if (const auto* list = std::get_if<FindingList>(&block))
+    return std::ranges::any_of(std::span(list->findings).first(std::min(room, list->findings.size())),
+                               has_shortened_list, &text::Finding::message);
+  return false;
+}
+
+bool leaves_out(const Story& story, std::size_t room) {
+  for (const Section& section : story.sections)
+    for (const Block& block : section.blocks)
+      if (leaves_out(block, room, indent_of(section), story.columns)) return true;
+  return has_shortened_list(story.findings);
 }
 
 }  // namespace
@@ -257,7 +275,7 @@ std::string story_text(Story story) {
   }
   std::string text;
   for (const std::string& line : lines) text += line + "\n";
-  if (story.in_full.empty() || (!leaves_out(text) && !leaves_out_rows(story))) return text;
+  if (story.in_full.empty() || !leaves_out(story, room)) return text;
   for (const std::string& line : hanging("", 0, "Lists in full: " + story.in_full, story.columns)) text += line + "\n";
   return text;
 }

@@ -232,9 +232,25 @@ TEST_CASE("control characters in names are displayed, not executed") {
 TEST_CASE("a row without room is named in the next one, if both say the same") {
   report::Table table{{"dies", "left"}, {{"a (1 manager)", "2"}, {"b (1 manager)", "2"}, {"c (1 manager)", "2"}}, {}};
   table.ranks = {3, 3, 0};
+  table.subjects = {{"a", "1 manager"}, {"b", "1 manager"}, {"c", "1 manager"}};
   report::Section section{"", {table}};
   for (int line = 0; line < 50; ++line) section.blocks.emplace_back(report::Command{"docker", 0});
   CHECK(contains(report::story_text({"shop", "", "shop.toml", {section}}), "a, b, c (1 manager each)"));
+}
+
+TEST_CASE("the command for full lists is named only if a printed list is shortened") {
+  const auto names_command = [](report::Block block) {
+    report::Story story{"shop", "", "shop.toml", {{"", {std::move(block)}}}};
+    story.in_full = "report --format json";
+    return contains(report::story_text(story), "Lists in full: report --format json");
+  };
+  CHECK(names_command(report::Names{"us", std::vector<std::string>(100, "manager"), 0}));
+  CHECK_FALSE(names_command(report::Names{"us", {"and", "2", "more"}, 0}));
+  CHECK(names_command(report::Table{{"dies"}, {{"a"}}, {}, 1}));
+  CHECK(names_command(report::Table{{"dies"}, {{"a and 2 more"}}, {}}));
+  CHECK_FALSE(names_command(report::Table{{"dies"}, {{"a"}}, {}}));
+  CHECK(names_command(report::plain("Start a, b and 12 more.")));
+  CHECK_FALSE(names_command(report::plain("2 more may fail.")));
 }
 
 }  // namespace planner::test::report_text_test
