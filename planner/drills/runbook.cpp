@@ -1,7 +1,5 @@
 #include "planner/drills/runbook.hpp"
 
-#include <fmt/format.h>
-
 #include <sstream>
 #include <utility>
 
@@ -41,8 +39,6 @@ bool begins_step(const std::string& line) {
 }
 
 }  // namespace
-
-std::string heading_of_loss(std::string_view domain) { return fmt::format("If `{}` is gone for good", domain); }
 
 std::vector<RunbookStep> read_steps(std::string_view runbook, std::string_view heading) {
   std::vector<RunbookStep> steps;

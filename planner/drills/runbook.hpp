@@ -6,20 +6,6 @@
 
 namespace planner::drills {
 
-// Headings of sections that are found again.
-inline constexpr std::string_view kNothingToSpare = "nothing-to-spare";
-inline constexpr std::string_view kAnyLoss = "After any loss: fill in the hosts";
-inline constexpr std::string_view kLockedLoss = "Only if they never come back: a new Swarm";
-inline constexpr std::string_view kMendManager = "A manager does not print";
-inline constexpr std::string_view kReplaceDead = "Replace the dead managers";
-inline constexpr std::string_view kNewHosts = "When new hosts of the same names are there";
-inline constexpr std::string_view kUnlock = "Swarm is encrypted and needs to be unlocked";
-inline constexpr std::string_view kExpiredHost = "A host with an expired certificate joins again";
-inline constexpr std::string_view kUnlockedNetworks = "An unlocked manager has no overlay networks";
-
-/// The heading of the section for the loss of this domain.
-std::string heading_of_loss(std::string_view domain);
-
 /// A step as printed: "**e. Take over**, on this host and on no other. This must print `Swarm initialized`:", then a
 /// block with a command a line, such as "ssh 10.0.0.1 docker node ls".
 struct RunbookStep {

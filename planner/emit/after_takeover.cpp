@@ -6,8 +6,8 @@
 #include <algorithm>
 
 #include "planner/docker/membership.hpp"
-#include "planner/drills/runbook.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
 #include "planner/emit/shell.hpp"
 #include "planner/failure/stranded_services.hpp"
@@ -32,7 +32,7 @@ Markdown more_managers(const quorum::Quorum& quorum) {
   return Markdown(
              "### 4. {}\n\nFor one worker after another, until {} are managers again. LEADER is "
              "the host that took over, HOST the worker's address, NAME its host name.\n\n",
-             drills::kReplaceDead, text::counted(std::max(wanted, 3), "node")) +
+             kReplaceDead, text::counted(std::max(wanted, 3), "node")) +
          steps.text();
 }
 
@@ -82,7 +82,7 @@ Markdown new_hosts(const model::Cluster& cluster) {
   steps.add(
       "Restart docker on the host that took over.",
       " On Docker 20.10 new tasks there may stay in Preparing until then:", on_leader("sudo systemctl restart docker"));
-  return Markdown("### 6. {}\n\nLEADER, HOST and NAME are those of step 4.\n\n", drills::kNewHosts) + steps.text() +
+  return Markdown("### 6. {}\n\nLEADER, HOST and NAME are those of step 4.\n\n", kNewHosts) + steps.text() +
          "If a host rejects tasks with \"error creating vxlan interface: file exists\", reboot it: a restart of docker "
          "does not remove that device.\n\n"
          "An old host that returns after it was removed hangs. Run `docker swarm leave --force` on it first; then it "

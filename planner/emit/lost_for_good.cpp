@@ -9,8 +9,8 @@
 #include "planner/docker/address.hpp"
 #include "planner/docker/engine_facts.hpp"
 #include "planner/docker/membership.hpp"
-#include "planner/drills/runbook.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
 #include "planner/emit/shell.hpp"
 #include "planner/failure/failure.hpp"
@@ -157,7 +157,7 @@ Markdown steps_of(const model::Cluster& cluster, const Host& host, const std::ve
 }
 
 Markdown loss_section(const report::Outlook& outlook, const report::Case& lost) {
-  const Markdown title = Markdown("#### {}\n\n", markdown_sentence(drills::heading_of_loss(lost.id)));
+  const Markdown title = Markdown("#### {}\n\n", markdown_sentence(heading_of_loss(lost.id)));
   if (lost.left == 0)
     return title +
            "No manager is left, and there is nothing to force: only a backup of `/var/lib/docker/swarm` or a "
@@ -173,7 +173,7 @@ Markdown any_loss_section(const report::Outlook& outlook) {
              "#### {}\n\n{}HOST is ONE manager that is left, OTHER each other manager that is left, NODE each node "
              "that is "
              "dead.\n\n",
-             drills::kAnyLoss, outlook.cases.empty() ? "" : "For every loss that is not named above. ") +
+             kAnyLoss, outlook.cases.empty() ? "" : "For every loss that is not named above. ") +
          steps_of(outlook.cluster, {"HOST", ""}, {Host{kOthers, ""}}, {}, {});
 }
 
@@ -199,7 +199,7 @@ Markdown new_swarm(const model::Topology& topology, const quorum::Quorum& quorum
              "when {}: services, secrets, configs and the list of nodes are lost. "
              "Volumes "
              "stay on the disks of their nodes.\n\n",
-             drills::kLockedLoss, hopeless(quorum)) +
+             kLockedLoss, hopeless(quorum)) +
          steps.text();
 }
 
@@ -220,7 +220,7 @@ Markdown mend_others() {
   return Markdown(
              "### 3. {1} `{0}`\n\nOne host after another, each until it prints `{0}`. HOST is the "
              "address of that manager, NAME its host name, LEADER the host that took over.\n\n",
-             docker::kWorkingManager, drills::kMendManager) +
+             docker::kWorkingManager, kMendManager) +
          steps.text();
 }
 

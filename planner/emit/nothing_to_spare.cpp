@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "planner/docker/membership.hpp"
-#include "planner/drills/runbook.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
 #include "planner/text/wording.hpp"
 
@@ -77,7 +77,7 @@ Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& q
              "## {}\n\nAfter the loss of {} the Swarm still has a leader, with {} of {} managers, and none to spare: "
              "if "
              "one more is lost, see quorum-lost. These are:\n\n{}\n",
-             drills::kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, list) +
+             kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, list) +
          steps.text();
 }
 

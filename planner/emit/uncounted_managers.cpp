@@ -6,7 +6,7 @@
 
 #include "planner/docker/address.hpp"
 #include "planner/docker/membership.hpp"
-#include "planner/drills/runbook.hpp"
+#include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
 
 namespace planner::emit {
@@ -18,7 +18,7 @@ Markdown autolocked() {
   return Markdown(
              "#### \"{}\"\n\nThe Swarm is autolocked. A manager asks for the unlock key after each restart, and counts "
              "only when it has it.\n\n",
-             drills::kUnlock) +
+             kUnlock) +
          steps.text() +
          "Start and unlock managers until they have a leader. `--force-new-cluster` cannot work on an autolocked "
          "Swarm: if you ran it, restart docker on that host and unlock it. If too few managers can ever return, only a "
@@ -50,7 +50,7 @@ Markdown without_networks() {
              "tasks there are Rejected (\"cannot create a swarm scoped network\"), and a deploy says \"no VNI "
              "provided\". When there is a leader, do this for one unlocked manager after another. HOST is its address, "
              "LEADER any manager.\n\n",
-             drills::kUnlockedNetworks) +
+             kUnlockedNetworks) +
          steps.text();
 }
 
@@ -75,7 +75,7 @@ Markdown expired() {
              "renewed only while docker runs. If other managers have a leader, go on with \"{}\". If the certificates "
              "of all managers have expired, ONE of them takes over, on that host only. Services and secrets are "
              "kept:\n\n",
-             drills::kExpiredHost) +
+             kExpiredHost) +
          steps.text();
 }
 
@@ -92,7 +92,7 @@ Markdown expired_host() {
   return Markdown(
              "#### {}\n\nFor one host after another whose certificate has expired. HOST is its address, NAME its host "
              "name, LEADER a manager that has a leader.\n\n",
-             drills::kExpiredHost) +
+             kExpiredHost) +
          steps.text();
 }
 

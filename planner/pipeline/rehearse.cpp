@@ -10,11 +10,11 @@
 #include "planner/drills/drill_verdict.hpp"
 #include "planner/drills/drills.hpp"
 #include "planner/drills/loss_for_good.hpp"
+#include "planner/drills/rehearsal_report.hpp"
 #include "planner/drills/scaled.hpp"
 #include "planner/drills/zone_distances.hpp"
 #include "planner/emit/nothing_to_spare.hpp"
 #include "planner/emit/quorum_lost.hpp"
-#include "planner/emit/rehearsal_formats.hpp"
 #include "planner/emit/stack_changes.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/live/import_spec.hpp"
@@ -23,7 +23,6 @@
 #include "planner/pipeline/rehearsal_files.hpp"
 #include "planner/quorum/quorum.hpp"
 #include "planner/report/outlook.hpp"
-#include "planner/report/rehearsal_report.hpp"
 #include "planner/stackfile/rehearsable.hpp"
 #include "planner/stackfile/stack.hpp"
 #include "planner/text/terminal_text.hpp"
@@ -195,9 +194,9 @@ std::size_t wrong_predictions(const drills::RehearsalPlan& plan, const drills::R
 
 std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen,
                             std::string_view format, int columns) {
-  if (format == "json") return emit::emit_rehearsal_json(plan, seen);
-  if (format == "junit") return emit::emit_rehearsal_junit(plan, seen);
-  report::Story story = report::rehearsal_story(plan, seen);
+  if (format == "json") return drills::emit_rehearsal_json(plan, seen);
+  if (format == "junit") return drills::emit_rehearsal_junit(plan, seen);
+  report::Story story = drills::rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
   return emit::terminal_lines(report::story_text(std::move(story)));

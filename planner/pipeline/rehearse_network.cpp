@@ -6,13 +6,12 @@
 
 #include "planner/drills/booted.hpp"
 #include "planner/drills/network_layout.hpp"
+#include "planner/drills/rehearsal_report.hpp"
 #include "planner/emit/dns_text.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/rehearsal_formats.hpp"
 #include "planner/geodns/country_database.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
-#include "planner/report/rehearsal_report.hpp"
 #include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"
 
@@ -140,9 +139,9 @@ PlannedNetworkRehearsal plan_network_rehearsal(std::string_view text, std::strin
 
 std::string print_network_rehearsal(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen,
                                     std::string_view format, int columns) {
-  if (format == "json") return emit::emit_network_rehearsal_json(plan, seen);
-  if (format == "junit") return emit::emit_network_rehearsal_junit(plan, seen);
-  report::Story story = report::network_rehearsal_story(plan, seen);
+  if (format == "json") return drills::emit_network_rehearsal_json(plan, seen);
+  if (format == "junit") return drills::emit_network_rehearsal_junit(plan, seen);
+  report::Story story = drills::network_rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
   return emit::terminal_lines(report::story_text(std::move(story)));

@@ -1,6 +1,7 @@
 // No emitter can print a string without its language's quoting: the compiler refuses it.
 #include <doctest/doctest.h>
 
+#include "planner/drills/rehearsal_report.hpp"
 #include "planner/emit/answers.hpp"
 #include "planner/emit/csv_text.hpp"
 #include "planner/emit/diagram_formats.hpp"
@@ -14,7 +15,6 @@
 #include "planner/emit/lint_text.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/rebalance_formats.hpp"
-#include "planner/emit/rehearsal_formats.hpp"
 #include "planner/emit/simulation_json.hpp"
 #include "planner/emit/snapshot_json.hpp"
 #include "planner/emit/xml_text.hpp"
@@ -62,9 +62,9 @@ constexpr bool quotes(Text (*)(Arguments...)) {
 static_assert(quotes(answers_text) && quotes(answers_json) && quotes(draw_svg) && quotes(draw_dot) &&
               quotes(draw_mermaid) && quotes(emit_drift_text) && quotes(emit_drift_json) && quotes(emit_drift_script) &&
               quotes(emit_rebalance_text) && quotes(emit_rebalance_script) && quotes(emit_lint_text) &&
-              quotes(emit_findings_text) && quotes(emit_lint_json) && quotes(emit_rehearsal_json) &&
-              quotes(emit_rehearsal_junit) && quotes(emit_network_rehearsal_json) &&
-              quotes(emit_network_rehearsal_junit) && quotes(emit_simulation_json) && quotes(story_markdown) &&
+              quotes(emit_findings_text) && quotes(emit_lint_json) && quotes(drills::emit_rehearsal_json) &&
+              quotes(drills::emit_rehearsal_junit) && quotes(drills::emit_network_rehearsal_json) &&
+              quotes(drills::emit_network_rehearsal_junit) && quotes(emit_simulation_json) && quotes(story_markdown) &&
               quotes(terminal_lines) && quotes(live::import_spec) && quotes(pipeline::findings_as_text));
 static_assert(are_closed<decltype(Snapshot::text)>);
 

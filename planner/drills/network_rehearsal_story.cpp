@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/report/rehearsal_report.hpp"
+#include "planner/drills/rehearsal_report.hpp"
 #include "planner/text/wording.hpp"
 
-namespace planner::report {
+namespace planner::drills {
 namespace {
 
 constexpr std::size_t kEdgesInAnswer = 3;
@@ -24,8 +24,7 @@ struct Answered {
   std::optional<double> after = 0;  // of the slowest; nullopt: one never settled
 };
 
-std::vector<Answered> group_answers(const drills::NetworkPlan& plan, const drills::NetworkDrill& drill,
-                                    const drills::NetworkDrillSeen& seen) {
+std::vector<Answered> group_answers(const NetworkPlan& plan, const NetworkDrill& drill, const NetworkDrillSeen& seen) {
   std::vector<Answered> groups;
   for (std::size_t i = 0; i < plan.edges.size() && i < seen.edges.size(); ++i) {
     if (!drill.answers[i]) continue;
@@ -45,8 +44,8 @@ std::vector<Answered> group_answers(const drills::NetworkPlan& plan, const drill
   return groups;
 }
 
-Table answers_table(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
-  Table table{{"drill", "predicted", "seen", "after", "back", "edges"}, {}, {}};
+report::Table answers_table(const NetworkPlan& plan, const NetworkSeen& seen) {
+  report::Table table{{"drill", "predicted", "seen", "after", "back", "edges"}, {}, {}};
   for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i) {
     std::string title = plan.drills[i].title, back = in_seconds(seen.drills[i].recovered);
     for (const Answered& group : group_answers(plan, plan.drills[i], seen.drills[i])) {
@@ -59,56 +58,56 @@ Table answers_table(const drills::NetworkPlan& plan, const drills::NetworkSeen& 
   return table;
 }
 
-Section network_differences(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
-  Section section{"Not as predicted", {}};
+report::Section network_differences(const NetworkPlan& plan, const NetworkSeen& seen) {
+  report::Section section{"Not as predicted", {}};
   for (std::size_t i = 0; i < plan.drills.size(); ++i) {
     const std::string lead = plan.drills[i].title + ":";
     if (i >= seen.drills.size()) {
-      section.blocks.emplace_back(Paragraph{"was not tried.", lead, "", 0});
+      section.blocks.emplace_back(report::Paragraph{"was not tried.", lead, "", 0});
       continue;
     }
-    for (const std::string& line : drills::differences(plan, plan.drills[i], seen.drills[i]))
-      section.blocks.emplace_back(Paragraph{line + ".", lead, "", 0});
+    for (const std::string& line : differences(plan, plan.drills[i], seen.drills[i]))
+      section.blocks.emplace_back(report::Paragraph{line + ".", lead, "", 0});
   }
-  if (!seen.trouble.empty()) section.blocks.emplace_back(plain(seen.trouble));
+  if (!seen.trouble.empty()) section.blocks.emplace_back(report::plain(seen.trouble));
   return section;
 }
 
 }  // namespace
 
-Story network_rehearsal_story(const drills::NetworkPlan& plan, const drills::NetworkSeen& seen) {
-  const std::size_t wrong = drills::count_differing(plan, seen);
+report::Story network_rehearsal_story(const NetworkPlan& plan, const NetworkSeen& seen) {
+  const std::size_t wrong = count_differing(plan, seen);
   const std::string drills = text::counted(static_cast<int>(plan.drills.size()), "drill");
   const std::string machines = text::counted(static_cast<int>(plan.machines.size()), "machine");
-  Section verdict;
-  verdict.blocks.emplace_back(Paragraph{"",
-                                        wrong == 0 && seen.trouble.empty()
-                                            ? fmt::format("ALL AS PREDICTED: {}.", drills)
-                                            : fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills),
-                                        "", 0});
+  report::Section verdict;
+  verdict.blocks.emplace_back(report::Paragraph{"",
+                                                wrong == 0 && seen.trouble.empty()
+                                                    ? fmt::format("ALL AS PREDICTED: {}.", drills)
+                                                    : fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills),
+                                                "", 0});
   const std::string joined = plan.wireguard.empty()
                                  ? fmt::format("{} without tunnels", machines)
                                  : fmt::format("wireguard.sh joined {} in {:.0f} s", machines, seen.joined);
   const std::string swarm =
       plan.swarm.engines.empty() ? "" : fmt::format(" {}", engines_sentence(plan.swarm, seen.swarm));
   verdict.blocks.emplace_back(
-      plain(fmt::format("{}.{} Clients of all {} asked port {}{}, first answers after {:.0f} s.", joined, swarm,
-                        text::counted(static_cast<int>(plan.edges.size()), "edge"), plan.port,
-                        plan.dns ? " of the address that DNS gave them" : "", seen.served)));
-  Section table;
+      report::plain(fmt::format("{}.{} Clients of all {} asked port {}{}, first answers after {:.0f} s.", joined, swarm,
+                                text::counted(static_cast<int>(plan.edges.size()), "edge"), plan.port,
+                                plan.dns ? " of the address that DNS gave them" : "", seen.served)));
+  report::Section table;
   if (!seen.drills.empty()) table.blocks.emplace_back(answers_table(plan, seen));
-  Section notes;
-  for (const std::string& note : plan.notes) notes.blocks.emplace_back(plain(note));
-  notes.blocks.emplace_back(plain(
+  report::Section notes;
+  for (const std::string& note : plan.notes) notes.blocks.emplace_back(report::plain(note));
+  notes.blocks.emplace_back(report::plain(
       fmt::format("After: time until every request got its answer from that region; predicted are {:.0f} s. Back: time "
                   "until all regions served as before, after the place returned. Not tested: distance, load{}.",
-                  drills::kNoticedByHaproxyS, plan.dns ? "" : ", DNS")));
-  Story story{plan.name,
-              "rehearsed",
-              plan.file,
-              {std::move(verdict), std::move(table), network_differences(plan, seen), std::move(notes)}};
-  std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
+                  kNoticedByHaproxyS, plan.dns ? "" : ", DNS")));
+  report::Story story{plan.name,
+                      "rehearsed",
+                      plan.file,
+                      {std::move(verdict), std::move(table), network_differences(plan, seen), std::move(notes)}};
+  std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
   return story;
 }
 
-}  // namespace planner::report
+}  // namespace planner::drills

@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
+#include "planner/drills/rehearsal_report.hpp"
 #include "planner/drills/zone_distances.hpp"
-#include "planner/report/rehearsal_report.hpp"
 #include "planner/text/wording.hpp"
 
-namespace planner::report {
+namespace planner::drills {
 namespace {
 
 std::string ms_text(double ms) { return fmt::format("{:.0f} ms", ms); }
@@ -18,25 +18,24 @@ std::string median(std::vector<double> ms) {
   return ms_text(ms[ms.size() / 2]);
 }
 
-std::vector<std::string> row_of(const drills::RehearsalPlan& plan, drills::EngineIndex leader,
-                                const drills::ChangesSeen& changes) {
-  const drills::RehearsedEngine& engine = plan.engines[changes.asked];
-  const std::optional<double> least = drills::quickest_change_ms(plan, leader, changes.asked);
+std::vector<std::string> row_of(const RehearsalPlan& plan, EngineIndex leader, const ChangesSeen& changes) {
+  const RehearsedEngine& engine = plan.engines[changes.asked];
+  const std::optional<double> least = quickest_change_ms(plan, leader, changes.asked);
   return {engine.name + (changes.leads ? " (leader)" : ""), engine.zone, least ? ms_text(*least) : "-",
           median(changes.alone_ms), median(changes.in_a_row_ms)};
 }
 
-std::string frames_sentence(const drills::SwitchSeen& frames) {
+std::string frames_sentence(const SwitchSeen& frames) {
   std::string text =
       fmt::format("{} packets passed between zones, up to {} a second, 99 of 100 at most {:.1f} ms late.",
                   frames.frames, frames.peak, frames.late_ms);
   if (frames.lost > 0) text += fmt::format(" {} were lost.", frames.lost);
-  if (!drills::kept_up(frames))
+  if (!kept_up(frames))
     text += " This machine was too busy: the times prove nothing. Repeat the rehearsal when nothing else runs.";
   return text;
 }
 
-std::string sources_sentence(const drills::ZoneDistances& distances) {
+std::string sources_sentence(const ZoneDistances& distances) {
   std::vector<std::string> parts;
   for (const std::string& source : distances.sources)
     parts.emplace_back(source == "latency" ? "from [latency]"
@@ -46,9 +45,9 @@ std::string sources_sentence(const drills::ZoneDistances& distances) {
                        : fmt::format("Round trips are {}.", text::join(parts, ", or "));
 }
 
-std::string link_sentence(const drills::RehearsalPlan& plan, const drills::DrillSeen& seen) {
+std::string link_sentence(const RehearsalPlan& plan, const DrillSeen& seen) {
   std::vector<std::string> down;
-  for (const drills::EngineIndex engine : seen.called_down) down.push_back(plan.engines[engine].name);
+  for (const EngineIndex engine : seen.called_down) down.push_back(plan.engines[engine].name);
   const auto done = static_cast<int>(seen.link.changes_ms.size());
   return fmt::format(
       "{} of {} committed{}; {}; Down at some time: {}; {} restarted.", done,
@@ -59,35 +58,36 @@ std::string link_sentence(const drills::RehearsalPlan& plan, const drills::Drill
 
 }  // namespace
 
-Section poor_links_section(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
-  Section section{"Links", {}};
+report::Section poor_links_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  report::Section section{"Links", {}};
   for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i) {
-    const drills::Drill& drill = plan.drills[i];
-    const drills::DrillSeen& own = seen.drills[i];
-    if (drill.link) section.blocks.emplace_back(Paragraph{link_sentence(plan, own), drill.title + ":", "", 0});
+    const Drill& drill = plan.drills[i];
+    const DrillSeen& own = seen.drills[i];
+    if (drill.link) section.blocks.emplace_back(report::Paragraph{link_sentence(plan, own), drill.title + ":", "", 0});
     if (drill.by_leader.size() > 1 && own.leader)
-      section.blocks.emplace_back(
-          Paragraph{fmt::format("who is Down depends on the leader, which was {}.", plan.engines[*own.leader].name),
-                    drill.title + ":", "", 0});
+      section.blocks.emplace_back(report::Paragraph{
+          fmt::format("who is Down depends on the leader, which was {}.", plan.engines[*own.leader].name),
+          drill.title + ":", "", 0});
   }
-  if (seen.frames && !plan.distances) section.blocks.emplace_back(plain(frames_sentence(*seen.frames)));
+  if (seen.frames && !plan.distances) section.blocks.emplace_back(report::plain(frames_sentence(*seen.frames)));
   return section;
 }
 
-Section distance_section(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
-  Section section{"How long a change takes", {}};
-  const auto leader = std::ranges::find(seen.changes, true, &drills::ChangesSeen::leads);
+report::Section distance_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  report::Section section{"How long a change takes", {}};
+  const auto leader = std::ranges::find(seen.changes, true, &ChangesSeen::leads);
   if (leader == seen.changes.end()) return {};
-  Table table{{"asked", "zone", "round trips", "one change", "each in a row"}, {}, {}};
-  for (const drills::ChangesSeen& changes : seen.changes) table.rows.push_back(row_of(plan, leader->asked, changes));
+  report::Table table{{"asked", "zone", "round trips", "one change", "each in a row"}, {}, {}};
+  for (const ChangesSeen& changes : seen.changes) table.rows.push_back(row_of(plan, leader->asked, changes));
   section.blocks.emplace_back(std::move(table));
   section.blocks.emplace_back(
-      plain("In a row a change waits until the other managers have answered the messages before it."));
-  section.blocks.emplace_back(plain(sources_sentence(*plan.distances)));
+      report::plain("In a row a change waits until the other managers have answered the messages before it."));
+  section.blocks.emplace_back(report::plain(sources_sentence(*plan.distances)));
   if (!plan.distances->ways.empty())
-    section.blocks.emplace_back(plain("Packets have the loss, jitter and bandwidth of the links along their way."));
-  if (seen.frames) section.blocks.emplace_back(plain(frames_sentence(*seen.frames)));
+    section.blocks.emplace_back(
+        report::plain("Packets have the loss, jitter and bandwidth of the links along their way."));
+  if (seen.frames) section.blocks.emplace_back(report::plain(frames_sentence(*seen.frames)));
   return section;
 }
 
-}  // namespace planner::report
+}  // namespace planner::drills
