@@ -5,7 +5,7 @@
 
 #include "planner/drills/drill_verdict.hpp"
 #include "planner/drills/rehearsal_report.hpp"
-#include "planner/emit/xml_text.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::drills {
 namespace {

@@ -1,15 +1,14 @@
+// The part of the runbook that follows when one manager leads again: more managers, the services, and new hosts.
 // Which step worked on which engine: docs/recovery.md, "Managers that never return".
-#include "planner/emit/after_takeover.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "planner/docker/membership.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
-#include "planner/emit/shell.hpp"
 #include "planner/failure/stranded_services.hpp"
 #include "planner/stackfile/data_held.hpp"
 #include "planner/text/wording.hpp"

@@ -8,10 +8,10 @@
 #include "embedded/bootstrap.sh.hpp"
 #include "embedded/label_nodes.sh.hpp"
 #include "planner/docker/swarm_defaults.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/label_groups.hpp"
-#include "planner/emit/remote_functions.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
+#include "planner/emit/machine_lines.hpp"
+#include "planner/emit/script_files.hpp"
 #include "planner/stackfile/stack.hpp"
 
 namespace planner::emit {

@@ -4,8 +4,8 @@
 // https://support.bunny.net/hc/en-us/articles/7247569381906-Understanding-Bunny-DNS-Load-Balancing
 #include <nlohmann/json.hpp>
 
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_provider.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
 #include "planner/geodns/dns_zone.hpp"
 

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "planner/docker/compose_keys.hpp"
-#include "planner/emit/schema.hpp"
+#include "planner/emit/reference_texts.hpp"
 
 namespace planner::emit {
 namespace {

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/stackfile/service_tree.hpp"
 #include "planner/text/ascii.hpp"

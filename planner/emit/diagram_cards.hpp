@@ -1,5 +1,5 @@
 #pragma once
-// The cards of an SVG diagram: one for each region, with a row for each zone, in a frame for each group.
+// The parts of an SVG diagram: a card for each region, with a row for each zone, in a frame for each group; the map.
 #include <string>
 #include <vector>
 
@@ -37,5 +37,9 @@ std::vector<CardFrame> cards_of(const diagram::Diagram& diagram);
 
 /// Draws the frames from `top` on, at most `width` wide. Returns the box around them.
 diagram::Box draw_cards(Sheet& sheet, const std::vector<CardFrame>& frames, double left, double top, double width);
+
+/// Draws the map from this corner on. Returns its box; of no height if a region has no location, because a map would
+/// show only a part of the layout.
+diagram::Box draw_map(Sheet& sheet, const diagram::Diagram& diagram, double left, double top, double width);
 
 }  // namespace planner::emit

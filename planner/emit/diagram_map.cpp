@@ -1,5 +1,4 @@
-#include "planner/emit/diagram_map.hpp"
-
+// The world map of an SVG diagram: regions at their locations, links between them, and who serves each edge.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include "planner/catalogue/countries.hpp"
 #include "planner/diagram/labels.hpp"
 #include "planner/diagram/world_map.hpp"
+#include "planner/emit/diagram_cards.hpp"
 #include "planner/emit/diagram_words.hpp"
 #include "planner/geodns/entrances.hpp"
 

@@ -6,7 +6,7 @@
 
 #include "planner/emit/diagram_formats.hpp"
 #include "planner/emit/diagram_words.hpp"
-#include "planner/emit/mermaid_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::emit {

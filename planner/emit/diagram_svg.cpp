@@ -5,7 +5,6 @@
 
 #include "planner/emit/diagram_cards.hpp"
 #include "planner/emit/diagram_formats.hpp"
-#include "planner/emit/diagram_map.hpp"
 
 namespace planner::emit {
 namespace {

@@ -1,5 +1,4 @@
-#include "planner/emit/dns_steps.hpp"
-
+// What to do with the files for DNS: publish the zone, ask it, and take load balancers out before maintenance.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,11 +6,11 @@
 #include <utility>
 #include <vector>
 
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_provider.hpp"
 #include "planner/emit/dns_text.hpp"
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/markdown_text.hpp"
-#include "planner/emit/shell.hpp"
 #include "planner/geodns/providers.hpp"
 #include "planner/text/ascii.hpp"
 

@@ -8,11 +8,11 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/docker/address.hpp"
-#include "planner/emit/csv_text.hpp"
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_provider.hpp"
 #include "planner/emit/dns_text.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/geodns/confidence.hpp"
 
 namespace planner::emit {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/text/ascii.hpp"
 

@@ -4,7 +4,7 @@
 
 #include "embedded/mend.sh.hpp"
 #include "planner/emit/drift_formats.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 namespace {

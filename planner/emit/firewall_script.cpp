@@ -12,10 +12,10 @@
 #include <vector>
 
 #include "embedded/firewall.sh.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/firewall_flows.hpp"
-#include "planner/emit/remote_functions.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
+#include "planner/emit/machine_lines.hpp"
+#include "planner/emit/script_files.hpp"
 
 namespace planner::emit {
 namespace {

@@ -6,8 +6,8 @@
 #include <utility>
 
 #include "planner/catalogue/continents.hpp"
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_text.hpp"
-#include "planner/emit/emitter.hpp"
 
 namespace planner::emit {
 namespace {

@@ -6,11 +6,9 @@
 #include <algorithm>
 
 #include "embedded/haproxy.sh.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/emit/haproxy_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/machine_lines.hpp"
-#include "planner/emit/remote_functions.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/script_files.hpp"
 #include "planner/links/nearest_regions.hpp"
 
 namespace planner::emit {

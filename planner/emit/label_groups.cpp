@@ -2,7 +2,7 @@
 
 #include <unordered_map>
 
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/layout/node_labels.hpp"
 
 namespace planner::emit {

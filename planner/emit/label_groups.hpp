@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/model/topology.hpp"
 
 namespace planner::emit {

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
 #include "planner/emit/label_groups.hpp"
+#include "planner/emit/script_files.hpp"
 
 namespace planner::emit {
 namespace {

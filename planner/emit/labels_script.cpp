@@ -1,9 +1,9 @@
 // labels.sh: sets the planned labels on a running Swarm, from any machine where docker reaches a manager.
 #include "embedded/label_nodes.sh.hpp"
 #include "embedded/labels.sh.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/label_groups.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
+#include "planner/emit/script_files.hpp"
 
 namespace planner::emit {
 

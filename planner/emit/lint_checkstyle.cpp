@@ -1,8 +1,8 @@
 // Checkstyle's XML, which most CI servers and many editors read: https://checkstyle.org/report_issue.html
 #include <fmt/format.h>
 
+#include "planner/emit/languages.hpp"
 #include "planner/emit/lint_formats.hpp"
-#include "planner/emit/xml_text.hpp"
 
 namespace planner::emit {
 

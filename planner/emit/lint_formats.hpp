@@ -38,4 +38,8 @@ Markdown emit_lint_markdown(const LintOutput& output);
 /// "MESSAGE. HELP": for formats that have one text a finding.
 std::string message_and_help(const text::Finding& finding);
 
+/// { "findings": [ … ], "summary": { "error": 0, "warning": 1, "info": 0, "allowed": 0 } } and a line break. Replaces
+/// bytes that are not UTF-8 by U+FFFD. `allowed`: findings that comments silence.
+JsonText emit_lint_json(std::span<const text::Finding> findings, int allowed = 0);
+
 }  // namespace planner::emit

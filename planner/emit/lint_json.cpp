@@ -1,9 +1,9 @@
-#include "planner/emit/lint_json.hpp"
-
+// The output of `lint --format json`.
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/lint_formats.hpp"
 #include "planner/emit/report_json.hpp"
 
 namespace planner::emit {

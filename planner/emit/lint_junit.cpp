@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "planner/emit/languages.hpp"
 #include "planner/emit/lint_formats.hpp"
-#include "planner/emit/xml_text.hpp"
 
 namespace planner::emit {
 namespace {

@@ -1,6 +1,5 @@
+// The part of the runbook for managers that never return: one survivor forces a new cluster. One section for each loss.
 // Which step worked on which engine: docs/recovery.md, "Managers that never return".
-#include "planner/emit/lost_for_good.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -9,10 +8,10 @@
 #include "planner/docker/address.hpp"
 #include "planner/docker/engine_facts.hpp"
 #include "planner/docker/membership.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
-#include "planner/emit/shell.hpp"
 #include "planner/failure/failure.hpp"
 #include "planner/text/wording.hpp"
 

@@ -1,6 +1,7 @@
 #include "planner/emit/machine_lines.hpp"
 
-#include "planner/emit/shell.hpp"
+#include "embedded/remote.sh.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 
@@ -19,6 +20,11 @@ void append_machine_lines(Shell& script, const Shell& command, const std::vector
     script += Shell::of(machine);
   }
   script += "\n";
+}
+
+void append_remote_functions(Shell& script, std::string_view name) {
+  script += Shell("\nself={}\n", name);
+  script += embedded::remote_sh::functions;
 }
 
 }  // namespace planner::emit

@@ -5,12 +5,9 @@
 #include <algorithm>
 
 #include "planner/text/visible_text.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::emit {
 namespace {
-
-Markdown list_indent(int depth) { return Markdown("{:{}}", "", 3 * depth); }
 
 std::size_t longest_ticks(std::string_view text) {
   std::size_t run = 0, longest = 0;
@@ -19,52 +16,6 @@ std::size_t longest_ticks(std::string_view text) {
     longest = std::max(longest, run);
   }
   return longest;
-}
-
-Markdown print(const report::Paragraph& paragraph) {
-  Markdown line = list_indent(paragraph.depth);
-  if (!paragraph.marker.empty()) line += Markdown("{} ", paragraph.marker);
-  if (!paragraph.lead.empty()) line += "**" + Markdown::of(paragraph.lead) + "**";
-  if (!paragraph.lead.empty() && !paragraph.text.empty()) line += " ";
-  return line + markdown_sentence(paragraph.text) + "\n";
-}
-
-Markdown print(const report::Command& command) {
-  return MarkdownLanguage::fenced("sh", text::visible_text(command.text), 3 * command.depth);
-}
-
-Markdown print(const report::Names& names) {
-  Markdown line = Markdown("{}- {}:", list_indent(names.depth), Markdown::of(names.label));
-  for (const std::string& name : names.names) line += " " + markdown_code(name);
-  return line + "\n";
-}
-
-Markdown print(const report::Table& table) {
-  Markdown text;
-  const auto row = [&](const std::vector<std::string>& cells) {
-    text += "|";
-    for (const std::string& cell : cells) text += " " + Markdown::of(cell) + " |";
-    text += "\n";
-  };
-  row(table.head);
-  text += "|";
-  for (std::size_t i = 0; i < table.head.size(); ++i) text += " --- |";
-  text += "\n";
-  for (const std::vector<std::string>& cells : table.rows) row(cells);
-  if (table.left_out > 0) text += Markdown("\nand {} more: `report --format json`\n", table.left_out);
-  return text;
-}
-
-Markdown print(const report::FindingList& list) {
-  Markdown text;
-  for (const text::Finding& finding : list.findings)
-    text +=
-        Markdown("- {} {}: {}\n", finding.severity == text::Severity::info ? "hint" : text::name_of(finding.severity),
-                 markdown_code(finding.rule), Markdown::of(finding.message));
-  if (list.findings.size() < list.all)
-    text += Markdown("- all {}: {}\n", text::counted(static_cast<int>(list.all), "finding"),
-                     markdown_code("swarmplan lint " + list.file));
-  return text;
 }
 
 }  // namespace
@@ -111,10 +62,6 @@ Markdown markdown_sentence(std::string_view text) {
     if (tick == std::string_view::npos) return result;
     text.remove_prefix(tick + 1);
   }
-}
-
-Markdown markdown_block(const report::Block& block) {
-  return std::visit([](const auto& each) { return print(each); }, block);
 }
 
 }  // namespace planner::emit

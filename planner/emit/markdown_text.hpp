@@ -1,11 +1,10 @@
 #pragma once
-// Escapes text for Markdown, and prints the blocks of a story as Markdown.
+// Escapes text for Markdown.
 #include <span>
 #include <string>
 #include <string_view>
 
-#include "planner/emit/shell.hpp"
-#include "planner/report/story.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 
@@ -25,11 +24,5 @@ Markdown markdown_commands(const Shell& commands, int depth = 0);
 
 /// Keeps the code that a sentence marks with backticks, and quotes the rest.
 Markdown markdown_sentence(std::string_view text);
-
-/// Prints a block, with a final line break.
-Markdown markdown_block(const report::Block& block);
-
-/// Prints a story as a Markdown page.
-Markdown story_markdown(const report::Story& story);
 
 }  // namespace planner::emit

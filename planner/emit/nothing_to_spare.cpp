@@ -1,6 +1,5 @@
+// The runbook for a loss that keeps the quorum and leaves no manager to spare.
 // Tried on real engines: docs/rehearsal.md. Docker: https://docs.docker.com/engine/swarm/admin_guide/
-#include "planner/emit/nothing_to_spare.hpp"
-
 #include <fmt/format.h>
 
 #include <utility>
@@ -8,6 +7,7 @@
 
 #include "planner/docker/membership.hpp"
 #include "planner/emit/markdown_text.hpp"
+#include "planner/emit/quorum_lost.hpp"
 #include "planner/emit/runbook_headings.hpp"
 #include "planner/emit/runbook_steps.hpp"
 #include "planner/text/wording.hpp"

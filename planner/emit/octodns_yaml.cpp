@@ -14,8 +14,8 @@
 
 #include "planner/catalogue/continents.hpp"
 #include "planner/catalogue/provinces.hpp"
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_provider.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/geodns/dns_zone.hpp"
 #include "planner/text/natural_order.hpp"

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_text.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/text/ascii.hpp"
 
 namespace planner::emit {

@@ -4,12 +4,10 @@
 
 #include <fmt/format.h>
 
-#include "planner/emit/after_takeover.hpp"
-#include "planner/emit/lost_for_good.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/markdown_text.hpp"
 #include "planner/emit/rebalance_formats.hpp"
-#include "planner/emit/shell.hpp"
-#include "planner/emit/uncounted_managers.hpp"
+#include "planner/emit/runbook_steps.hpp"
 #include "planner/failure/forecast.hpp"
 #include "planner/report/outlook.hpp"
 #include "planner/text/wording.hpp"

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
+#include "planner/emit/languages.hpp"
 #include "planner/emit/rebalance_formats.hpp"
-#include "planner/emit/shell.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"

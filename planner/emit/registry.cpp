@@ -2,11 +2,21 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/emit/diagram_formats.hpp"
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/emit/firewall_flows.hpp"
+#include "planner/emit/report_formats.hpp"
+#include "planner/emit/script_files.hpp"
+#include "planner/emit/service_files.hpp"
 
 namespace planner::emit {
 namespace {
+
+diagram::Diagram diagram_of(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
+  return diagram::make_diagram(facts.cluster, facts.quorum ? &*facts.quorum : nullptr);
+}
 
 const auto kEmitters = std::to_array<Emitter>({
     {"report-text", "report.txt", "what the layout survives, for people", For::both, Needs::everything, false,
@@ -57,6 +67,10 @@ const auto kEmitters = std::to_array<Emitter>({
 });
 
 }  // namespace
+
+Xml emit_diagram_svg(const report::Report& report) { return draw_svg(diagram_of(report)); }
+
+Mermaid emit_diagram_mermaid(const report::Report& report) { return draw_mermaid(diagram_of(report)); }
 
 std::span<const Emitter> all_emitters() { return kEmitters; }
 

@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/failure/losses.hpp"
 #include "planner/report/not_judged.hpp"
 

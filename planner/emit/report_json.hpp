@@ -39,7 +39,4 @@ Json json_edge_losses(const rules::Facts& facts);
 /// "serves", "through" and "rtt_ms"; nulls for a dark edge.
 Json json_served(const model::Topology& topology, const edges::EdgeServed& served);
 
-/// Adds loss, partitions, latency and failover, each if the spec has the figures for it.
-void add_survival(const rules::Facts& facts, Json& quorum);
-
 }  // namespace planner::emit

@@ -1,5 +1,5 @@
-
-#include "planner/emit/emitter.hpp"
+// The report as text for a terminal.
+#include "planner/emit/report_formats.hpp"
 #include "planner/report/story.hpp"
 #include "planner/text/terminal_text.hpp"
 

@@ -9,8 +9,8 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/docker/address.hpp"
+#include "planner/emit/dns_files.hpp"
 #include "planner/emit/dns_provider.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/json_text.hpp"
 #include "planner/geodns/dns_zone.hpp"
 

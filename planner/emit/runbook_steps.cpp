@@ -4,7 +4,7 @@
 
 #include "planner/docker/address.hpp"
 #include "planner/docker/membership.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 

@@ -5,6 +5,8 @@
 
 #include "planner/emit/markdown_text.hpp"
 #include "planner/model/cluster.hpp"
+#include "planner/report/outlook.hpp"
+#include "planner/rules/facts.hpp"
 
 namespace planner::emit {
 
@@ -49,5 +51,16 @@ void add_way_back(RunbookSteps& steps, const model::Cluster& cluster);
 
 /// " --hosts hosts.txt" if bootstrap.sh needs addresses that the spec lacks; else empty.
 Shell hosts_option(const model::Topology& topology);
+
+/// Sections 4 to 6 of the runbook.
+Markdown after_takeover(const rules::Facts& facts, const report::Outlook& outlook);
+
+/// Whether a survivor can force a new cluster after at least one loss. On an autolocked Swarm none can.
+bool can_take_over(const report::Outlook& outlook);
+
+Markdown lost_for_good(const report::Outlook& outlook);
+
+/// `step`: its number in the runbook.
+Markdown uncounted_managers(int step);
 
 }  // namespace planner::emit

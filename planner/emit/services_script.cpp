@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include "embedded/services.sh.hpp"
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/emit/machine_lines.hpp"
-#include "planner/emit/remote_functions.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/script_files.hpp"
+#include "planner/emit/service_files.hpp"
 
 namespace planner::emit {
 namespace {

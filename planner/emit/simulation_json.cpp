@@ -1,10 +1,9 @@
 // `simulate --format json`. Later versions may add keys, but never change the meaning of one.
-#include "planner/emit/simulation_json.hpp"
-
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "planner/emit/json_text.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/emit/report_json.hpp"
 #include "planner/report/simulation_report.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "planner/emit/schema.hpp"
+#include "planner/emit/reference_texts.hpp"
 #include "planner/layout/records.hpp"
 
 namespace planner::emit {

@@ -4,7 +4,7 @@
 #include <set>
 
 #include "planner/emit/json_text.hpp"
-#include "planner/emit/schema.hpp"
+#include "planner/emit/reference_texts.hpp"
 #include "planner/layout/place_names.hpp"
 #include "planner/layout/records.hpp"
 

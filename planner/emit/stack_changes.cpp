@@ -1,11 +1,9 @@
 // `stack --explain`: every difference between the compose files and the stack, by file and line.
-#include "planner/emit/stack_changes.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/stackfile/update_policy.hpp"
 #include "planner/text/terminal_text.hpp"
 #include "planner/text/visible_text.hpp"

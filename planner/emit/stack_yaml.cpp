@@ -2,8 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/docker/variables.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/emit/stack_changes.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/emit/yaml_head.hpp"
 #include "planner/text/wording.hpp"
 #include "planner/yaml/print_yaml.hpp"

@@ -1,4 +1,5 @@
-#include "planner/emit/starter_spec.hpp"
+// The spec that `swarmplan init` writes: small, commented, without findings.
+#include "planner/emit/reference_texts.hpp"
 
 namespace planner::emit {
 

@@ -4,7 +4,7 @@
 
 #include <cmath>
 
-#include "planner/emit/xml_text.hpp"
+#include "planner/emit/languages.hpp"
 
 namespace planner::emit {
 namespace {

@@ -1,14 +1,32 @@
 #pragma once
-// Prints the shapes and texts of a drawing as SVG elements. All lengths are in pixels.
+// Measures text, and prints the shapes and texts of a drawing as SVG elements. All lengths are in pixels.
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "planner/diagram/arrange.hpp"
-#include "planner/emit/svg_text.hpp"
-#include "planner/emit/xml_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/model/topology.hpp"
 
 namespace planner::emit {
+
+/// How a text looks: its class in the drawing's style sheet, and what that class sets.
+struct Look {
+  std::string_view name;
+  double size = 12;  // pixels
+  bool bold = false;
+
+  double line() const { return size * 1.4; }
+};
+
+/// Width in pixels of the text as Xml shows it.
+double text_width(std::string_view text, const Look& look);
+
+/// The text as it is shown, or as much of it as fits, with "…" at the end.
+std::string fitted(std::string_view text, double width, const Look& look);
+
+/// Lines that fit, broken at spaces; a longer word is cut. Never returns an empty list.
+std::vector<std::string> wrapped(std::string_view text, double width, const Look& look);
 
 inline constexpr Look kTitleLook{"t", 20, true};
 inline constexpr Look kHeadLook{"h", 13, true};

@@ -1,8 +1,9 @@
-#include "planner/emit/svg_text.hpp"
-
+// Measures text for SVG, which does not wrap it. Uses the widths of DejaVu Sans, the widest common font, so that text
+// in other fonts fits too.
 #include <algorithm>
 #include <array>
 
+#include "planner/emit/svg_sheet.hpp"
 #include "planner/text/index.hpp"
 #include "planner/text/visible_text.hpp"
 

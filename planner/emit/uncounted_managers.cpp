@@ -1,7 +1,7 @@
+// The part of the runbook for managers that run and still do not count: the Swarm is autolocked, or their certificates
+// have expired.
 // Which step worked on which engine: docs/recovery.md, "Managers that never return".
 // Docker: https://github.com/moby/moby/issues/36852, https://docs.docker.com/engine/swarm/swarm_manager_locking/
-#include "planner/emit/uncounted_managers.hpp"
-
 #include <fmt/format.h>
 
 #include "planner/docker/address.hpp"

@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 
 #include "embedded/wireguard.sh.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/emit/remote_functions.hpp"
-#include "planner/emit/shell.hpp"
+#include "planner/emit/languages.hpp"
+#include "planner/emit/machine_lines.hpp"
+#include "planner/emit/script_files.hpp"
 #include "planner/links/tunnel_ways.hpp"
 #include "planner/stackfile/stack.hpp"
 

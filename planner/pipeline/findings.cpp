@@ -9,7 +9,6 @@
 #include <vector>
 
 #include "planner/emit/lint_formats.hpp"
-#include "planner/emit/lint_json.hpp"
 #include "planner/emit/lint_text.hpp"
 #include "planner/report/finding_keys.hpp"
 #include "planner/text/sha1.hpp"

@@ -7,6 +7,7 @@
 #include "planner/docker/password_name.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/stackfile/spread_labels.hpp"
 #include "planner/text/wording.hpp"

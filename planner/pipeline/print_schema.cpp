@@ -5,7 +5,7 @@
 #include "embedded/rehearse.schema.json.hpp"
 #include "embedded/report.schema.json.hpp"
 #include "embedded/simulate.schema.json.hpp"
-#include "planner/emit/schema.hpp"
+#include "planner/emit/reference_texts.hpp"
 
 namespace planner::pipeline {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "planner/drills/booted.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/emit/stack_changes.hpp"
+#include "planner/emit/script_files.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/stackfile/rehearsable.hpp"
 
 namespace planner::pipeline {

@@ -6,7 +6,7 @@
 
 #include "planner/capacity/capacity_words.hpp"
 #include "planner/emit/markdown_text.hpp"
-#include "planner/emit/simulation_json.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/failure/capacity_goals.hpp"
 #include "planner/failure/unaddressed.hpp"
 #include "planner/live/live_cluster.hpp"

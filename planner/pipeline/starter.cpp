@@ -1,6 +1,6 @@
 #include "planner/pipeline/starter.hpp"
 
-#include "planner/emit/starter_spec.hpp"
+#include "planner/emit/reference_texts.hpp"
 
 namespace planner::pipeline {
 

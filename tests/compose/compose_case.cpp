@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "tests/yaml/reads_back.hpp"
 #include "tests/yaml/yaml_at.hpp"

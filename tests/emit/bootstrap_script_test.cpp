@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/layout.hpp"
 #include "tests/repository.hpp"

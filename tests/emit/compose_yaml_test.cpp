@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
 #include "tests/emit/hostile_strings.hpp"
 #include "tests/layout.hpp"

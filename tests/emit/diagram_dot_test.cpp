@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/emit/diagram_formats.hpp"
-#include "planner/emit/dot_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
 #include "tests/emit/report_fixture.hpp"
 

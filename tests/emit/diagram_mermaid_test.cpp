@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/mermaid_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::diagram_mermaid_test {

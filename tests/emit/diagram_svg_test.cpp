@@ -6,7 +6,7 @@
 
 #include "planner/emit/diagram_formats.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/xml_text.hpp"
+#include "planner/emit/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/emit/hostile_strings.hpp"

@@ -7,7 +7,6 @@
 #include "planner/catalogue/continents.hpp"
 #include "planner/catalogue/countries.hpp"
 #include "planner/emit/dns_text.hpp"
-#include "planner/emit/emitter.hpp"
 #include "planner/pipeline/plan.hpp"
 
 namespace planner::test::dns_files_test {

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "planner/emit/emitter.hpp"
 #include "planner/emit/firewall_flows.hpp"
+#include "planner/emit/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/hostile_strings.hpp"
 #include "tests/layout.hpp"

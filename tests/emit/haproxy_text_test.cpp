@@ -1,9 +1,9 @@
-#include "planner/emit/haproxy_text.hpp"
-
 #include <doctest/doctest.h>
 
 #include <cstdio>
 #include <cstdlib>
+
+#include "planner/emit/languages.hpp"
 
 namespace planner::test::haproxy_text_test {
 namespace {

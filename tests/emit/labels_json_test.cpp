@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/script_files.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::labels_json_test {

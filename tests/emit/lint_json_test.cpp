@@ -1,8 +1,8 @@
-#include "planner/emit/lint_json.hpp"
-
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
+
+#include "planner/emit/lint_formats.hpp"
 
 namespace planner::test::lint_json_test {
 namespace {

@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "planner/emit/lint_json.hpp"
+#include "planner/emit/lint_formats.hpp"
 #include "planner/text/text_position.hpp"
 #include "tests/repository.hpp"
 

@@ -2,6 +2,8 @@
 
 #include <doctest/doctest.h>
 
+#include "planner/emit/report_formats.hpp"
+
 namespace planner::test::markdown_text_test {
 
 TEST_CASE("names are displayed literally") {

@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
+#include "planner/emit/service_files.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/stackfile/stack_tree.hpp"
 #include "tests/emit/report_fixture.hpp"

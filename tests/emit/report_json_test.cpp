@@ -3,7 +3,7 @@
 #include <bit>
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 #include "tests/quorum/brute_force.hpp"
 

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::report_markdown_test {

@@ -1,7 +1,7 @@
 // Prints reports of all kinds of layouts as one JSON array, the input of report_schema_test.py.
 #include <iostream>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 using namespace planner;

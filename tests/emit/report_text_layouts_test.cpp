@@ -4,7 +4,7 @@
 
 #include <random>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::report_text_layouts_test {

@@ -1,9 +1,8 @@
-#include "planner/emit/shell.hpp"
-
 #include <doctest/doctest.h>
 
 #include <cstdio>
 
+#include "planner/emit/languages.hpp"
 #include "planner/text/shell_word.hpp"
 
 namespace planner::test::shell_test {

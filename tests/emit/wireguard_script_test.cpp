@@ -1,6 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/emit/emitter.hpp"
+#include "planner/emit/script_files.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/report_fixture.hpp"

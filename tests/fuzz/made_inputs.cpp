@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/emit/snapshot_json.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/compare_swarm.hpp"

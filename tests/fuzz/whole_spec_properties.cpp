@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/emit/report_formats.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/plan.hpp"

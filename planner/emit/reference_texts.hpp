@@ -1,6 +1,7 @@
 #pragma once
 // Prints schemas and reference pages. Those of the spec come from its declaration in planner/layout/records.hpp.
 #include <string>
+#include <string_view>
 
 namespace planner::emit {
 
@@ -12,5 +13,8 @@ std::string emit_spec_reference();
 
 /// How each key of a compose file is converted, in Markdown.
 std::string emit_compose_reference();
+
+/// The spec that `swarmplan init` writes: small, commented, without findings.
+std::string_view starter_spec();
 
 }  // namespace planner::emit
