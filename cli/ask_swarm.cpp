@@ -127,7 +127,7 @@ class Docker {
 
 }  // namespace
 
-planner::emit::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
+planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options) {
   const Docker docker(context);
   std::vector<std::string> answers;
   const std::vector<std::string> nodes = docker.list({"node", "ls", "-q"}, {}, kFirstAnswer);
@@ -147,7 +147,7 @@ planner::emit::Snapshot ask_swarm(const std::string& context, bool environment, 
                  answers);
   docker.inspect({"secret", "inspect"}, docker.list({"secret", "ls", "-q"}), answers);
   docker.inspect({"config", "inspect"}, docker.list({"config", "ls", "-q"}), answers);
-  planner::emit::Snapshot snapshot = planner::emit::make_snapshot(answers, environment, options);
+  planner::report::Snapshot snapshot = planner::report::make_snapshot(answers, environment, options);
   if (snapshot.text.empty()) throw Error(ExitCode::machine, "docker printed something that is no JSON");
   return snapshot;
 }

@@ -4,13 +4,13 @@
 #include <string>
 
 #include "cli/arguments.hpp"
-#include "planner/emit/snapshot_json.hpp"
+#include "planner/report/snapshot_json.hpp"
 
 namespace cli {
 
 /// The client's current context, unless `context` names another. Throws Error with exit code 3 if there is no Docker,
 /// no permission, no manager, or no answer in time.
-planner::emit::Snapshot ask_swarm(const std::string& context, bool environment, bool options = false);
+planner::report::Snapshot ask_swarm(const std::string& context, bool environment, bool options = false);
 
 /// A spec, or a dump of a running Swarm.
 struct LayoutText {

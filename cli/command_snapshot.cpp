@@ -7,7 +7,7 @@
 namespace cli {
 
 ExitCode command(const SnapshotArguments& arguments, Streams& streams) {
-  const planner::emit::Snapshot snapshot = ask_swarm(arguments.context, arguments.environment);
+  const planner::report::Snapshot snapshot = ask_swarm(arguments.context, arguments.environment);
   print(streams, snapshot.text);
   streams.out.flush();
   const auto& [variables, options] = snapshot.left_out;

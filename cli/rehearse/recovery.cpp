@@ -10,7 +10,7 @@
 #include "cli/rehearse/scripts.hpp"
 #include "cli/rehearse/services.hpp"
 #include "planner/docker/membership.hpp"
-#include "planner/emit/runbook_headings.hpp"
+#include "planner/runbook/runbook_headings.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -70,7 +70,7 @@ bool Recovery::works(EngineIndex engine) {
 bool Recovery::mend_manager(EngineIndex engine) {
   follower.values["HOST"] = {context.at(engine).address};
   follower.values["NAME"] = {context.at(engine).name};
-  const std::vector<RunbookStep> steps = steps_of(context, planner::emit::kMendManager);
+  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kMendManager);
   for (const RunbookStep& step : steps) {
     const int cures = follower.cures;
     if (!follow({&step, 1})) return false;
@@ -94,8 +94,8 @@ bool Recovery::take_over(double start) {
   for (const EngineIndex other : others) follower.values["OTHER"].push_back(context.at(other).address);
   for (const EngineIndex dead : drill.down) follower.values["NODE"].push_back(context.at(dead).name);
   std::vector<RunbookStep> steps;
-  if (drill.names.size() == 1) steps = steps_of(context, planner::emit::heading_of_loss(drill.names.front()));
-  if (steps.empty()) steps = steps_of(context, planner::emit::kAnyLoss);
+  if (drill.names.size() == 1) steps = steps_of(context, planner::runbook::heading_of_loss(drill.names.front()));
+  if (steps.empty()) steps = steps_of(context, planner::runbook::kAnyLoss);
   const std::size_t forced = std::min(steps_before(steps, "--force-new-cluster") + 1, steps.size());
   if (!follow(Steps(steps).first(forced))) return false;
   seen.forced = now() - start;
@@ -106,7 +106,7 @@ bool Recovery::take_over(double start) {
 }
 
 bool Recovery::promote() {
-  const std::vector<RunbookStep> steps = steps_of(context, planner::emit::kReplaceDead);
+  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kReplaceDead);
   return std::ranges::all_of(drill.promoted, [&](EngineIndex worker) {
     follower.values["HOST"] = {context.at(worker).address};
     follower.values["NAME"] = {context.at(worker).name};
@@ -134,7 +134,7 @@ void Recovery::replace_machines() {
 }
 
 bool Recovery::welcome_new_hosts() {
-  const std::vector<RunbookStep> steps = steps_of(context, planner::emit::kNewHosts);
+  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kNewHosts);
   const std::size_t joined = steps_before(steps, "./bootstrap.sh");
   if (!demote(Steps(steps).first(joined))) return false;
   replace_machines();
@@ -143,7 +143,7 @@ bool Recovery::welcome_new_hosts() {
 
 /// Nobody can take over an autolocked Swarm: all leave, and bootstrap.sh makes a new one with the new machines.
 bool Recovery::begin_anew(double start) {
-  const std::vector<RunbookStep> steps = steps_of(context, planner::emit::kLockedLoss);
+  const std::vector<RunbookStep> steps = steps_of(context, planner::runbook::kLockedLoss);
   const std::size_t made = steps_before(steps, "./bootstrap.sh");
   follower.values["HOST"] = {};
   for (const EngineIndex engine : all_on(context)) follower.values["HOST"].push_back(context.at(engine).address);
@@ -157,7 +157,7 @@ bool Recovery::begin_anew(double start) {
 
 /// Of a loss that keeps the quorum: the dead managers are removed, and workers are promoted.
 bool Recovery::replace_dead(double start) {
-  const std::vector<RunbookStep> found = steps_of(context, planner::emit::kNothingToSpare);
+  const std::vector<RunbookStep> found = steps_of(context, planner::runbook::kNothingToSpare);
   const Steps steps(found);
   const std::size_t replaced = steps_before(steps, "systemctl restart"), back = steps_before(steps, "demote NAME"),
                     joined = steps_before(steps, "./bootstrap.sh");

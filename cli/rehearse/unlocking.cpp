@@ -4,7 +4,7 @@
 
 #include "cli/rehearse/docker.hpp"
 #include "cli/rehearse/follower.hpp"
-#include "planner/emit/runbook_headings.hpp"
+#include "planner/runbook/runbook_headings.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -14,7 +14,7 @@ using planner::drills::EngineIndex;
 constexpr double kAnswer = 120;  // seconds
 
 bool asks_for_key(const RehearsalContext& context, const Engine& engine) {
-  return ask(context.programs, engine, {"info", "--format", "{{.Swarm.Error}}"}).out.find(planner::emit::kUnlock) !=
+  return ask(context.programs, engine, {"info", "--format", "{{.Swarm.Error}}"}).out.find(planner::runbook::kUnlock) !=
          std::string::npos;
 }
 
@@ -35,7 +35,7 @@ void keep_unlock_key(RehearsalContext& context) {
 
 bool Unlocking::unlock() {
   const std::vector<planner::drills::RunbookStep> steps =
-      planner::drills::read_steps(context.plan.runbook, planner::emit::kUnlock);
+      planner::drills::read_steps(context.plan.runbook, planner::runbook::kUnlock);
   for (const EngineIndex manager : managers_on(context)) {
     if (!context.plan.autolock || !asks_for_key(context, context.at(manager))) continue;
     Follower follower{context, {{"HOST", {context.at(manager).address}}}};
@@ -50,7 +50,7 @@ bool Unlocking::unlock() {
 
 bool Unlocking::restore_networks() {
   const std::vector<planner::drills::RunbookStep> steps =
-      planner::drills::read_steps(context.plan.runbook, planner::emit::kUnlockedNetworks);
+      planner::drills::read_steps(context.plan.runbook, planner::runbook::kUnlockedNetworks);
   for (const EngineIndex manager : unlocked) {
     const std::string& address = context.at(manager).address;
     Follower follower{context, {{"HOST", {address}}, {"LEADER", {address}}}};

@@ -6,7 +6,7 @@
 // need them; then nodes that may take tasks again; then managers that are lost, which count in the majority until they
 // are demoted; then promotions before demotions, so that the Swarm never has fewer managers than before and after, and
 // no demotion while a planned manager has no vote; then services, while the nodes that they leave still run them; then
-// drains, and last nodes that are gone. One change at a time: see emit/drift_script.cpp.
+// drains, and last nodes that are gone. One change at a time: see scripts/drift_script.cpp.
 #include <optional>
 #include <string>
 #include <string_view>

@@ -5,31 +5,31 @@
 #include "planner/drills/drill_verdict.hpp"
 #include "planner/drills/rehearsal_report.hpp"
 #include "planner/drills/zone_distances.hpp"
-#include "planner/emit/json_text.hpp"
+#include "planner/languages/json_text.hpp"
 
 namespace planner::drills {
 namespace {
 
-emit::Json json_names(const RehearsalPlan& plan, const std::vector<EngineIndex>& engines) {
-  emit::Json names = emit::Json::array();
+Json json_names(const RehearsalPlan& plan, const std::vector<EngineIndex>& engines) {
+  Json names = Json::array();
   for (const EngineIndex engine : engines) names.push_back(plan.engines[engine].name);
   return names;
 }
 
-emit::Json time_of(const std::optional<double>& time) { return time ? emit::Json(*time) : emit::Json(nullptr); }
+Json time_of(const std::optional<double>& time) { return time ? Json(*time) : Json(nullptr); }
 
-emit::Json json_side(const RehearsalPlan& plan, const DrillSide& side, const SideSeen* seen) {
-  emit::Json json = {{"managers", json_names(plan, side.managers)}, {"predicted", {{"kept", side.kept}}}};
+Json json_side(const RehearsalPlan& plan, const DrillSide& side, const SideSeen* seen) {
+  Json json = {{"managers", json_names(plan, side.managers)}, {"predicted", {{"kept", side.kept}}}};
   if (seen == nullptr) return json;
   json["observed"] = {{"kept", seen->kept}, {"reachable", seen->reachable}};
   if (!seen->words.empty()) json["observed"]["words"] = seen->words;
   return json;
 }
 
-emit::Json json_zones(const RehearsalPlan& plan, const std::vector<TaskSpan>* predicted, const std::vector<int>& seen) {
-  emit::Json json = emit::Json::object();
+Json json_zones(const RehearsalPlan& plan, const std::vector<TaskSpan>* predicted, const std::vector<int>& seen) {
+  Json json = Json::object();
   for (std::size_t zone = 0; zone < plan.zones.size() && zone < seen.size(); ++zone) {
-    emit::Json& own = json[plan.zones[zone]];
+    Json& own = json[plan.zones[zone]];
     if (predicted != nullptr && !predicted->empty())
       own["predicted"] = {{"min", (*predicted)[zone].least}, {"max", (*predicted)[zone].most}};
     own["observed"] = seen[zone];
@@ -37,8 +37,8 @@ emit::Json json_zones(const RehearsalPlan& plan, const std::vector<TaskSpan>* pr
   return json;
 }
 
-emit::Json json_services(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
-  emit::Json list = emit::Json::array();
+Json json_services(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+  Json list = Json::array();
   for (std::size_t i = 0; i < seen.services.size(); ++i) {
     const ServicePrediction* predicted = drill.services.empty() ? nullptr : &drill.services[i];
     const ServiceSeen& own = seen.services[i];
@@ -67,7 +67,7 @@ const char* word_of(DrillKind kind) {
   return "drain";
 }
 
-emit::Json json_poor_link(const PoorLink& link, const LinkSeen& seen) {
+Json json_poor_link(const PoorLink& link, const LinkSeen& seen) {
   constexpr const char* effects[] = {"none", "nodes", "unknown"};
   return {{"predicted_effect", effects[static_cast<std::size_t>(link.effect)]},
           {"new_leaders", seen.new_leaders},
@@ -76,8 +76,8 @@ emit::Json json_poor_link(const PoorLink& link, const LinkSeen& seen) {
           {"tasks_restarted", seen.tasks_restarted}};
 }
 
-emit::Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* seen) {
-  emit::Json json = {{"drill", drill.title}, {"kind", word_of(drill.kind)}};
+Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* seen) {
+  Json json = {{"drill", drill.title}, {"kind", word_of(drill.kind)}};
   json["down"] = json_names(plan, drill.down);
   json["drained"] = json_names(plan, drill.drained);
   json["predicted"] = {
@@ -87,14 +87,14 @@ emit::Json json_drill(const RehearsalPlan& plan, const Drill& drill, const Drill
       {"left", drill.left},
       {"nodes_down", predicts_down(drill)
                          ? json_names(plan, predicted_down(plan, drill, seen == nullptr ? std::nullopt : seen->leader))
-                         : emit::Json(nullptr)}};
-  json["sides"] = emit::Json::array();
+                         : Json(nullptr)}};
+  json["sides"] = Json::array();
   for (std::size_t i = 0; i < drill.sides.size(); ++i)
     json["sides"].push_back(
         json_side(plan, drill.sides[i], seen != nullptr && i < seen->sides.size() ? &seen->sides[i] : nullptr));
   json["tried"] = seen != nullptr;
   if (seen == nullptr) return json;
-  json["observed"] = {{"nodes_down", drill.kept ? json_names(plan, seen->called_down) : emit::Json(nullptr)},
+  json["observed"] = {{"nodes_down", drill.kept ? json_names(plan, seen->called_down) : Json(nullptr)},
                       {"noticed_s", time_of(seen->noticed)},
                       {"recovered_s", time_of(seen->recovered)}};
   if (seen->leader) json["observed"]["leader"] = plan.engines[*seen->leader].name;
@@ -122,16 +122,15 @@ emit::Json json_drill(const RehearsalPlan& plan, const Drill& drill, const Drill
   return json;
 }
 
-emit::Json json_distance(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+Json json_distance(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   const ZoneDistances distances = plan.distances.value_or(ZoneDistances{});
-  emit::Json json = {
-      {"estimated", distances.estimated}, {"sources", distances.sources}, {"changes", emit::Json::array()}};
+  Json json = {{"estimated", distances.estimated}, {"sources", distances.sources}, {"changes", Json::array()}};
   const auto leader = std::ranges::find(seen.changes, true, &ChangesSeen::leads);
   for (const ChangesSeen& changes : seen.changes)
     json["changes"].push_back(
         {{"asked", plan.engines[changes.asked].name},
          {"leads", changes.leads},
-         {"least_ms", leader == seen.changes.end() ? emit::Json(nullptr)
+         {"least_ms", leader == seen.changes.end() ? Json(nullptr)
                                                    : time_of(quickest_change_ms(plan, leader->asked, changes.asked))},
          {"alone_ms", changes.alone_ms},
          {"in_a_row_ms", changes.in_a_row_ms},
@@ -143,22 +142,21 @@ emit::Json json_distance(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   return json;
 }
 
-emit::Json json_answer(const std::optional<std::string>& region) {
-  return region && !region->empty() ? emit::Json(*region) : emit::Json(nullptr);
+Json json_answer(const std::optional<std::string>& region) {
+  return region && !region->empty() ? Json(*region) : Json(nullptr);
 }
 
-emit::Json json_network_drill(const NetworkPlan& plan, const NetworkDrill& drill, const NetworkDrillSeen* seen) {
-  emit::Json edges = emit::Json::array();
+Json json_network_drill(const NetworkPlan& plan, const NetworkDrill& drill, const NetworkDrillSeen* seen) {
+  Json edges = Json::array();
   for (std::size_t i = 0; i < plan.edges.size(); ++i) {
-    emit::Json edge = {
-        {"id", plan.edges[i].id}, {"lost", !drill.answers[i]}, {"predicted", json_answer(drill.answers[i])}};
+    Json edge = {{"id", plan.edges[i].id}, {"lost", !drill.answers[i]}, {"predicted", json_answer(drill.answers[i])}};
     if (seen != nullptr && i < seen->edges.size() && drill.answers[i]) {
       edge["observed"] = json_answer(seen->edges[i].answers);
       edge["after_s"] = time_of(seen->edges[i].after);
     }
     edges.push_back(std::move(edge));
   }
-  emit::Json json = {{"drill", drill.title}, {"edges", std::move(edges)}, {"tried", seen != nullptr}};
+  Json json = {{"drill", drill.title}, {"edges", std::move(edges)}, {"tried", seen != nullptr}};
   if (seen == nullptr) return json;
   json["recovered_s"] = time_of(seen->recovered);
   json["differences"] = differences(plan, drill, *seen);
@@ -168,35 +166,34 @@ emit::Json json_network_drill(const NetworkPlan& plan, const NetworkDrill& drill
 
 }  // namespace
 
-emit::JsonText emit_network_rehearsal_json(const NetworkPlan& plan, const NetworkSeen& seen) {
-  emit::Json json = {
-      {"cluster", plan.name},    {"machines", plan.machines.size()},
-      {"port", plan.port},       {"joined_s", plan.wireguard.empty() ? emit::Json(nullptr) : emit::Json(seen.joined)},
-      {"served_s", seen.served}, {"engines", plan.swarm.engines.size()}};
+JsonText emit_network_rehearsal_json(const NetworkPlan& plan, const NetworkSeen& seen) {
+  Json json = {{"cluster", plan.name},    {"machines", plan.machines.size()},
+               {"port", plan.port},       {"joined_s", plan.wireguard.empty() ? Json(nullptr) : Json(seen.joined)},
+               {"served_s", seen.served}, {"engines", plan.swarm.engines.size()}};
   if (!plan.swarm.engines.empty()) {
     json["engine"] = seen.swarm.engine;
     json["booted_s"] = seen.swarm.booted;
     json["formed_s"] = seen.swarm.formed;
   }
-  json["network_drills"] = emit::Json::array();
+  json["network_drills"] = Json::array();
   for (std::size_t i = 0; i < plan.drills.size(); ++i)
     json["network_drills"].push_back(
         json_network_drill(plan, plan.drills[i], i < seen.drills.size() ? &seen.drills[i] : nullptr));
   if (!seen.trouble.empty()) json["trouble"] = seen.trouble;
   json["notes"] = plan.notes;
-  return emit::json_text(json) + "\n";
+  return json_text(json) + "\n";
 }
 
-emit::JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& seen) {
-  emit::Json json = {{"cluster", plan.name},           {"engine", seen.engine},   {"client", seen.client},
-                     {"engines", plan.engines.size()}, {"booted_s", seen.booted}, {"formed_s", seen.formed}};
-  json["drills"] = emit::Json::array();
+JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  Json json = {{"cluster", plan.name},           {"engine", seen.engine},   {"client", seen.client},
+               {"engines", plan.engines.size()}, {"booted_s", seen.booted}, {"formed_s", seen.formed}};
+  json["drills"] = Json::array();
   for (std::size_t i = 0; i < plan.drills.size(); ++i)
     json["drills"].push_back(json_drill(plan, plan.drills[i], i < seen.drills.size() ? &seen.drills[i] : nullptr));
   if (plan.distances || seen.frames) json["distance"] = json_distance(plan, seen);
   if (!seen.trouble.empty()) json["trouble"] = seen.trouble;
   json["notes"] = plan.notes;
-  return emit::json_text(json) + "\n";
+  return json_text(json) + "\n";
 }
 
 }  // namespace planner::drills

@@ -5,7 +5,7 @@
 
 #include "planner/drills/drill_verdict.hpp"
 #include "planner/drills/rehearsal_report.hpp"
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 
 namespace planner::drills {
 namespace {
@@ -19,27 +19,26 @@ double seconds_of(const NetworkDrillSeen& seen) {
 }
 
 template <class Plan, class Seen>
-emit::Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
+Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   const auto& drill = plan.drills[number];
-  const emit::Xml head = emit::Xml("  <testcase classname=\"{}\" name=\"{}\"", plan.name, drill.title);
+  const Xml head = Xml("  <testcase classname=\"{}\" name=\"{}\"", plan.name, drill.title);
   if (number >= seen.drills.size()) return head + "><error message=\"was not tried\"/></testcase>\n";
   const std::vector<std::string> wrong = differences(plan, drill, seen.drills[number]);
-  const emit::Xml start = emit::Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
+  const Xml start = Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
   if (wrong.empty()) return start + "/>\n";
-  return emit::Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(),
-                   emit::Xml::join(wrong, "; "));
+  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(), Xml::join(wrong, "; "));
 }
 
 template <class Plan, class Seen>
-emit::Xml suite_of(const Plan& plan, const Seen& seen) {
+Xml suite_of(const Plan& plan, const Seen& seen) {
   std::size_t failures = 0;
   const std::size_t tried = std::min(plan.drills.size(), seen.drills.size());
-  emit::Xml cases;
+  Xml cases;
   for (std::size_t i = 0; i < plan.drills.size(); ++i) {
     cases += case_of(plan, i, seen);
     if (i < tried && !differences(plan, plan.drills[i], seen.drills[i]).empty()) ++failures;
   }
-  return emit::Xml(
+  return Xml(
       "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
       "<testsuite name=\"swarmplan rehearse {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n{}</testsuite>\n",
       plan.file, plan.drills.size(), failures, plan.drills.size() - tried, cases);
@@ -47,10 +46,8 @@ emit::Xml suite_of(const Plan& plan, const Seen& seen) {
 
 }  // namespace
 
-emit::Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen) { return suite_of(plan, seen); }
+Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen) { return suite_of(plan, seen); }
 
-emit::Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen) {
-  return suite_of(plan, seen);
-}
+Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen) { return suite_of(plan, seen); }
 
 }  // namespace planner::drills

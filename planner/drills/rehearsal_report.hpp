@@ -4,7 +4,7 @@
 
 #include "planner/drills/network_rehearsal.hpp"
 #include "planner/drills/rehearsal.hpp"
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 #include "planner/report/story.hpp"
 
 namespace planner::drills {
@@ -20,10 +20,10 @@ report::Section poor_links_section(const RehearsalPlan& plan, const RehearsalSee
 /// Returns an empty section if no service was rehearsed.
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 
-emit::JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& seen);
-emit::Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen);
+JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& seen);
+Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen);
 
-emit::JsonText emit_network_rehearsal_json(const NetworkPlan& plan, const NetworkSeen& seen);
-emit::Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen);
+JsonText emit_network_rehearsal_json(const NetworkPlan& plan, const NetworkSeen& seen);
+Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen);
 
 }  // namespace planner::drills

@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 #include "planner/report/report.hpp"
 
 namespace planner::emit {

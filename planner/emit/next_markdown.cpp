@@ -4,19 +4,19 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/deployment/service_files.hpp"
+#include "planner/dns/dns_files.hpp"
 #include "planner/docker/image_name.hpp"
 #include "planner/docker/registries.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
-#include "planner/emit/dns_files.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/firewall_flows.hpp"
-#include "planner/emit/languages.hpp"
-#include "planner/emit/markdown_text.hpp"
-#include "planner/emit/quorum_lost.hpp"
-#include "planner/emit/runbook_steps.hpp"
-#include "planner/emit/script_files.hpp"
-#include "planner/emit/service_files.hpp"
+#include "planner/languages/languages.hpp"
+#include "planner/languages/markdown_text.hpp"
+#include "planner/runbook/quorum_lost.hpp"
+#include "planner/runbook/runbook_steps.hpp"
+#include "planner/scripts/firewall_flows.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "planner/text/visible_text.hpp"
 #include "planner/text/wording.hpp"
 #include "planner/yaml/print_yaml.hpp"
@@ -61,7 +61,7 @@ Markdown ingress_note(const model::Cluster& cluster) {
 
 /// The nodes reach each other through the tunnels, so these come before the Swarm.
 Markdown tunnel_note(const model::Cluster& cluster) {
-  if (!no_tunnels(cluster).empty()) return "";
+  if (!scripts::no_tunnels(cluster).empty()) return "";
   return "   First join the nodes by WireGuard tunnels. `wireguard-tools` must be on every node; run it again after "
          "every "
          "change of the plan:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
@@ -71,7 +71,7 @@ Markdown bootstrap_step(const model::Cluster& cluster) {
   const model::Topology& topology = cluster.topology;
   Markdown text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
                   address_pool_note(cluster.network) + ingress_note(cluster);
-  const Shell flag = hosts_option(topology);
+  const Shell flag = runbook::hosts_option(topology);
   if (!flag.empty()) {
     text +=
         "   Some managers have no `address` in the spec: write `hosts.txt` first, a line `NAME ADDRESS` for each of "
@@ -88,13 +88,13 @@ Markdown labels_step() {
 }
 
 Markdown grants_step(const stackfile::Stack& stack) {
-  if (expected_objects(stack.secrets, stack.definitions.secrets).empty() &&
-      expected_objects(stack.configs, stack.definitions.configs).empty())
+  if (deployment::expected_objects(stack.secrets, stack.definitions.secrets).empty() &&
+      deployment::expected_objects(stack.configs, stack.definitions.configs).empty())
     return "";
   Shell commands;
-  for (const std::string& name : expected_objects(stack.secrets, stack.definitions.secrets))
+  for (const std::string& name : deployment::expected_objects(stack.secrets, stack.definitions.secrets))
     commands += Shell("docker secret create {} FILE\n", text::visible_text(name));
-  for (const std::string& name : expected_objects(stack.configs, stack.definitions.configs))
+  for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
     commands += Shell("docker config create {} FILE\n", text::visible_text(name));
   return "4. Create what the services name and the stack does not hold:\n\n" + markdown_commands(commands, 1);
 }
@@ -138,12 +138,13 @@ Markdown deploy_step(const report::Report& report, int number) {
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   const std::string& name = facts.cluster.name;
-  const Shell command = reads_files(facts.stack) ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml",
-                                                         Shell::of(facts.spec_from_plan), name)
-                                                 : Shell("docker stack deploy -c stack.yml {}", name);
+  const Shell command =
+      deployment::reads_files(facts.stack)
+          ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), name)
+          : Shell("docker stack deploy -c stack.yml {}", name);
   const Shell commands = (placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell()) + command + "\n";
   Markdown text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
-  if (reads_files(facts.stack))
+  if (deployment::reads_files(facts.stack))
     text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
   for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
     text += Markdown(
@@ -155,7 +156,7 @@ Markdown deploy_step(const report::Report& report, int number) {
   if (!facts.cluster.compose.empty())
     text += Markdown("\n   From {} to `stack.yml`: {}. `swarmplan stack --explain` lists each with its line.\n",
                      facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
-                     changes_in_short(facts.cluster.changes));
+                     deployment::changes_in_short(facts.cluster.changes));
   if (placeholder)
     text +=
         "\n   The spec names no services: `stack.yml` holds placeholders, and `APP_IMAGE` is the image of yours. "
@@ -174,7 +175,7 @@ Markdown verify_step(const rules::Facts& facts, int number) {
 
 /// After all steps, because each is easier to check without it.
 Markdown firewall_section(const model::Cluster& cluster) {
-  if (!unknown_addresses(cluster).empty()) return "";
+  if (!scripts::unknown_addresses(cluster).empty()) return "";
   return "## Refuse everything else\n\nOnce all of this works, let every machine accept only what the plan needs:\n\n"
          "```sh\n./firewall.sh --dry-run\n./firewall.sh\n```\n\n"
          "A machine that no new connection reaches afterwards takes its old rules back within a minute.\n\n";
@@ -182,7 +183,7 @@ Markdown firewall_section(const model::Cluster& cluster) {
 
 /// Empty if the plan has no haproxy.sh.
 Markdown load_balancer_step(const model::Cluster& cluster, int number) {
-  if (!missing_haproxy_script(cluster).empty()) return "";
+  if (!scripts::missing_haproxy_script(cluster).empty()) return "";
   return Markdown(
       "{}. Configure the load balancers{}, from a machine that reaches them by `ssh`. HAProxy must be installed "
       "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n",
@@ -191,7 +192,7 @@ Markdown load_balancer_step(const model::Cluster& cluster, int number) {
 
 /// Empty if nothing runs at the edges.
 Markdown edge_services_step(const model::Cluster& cluster, int number) {
-  if (!missing_edge_yaml(cluster).empty()) return "";
+  if (!deployment::missing_edge_yaml(cluster).empty()) return "";
   return Markdown(
       "{}. Start the services at the edges, which are outside the Swarm, from a machine that reaches them by `ssh`:\n\n"
       "   ```sh\n   ./services.sh --dry-run\n   ./services.sh\n   ```\n\n",
@@ -225,8 +226,9 @@ Markdown centralized(const report::Report& report) {
   number += 2;
   const Markdown at_edges = edge_services_step(facts.cluster, number);
   text += at_edges + load_balancer_step(facts.cluster, at_edges.empty() ? number : number + 1);
-  text += dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
-  if (facts.quorum) text += nothing_to_spare(facts.cluster, *facts.quorum) + quorum_lost_runbook(facts);
+  text += dns::dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
+  if (facts.quorum)
+    text += runbook::nothing_to_spare(facts.cluster, *facts.quorum) + runbook::quorum_lost_runbook(facts);
   return text;
 }
 
@@ -235,7 +237,7 @@ Markdown decentralized(const rules::Facts& facts) {
   Markdown text = "1. Read `report.txt`: what each loss leaves. `diagram.svg` shows the layout.\n";
   text += "2. Set up database and storage first: they live outside this plan, and every host uses the same ones.\n";
   const bool placeholder = has_placeholder(facts.cluster.services);
-  if (missing_services_script(facts.cluster).empty())
+  if (scripts::missing_services_script(facts.cluster).empty())
     text += Markdown(
         "3. Run `compose.yml` on every service host, from a machine that reaches them by `ssh`:\n\n   ```sh\n{}   "
         "./services.sh "
@@ -254,7 +256,7 @@ Markdown decentralized(const rules::Facts& facts) {
                                  "`plan` writes `haproxy.sh`, which does it, once each of these machines has an "
                                  "`address` in the spec.\n",
                                  counts.loadbalancer);
-  const Markdown dns = dns_section(facts);
+  const Markdown dns = dns::dns_section(facts);
   if (dns.empty())
     text +=
         "5. Publish the load balancers in DNS, the nearest for each client, with health checks and a TTL as long as "

@@ -2,10 +2,11 @@
 
 #include <utility>
 
-#include "planner/emit/drift_formats.hpp"
 #include "planner/live/read_dump.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/report/drift_formats.hpp"
 #include "planner/rules/run_rules.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "planner/stackfile/stack.hpp"
 
 namespace planner::pipeline {
@@ -31,11 +32,11 @@ DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string
     return {std::move(mixed), {}};
   const drift::Drift found =
       drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));
-  const emit::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
+  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
   return {{},
-          format == "json" ? emit::emit_drift_json(found).text()
-          : format == "sh" ? emit::emit_drift_script(found, compared).text()
-                           : emit::emit_drift_text(found, compared, columns).text(),
+          format == "json" ? report::emit_drift_json(found).text()
+          : format == "sh" ? scripts::emit_drift_script(found, compared).text()
+                           : report::emit_drift_text(found, compared, columns).text(),
           !found.differences.empty()};
 }
 

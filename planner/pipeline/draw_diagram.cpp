@@ -1,6 +1,6 @@
 #include "planner/pipeline/draw_diagram.hpp"
 
-#include "planner/emit/diagram_formats.hpp"
+#include "planner/diagram/diagram_formats.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/quorum/single_losses.hpp"
 
@@ -15,7 +15,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}};
   std::optional<quorum::Quorum> quorum;
   if (fail.empty()) quorum = quorum::count_single_losses(cluster);
-  return {true, {}, {}, emit::draw(diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, failure), format)};
+  return {true, {}, {}, diagram::draw(diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, failure), format)};
 }
 
 }  // namespace planner::pipeline

@@ -8,8 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "planner/emit/lint_formats.hpp"
-#include "planner/emit/lint_text.hpp"
+#include "planner/findings/lint_formats.hpp"
+#include "planner/findings/lint_text.hpp"
 #include "planner/report/finding_keys.hpp"
 #include "planner/text/sha1.hpp"
 
@@ -17,24 +17,24 @@ namespace planner::pipeline {
 
 text::Terminal findings_as_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                                 bool counted, std::optional<int> columns, int allowed) {
-  return counted ? emit::emit_lint_text(findings, sources, colour, columns, allowed)
-                 : emit::emit_findings_text(findings, sources, colour, columns);
+  return counted ? findings::emit_lint_text(findings, sources, colour, columns, allowed)
+                 : findings::emit_findings_text(findings, sources, colour, columns);
 }
 
 std::string findings_for(std::string_view format, std::span<const text::Finding> findings, const text::Sources& sources,
                          std::string_view version, int allowed) {
-  if (format == "json") return emit::emit_lint_json(findings, allowed);
+  if (format == "json") return findings::emit_lint_json(findings, allowed);
   std::vector<std::string> prints = report::finding_keys(findings, sources);
   std::map<std::string, int> seen;
   for (std::string& print : prints) {
     const int again = seen[print]++;
     print = text::sha1_of(again == 0 ? print : fmt::format("{}\t{}", print, again));
   }
-  return emit::find_lint_format(format)->emit({findings, std::move(prints), version, allowed});
+  return findings::find_lint_format(format)->emit({findings, std::move(prints), version, allowed});
 }
 
 std::string left_out_by(std::string_view format, std::span<const text::Finding> findings) {
-  const emit::LintFormat* known = emit::find_lint_format(format);
+  const findings::LintFormat* known = findings::find_lint_format(format);
   if (known == nullptr || known->shown_at_most == 0) return {};
   if (!known->of_each_severity)
     return std::ssize(findings) <= known->shown_at_most

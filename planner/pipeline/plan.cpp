@@ -7,8 +7,8 @@
 #include "planner/docker/password_name.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/report_formats.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/report/report_formats.hpp"
 #include "planner/stackfile/spread_labels.hpp"
 #include "planner/text/wording.hpp"
 
@@ -76,7 +76,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   if (!assessed.compose.empty()) return {false, {}, std::move(assessed.compose), {}, {}};
   report::Report& report = *assessed.report;
   report.columns = columns;
-  Planned planned{true, {}, report.findings, emit::emit_report_text(report), {}, relabel_words(report.facts)};
+  Planned planned{true, {}, report.findings, report::emit_report_text(report), {}, relabel_words(report.facts)};
   report.columns = text::kPageWidth;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;

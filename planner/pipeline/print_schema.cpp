@@ -5,7 +5,7 @@
 #include "embedded/rehearse.schema.json.hpp"
 #include "embedded/report.schema.json.hpp"
 #include "embedded/simulate.schema.json.hpp"
-#include "planner/emit/reference_texts.hpp"
+#include "planner/reference/reference_texts.hpp"
 
 namespace planner::pipeline {
 
@@ -15,9 +15,9 @@ std::string schema(std::string_view what) {
   if (what == "rehearse") return embedded::rehearse_schema_json;
   if (what == "lint") return embedded::lint_schema_json;
   if (what == "drift") return embedded::drift_schema_json;
-  if (what == "reference") return emit::emit_spec_reference();
-  if (what == "compose") return emit::emit_compose_reference();
-  return emit::emit_spec_schema();
+  if (what == "reference") return reference::emit_spec_reference();
+  if (what == "compose") return reference::emit_compose_reference();
+  return reference::emit_spec_schema();
 }
 
 }  // namespace planner::pipeline

@@ -1,10 +1,10 @@
 #include "planner/pipeline/rebalance_swarm.hpp"
 
 #include "planner/drift/lost_quorum.hpp"
-#include "planner/emit/rebalance_formats.hpp"
 #include "planner/live/live_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/stopped_update.hpp"
+#include "planner/report/rebalance_formats.hpp"
 #include "planner/stackfile/stack.hpp"
 
 namespace planner::pipeline {
@@ -29,8 +29,8 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
   found.no_quorum = drift::lost_quorum(*opened.dump);
   for (failure::Rebalancing& each : found.updates) add_stopped_update(each.update, *opened.dump);
   return {{},
-          format == "sh" ? emit::emit_rebalance_script(found).text()
-                         : emit::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
+          format == "sh" ? report::emit_rebalance_script(found).text()
+                         : report::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
 }
 
 }  // namespace planner::pipeline

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "planner/deployment/service_files.hpp"
 #include "planner/drills/booted.hpp"
-#include "planner/emit/script_files.hpp"
-#include "planner/emit/service_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "planner/stackfile/rehearsable.hpp"
 
 namespace planner::pipeline {
@@ -29,11 +29,11 @@ void add(std::vector<std::string>& sorted, const std::string& value) {
 void fill_services(drills::RehearsalPlan& plan, const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.services.empty()) return;
-  plan.stack = emit::emit_stack_yaml(report);
+  plan.stack = deployment::emit_stack_yaml(report);
   const stackfile::Stack& stack = report.facts.stack;
-  plan.secrets = emit::expected_objects(stack.secrets, stack.definitions.secrets);
-  plan.configs = emit::expected_objects(stack.configs, stack.definitions.configs);
-  for (const std::string& network : emit::expected_objects(stack.networks, stack.definitions.networks))
+  plan.secrets = deployment::expected_objects(stack.secrets, stack.definitions.secrets);
+  plan.configs = deployment::expected_objects(stack.configs, stack.definitions.configs);
+  for (const std::string& network : deployment::expected_objects(stack.networks, stack.definitions.networks))
     if (std::ranges::find(stack.definitions.networks, network, &yaml::YamlField::key) !=
         stack.definitions.networks.end())
       plan.networks.push_back(network);
@@ -55,8 +55,8 @@ void fill_services(drills::RehearsalPlan& plan, const report::Report& report) {
 void add_rehearsal_files(drills::RehearsalPlan& plan, const report::Report& report) {
   plan.hosts = hosts_file(plan.engines);
   plan.zones = drills::zones_of(plan.engines);
-  plan.bootstrap = emit::emit_bootstrap_script(report);
-  plan.labels = emit::emit_labels_script(report);
+  plan.bootstrap = scripts::emit_bootstrap_script(report);
+  plan.labels = scripts::emit_labels_script(report);
   fill_services(plan, report);
 }
 

@@ -13,7 +13,6 @@
 #include "planner/drills/rehearsal_report.hpp"
 #include "planner/drills/scaled.hpp"
 #include "planner/drills/zone_distances.hpp"
-#include "planner/emit/quorum_lost.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/live/import_spec.hpp"
 #include "planner/pipeline/assess.hpp"
@@ -21,6 +20,7 @@
 #include "planner/pipeline/rehearsal_files.hpp"
 #include "planner/quorum/quorum.hpp"
 #include "planner/report/outlook.hpp"
+#include "planner/runbook/quorum_lost.hpp"
 #include "planner/stackfile/rehearsable.hpp"
 #include "planner/stackfile/stack.hpp"
 #include "planner/text/terminal_text.hpp"
@@ -103,7 +103,7 @@ std::string runbook_of(rules::Facts& facts, const drills::RehearsedEngines& engi
   auto engine = engines.begin();
   for (model::Node& node : facts.cluster.topology.nodes)
     if (facts.cluster.topology.pools[node.pool].in_swarm && !(engine++)->address_given) node.address.clear();
-  return emit::nothing_to_spare(facts.cluster, *facts.quorum) + emit::quorum_lost_runbook(facts);
+  return runbook::nothing_to_spare(facts.cluster, *facts.quorum) + runbook::quorum_lost_runbook(facts);
 }
 
 /// The drills, or the errors in the question.
@@ -197,7 +197,7 @@ std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::Reh
   report::Story story = drills::rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  return emit::terminal_lines(report::story_text(std::move(story)));
+  return terminal_lines(report::story_text(std::move(story)));
 }
 
 }  // namespace planner::pipeline

@@ -4,15 +4,15 @@
 
 #include <algorithm>
 
+#include "planner/dns/dns_files.hpp"
+#include "planner/dns/dns_text.hpp"
 #include "planner/drills/booted.hpp"
 #include "planner/drills/network_layout.hpp"
 #include "planner/drills/rehearsal_report.hpp"
-#include "planner/emit/dns_files.hpp"
-#include "planner/emit/dns_text.hpp"
-#include "planner/emit/script_files.hpp"
 #include "planner/geodns/country_database.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "planner/text/terminal_text.hpp"
 #include "planner/text/wording.hpp"
 
@@ -40,7 +40,7 @@ std::vector<model::QuestionError> not_of_networks(const RehearsalQuestion& quest
 std::string network_refusal(const model::Cluster& layout, std::string_view file) {
   if (std::ranges::none_of(layout.topology.places, &model::Place::edge))
     return fmt::format("{}: no region is an edge, so there is no network between edges and their homes", file);
-  const std::string missing = emit::missing_haproxy_script(layout);
+  const std::string missing = scripts::missing_haproxy_script(layout);
   return missing.empty() ? "" : fmt::format("{}: {}", file, missing);
 }
 
@@ -61,8 +61,8 @@ void add_swarm(const report::Report& report, drills::NetworkPlan& plan) {
   }
   plan.swarm.name = layout.name;
   plan.swarm.engines = drills::engines_of(layout);
-  plan.swarm.bootstrap = emit::emit_bootstrap_script(report);
-  plan.swarm.labels = emit::emit_labels_script(report);
+  plan.swarm.bootstrap = scripts::emit_bootstrap_script(report);
+  plan.swarm.labels = scripts::emit_labels_script(report);
   plan.swarm.images = {"rehearsal"};
   plan.notes.emplace_back(
       "One service of the Swarm replaces yours: its task on each load balancer names the region. Their ports are in "
@@ -80,7 +80,7 @@ void add_dns(report::Report& report, drills::NetworkPlan& plan) {
   layout.dns->providers.clear();
   layout.dns->check = rehearsed_check(plan.port);
   constexpr std::size_t networks_in_database = 250;
-  std::string missing = emit::missing_gdnsd(layout);
+  std::string missing = dns::missing_gdnsd(layout);
   if (plan.edges.size() > networks_in_database) missing = "there are too many edges";
   if (!missing.empty()) {
     plan.notes.push_back(fmt::format("Clients know the load balancer of their edge. DNS is not tested: {}.", missing));
@@ -96,8 +96,8 @@ void add_dns(report::Report& report, drills::NetworkPlan& plan) {
     if (edge.country.empty()) elsewhere.push_back(edge.id);
   }
   const geodns::DnsZone zone = geodns::make_zone(layout, *report.facts.dns, report.facts.endpoints);
-  plan.dns = {emit::emit_gdnsd_config(report), emit::emit_gdnsd_zone(report), zone.name,
-              geodns::country_database(countries), emit::checked_host(zone)};
+  plan.dns = {dns::emit_gdnsd_config(report), dns::emit_gdnsd_zone(report), zone.name,
+              geodns::country_database(countries), dns::checked_host(zone)};
   plan.notes.push_back(
       "Clients resolve the name again for each request, without the TTL. The DNS server runs gdnsd.conf with checks of "
       "the port every 2 s, and never fails.");
@@ -126,15 +126,15 @@ PlannedNetworkRehearsal plan_network_rehearsal(std::string_view text, std::strin
   drills::NetworkPlan& plan = planned.plan;
   plan.name = layout.name;
   plan.file = file;
-  plan.port = emit::ports_of_haproxy(layout).front();
+  plan.port = scripts::ports_of_haproxy(layout).front();
   plan.notes = network_notes(*opened.cluster, layout);
   drills::add_machines(layout, plan);
   add_swarm(report, plan);
   add_dns(report, plan);
   drills::add_network_drills(layout, question.fail, question.all, plan, planned.errors);
   planned.errors = model::visible(std::move(planned.errors));
-  if (emit::no_tunnels(layout).empty()) plan.wireguard = emit::emit_wireguard_script(report);
-  plan.haproxy = emit::emit_haproxy_script(report);
+  if (scripts::no_tunnels(layout).empty()) plan.wireguard = scripts::emit_wireguard_script(report);
+  plan.haproxy = scripts::emit_haproxy_script(report);
   return planned;
 }
 
@@ -145,7 +145,7 @@ std::string print_network_rehearsal(const drills::NetworkPlan& plan, const drill
   report::Story story = drills::network_rehearsal_story(plan, seen);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  return emit::terminal_lines(report::story_text(std::move(story)));
+  return terminal_lines(report::story_text(std::move(story)));
 }
 
 }  // namespace planner::pipeline

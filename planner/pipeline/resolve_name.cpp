@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "planner/catalogue/countries.hpp"
+#include "planner/dns/answers.hpp"
 #include "planner/docker/address.hpp"
-#include "planner/emit/answers.hpp"
 #include "planner/geodns/address_country.hpp"
 #include "planner/geodns/dark_edges.hpp"
 #include "planner/geodns/great_circle.hpp"
@@ -103,17 +103,17 @@ ResolvedName resolve_name(std::string_view text, std::string_view file, const As
   geodns::Order order = client.network != nullptr ? geodns::order_in(cluster, entrances, *client.network)
                                                   : geodns::order_in(cluster, entrances, client.country, client.points);
   const bool answered = !order.choices.empty();
-  const emit::AnswersTo asked{std::string(file),
-                              client.name,
-                              failure.asked.fail,
-                              std::move(entrances),
-                              std::move(order),
-                              client.network != nullptr ? client.network->network : "",
-                              client.guessed ? client.country : ""};
+  const dns::AnswersTo asked{std::string(file),
+                             client.name,
+                             failure.asked.fail,
+                             std::move(entrances),
+                             std::move(order),
+                             client.network != nullptr ? client.network->network : "",
+                             client.guessed ? client.country : ""};
   return {true,
           {},
           {},
-          format == "json" ? emit::answers_json(cluster, asked).text() : emit::answers_text(cluster, asked).text(),
+          format == "json" ? dns::answers_json(cluster, asked).text() : dns::answers_text(cluster, asked).text(),
           answered};
 }
 

@@ -5,13 +5,13 @@
 #include <algorithm>
 
 #include "planner/capacity/capacity_words.hpp"
-#include "planner/emit/markdown_text.hpp"
-#include "planner/emit/report_formats.hpp"
 #include "planner/failure/capacity_goals.hpp"
 #include "planner/failure/unaddressed.hpp"
+#include "planner/languages/markdown_text.hpp"
 #include "planner/live/live_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/stopped_update.hpp"
+#include "planner/report/report_formats.hpp"
 #include "planner/report/simulation_report.hpp"
 #include "planner/text/nearest.hpp"
 #include "planner/text/terminal_text.hpp"
@@ -150,14 +150,14 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
     for (failure::ForceUpdate& update : simulated.order->spread_again) add_stopped_update(update, *opened.dump);
   WhatIfAnswer answer{true, {}, {}, {}, simulated.holds()};
   if (format == "json") {
-    answer.content = emit::emit_simulation_json(simulated);
+    answer.content = report::emit_simulation_json(simulated);
     return answer;
   }
   report::Story story = report::simulation_story(simulated);
   story.columns = columns;
   story.in_full = "this command with --format json";
-  answer.content = format == "markdown" ? emit::story_markdown(story).text()
-                                        : emit::terminal_lines(report::story_text(std::move(story))).text();
+  answer.content = format == "markdown" ? report::story_markdown(story).text()
+                                        : terminal_lines(report::story_text(std::move(story))).text();
   return answer;
 }
 

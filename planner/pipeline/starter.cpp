@@ -1,9 +1,9 @@
 #include "planner/pipeline/starter.hpp"
 
-#include "planner/emit/reference_texts.hpp"
+#include "planner/reference/reference_texts.hpp"
 
 namespace planner::pipeline {
 
-std::string_view starter() { return emit::starter_spec(); }
+std::string_view starter() { return reference::starter_spec(); }
 
 }  // namespace planner::pipeline

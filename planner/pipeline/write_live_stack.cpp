@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "planner/emit/yaml_head.hpp"
 #include "planner/live/live_stack.hpp"
 #include "planner/live/read_dump.hpp"
+#include "planner/report/yaml_head.hpp"
 #include "planner/text/shell_word.hpp"
 #include "planner/text/wording.hpp"
 #include "planner/yaml/print_yaml.hpp"
@@ -32,7 +32,7 @@ WrittenStack write_live_stack(std::string_view dump, std::string_view file, cons
                    text::folded(stack.variables, stack.variables.size()));
   if (!stack.missing.empty()) head.emplace_back("Not in this file:");
   for (const std::string& sentence : stack.missing) head.push_back("- " + sentence);
-  return {{}, emit::comment_block(head) + emit::yaml_document(stack.tree)};
+  return {{}, comment_block(head) + yaml_document(stack.tree)};
 }
 
 }  // namespace planner::pipeline

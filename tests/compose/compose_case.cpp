@@ -2,7 +2,7 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/emit/service_files.hpp"
+#include "planner/deployment/service_files.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "tests/yaml/reads_back.hpp"
 #include "tests/yaml/yaml_at.hpp"
@@ -31,7 +31,7 @@ ComposeResult run(const ComposeCase& given) {
   result.changes = assessed.report->facts.cluster.changes;
   if (!result.findings.empty()) return result;
   CHECK(changed_by_printing(assessed.report->facts.stack.tree) == "");
-  result.stack = emit::emit_stack_yaml(*assessed.report);
+  result.stack = deployment::emit_stack_yaml(*assessed.report);
   return result;
 }
 

@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
-#include "planner/emit/quorum_lost.hpp"
-#include "planner/emit/runbook_headings.hpp"
+#include "planner/runbook/quorum_lost.hpp"
+#include "planner/runbook/runbook_headings.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::runbook_test {
@@ -17,7 +17,7 @@ using drills::RunbookStep;
 std::string runbook(bool autolock) {
   model::Cluster cluster = test::documents_layout();
   cluster.autolock = autolock;
-  return emit::quorum_lost_runbook(test::report_of(std::move(cluster)).facts);
+  return runbook::quorum_lost_runbook(test::report_of(std::move(cluster)).facts);
 }
 
 const RunbookStep& step_with(const std::vector<RunbookStep>& steps, std::string_view command) {
@@ -31,7 +31,7 @@ const RunbookStep& step_with(const std::vector<RunbookStep>& steps, std::string_
 }  // namespace
 
 TEST_CASE("the steps for one loss: commands, what they print, and on which host only") {
-  const std::vector<RunbookStep> steps = read_steps(runbook(false), emit::heading_of_loss("us"));
+  const std::vector<RunbookStep> steps = read_steps(runbook(false), runbook::heading_of_loss("us"));
   REQUIRE(steps.size() > 8);
   CHECK(steps.front().text.starts_with("Are they dead?"));
   CHECK(steps.front().commands.empty());
@@ -57,19 +57,19 @@ TEST_CASE("who copies one block of the runbook restarts one host") {
 TEST_CASE("every section that a rehearsal follows is in the runbook") {
   const std::string open = runbook(false), locked = runbook(true);
   for (const std::string_view heading :
-       {emit::kAnyLoss, emit::kMendManager, emit::kReplaceDead, emit::kNewHosts, emit::kUnlock}) {
+       {runbook::kAnyLoss, runbook::kMendManager, runbook::kReplaceDead, runbook::kNewHosts, runbook::kUnlock}) {
     INFO(heading);
     CHECK_FALSE(read_steps(open, heading).empty());
   }
-  CHECK(step_with(read_steps(open, emit::kMendManager), "join-token").hands_over);
-  CHECK(step_with(read_steps(open, emit::kNewHosts), "./bootstrap.sh").commands.size() == 1);
-  CHECK(step_with(read_steps(locked, emit::kLockedLoss), "./bootstrap.sh").commands.size() == 1);
-  CHECK(step_with(read_steps(locked, emit::kUnlock), "docker swarm unlock").hangs);
-  const std::vector<RunbookStep> networks = read_steps(locked, emit::kUnlockedNetworks);
+  CHECK(step_with(read_steps(open, runbook::kMendManager), "join-token").hands_over);
+  CHECK(step_with(read_steps(open, runbook::kNewHosts), "./bootstrap.sh").commands.size() == 1);
+  CHECK(step_with(read_steps(locked, runbook::kLockedLoss), "./bootstrap.sh").commands.size() == 1);
+  CHECK(step_with(read_steps(locked, runbook::kUnlock), "docker swarm unlock").hangs);
+  const std::vector<RunbookStep> networks = read_steps(locked, runbook::kUnlockedNetworks);
   CHECK(networks.front().expected == "unlock-check");
   CHECK(networks.front().cured);
   CHECK(step_with(networks, "ENCRYPTED").waits);
-  CHECK(read_steps(locked, emit::kAnyLoss).empty());
+  CHECK(read_steps(locked, runbook::kAnyLoss).empty());
   CHECK(read_steps(open, "no such heading").empty());
 }
 

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/layout.hpp"
 #include "tests/repository.hpp"
@@ -18,7 +18,7 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 std::string bootstrap_of(const model::Cluster& cluster) {
   report::Report report;
   report.facts.cluster = cluster;
-  return emit::emit_bootstrap_script(report);
+  return scripts::emit_bootstrap_script(report);
 }
 
 std::string address_of(int node) { return "192.0.2." + std::to_string(node + 1); }

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/service_files.hpp"
+#include "planner/deployment/service_files.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
 #include "tests/emit/hostile_strings.hpp"
 #include "tests/layout.hpp"
@@ -16,7 +16,7 @@ std::string compose_of(model::Cluster cluster) {
   report.facts.file = "spec.toml";
   report.facts.stack = stackfile::make_stack(cluster);
   report.facts.cluster = std::move(cluster);
-  return emit::emit_compose_yaml(report);
+  return deployment::emit_compose_yaml(report);
 }
 
 model::Service service_named(std::string name) {
@@ -88,7 +88,7 @@ TEST_CASE("compose: an edge gets the services that run there, and what they use"
   report.facts.stack = stackfile::make_stack(cluster);
   report.facts.cluster = std::move(cluster);
   REQUIRE(report.facts.stack.services.size() == 3);  // one of cache in each zone
-  const yaml::YamlValue compose = parsed(emit::emit_edge_yaml(report));
+  const yaml::YamlValue compose = parsed(deployment::emit_edge_yaml(report));
   CHECK(compose.find("services")->value.entries.size() == 1);
   CHECK(yaml_at(compose, "services.cache.image") == "app:1");
   CHECK(yaml_at(compose, "secrets.key.file") == "./secrets/key");

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/diagram_formats.hpp"
-#include "planner/emit/languages.hpp"
+#include "planner/diagram/diagram_formats.hpp"
+#include "planner/languages/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
 #include "tests/emit/report_fixture.hpp"
 
@@ -70,8 +70,8 @@ TEST_CASE("a failure marks what is down, and the home that serves then") {
 }
 
 TEST_CASE("labels show every character literally") {
-  CHECK(emit::dot_label({"a\"b", "\\N &lt; {|}"}) == R"("a\"b\n\\N &amp;lt; {|}")");
-  CHECK(emit::dot_label({"a\nb"}) == "\"a<U+000A>b\"");
+  CHECK(dot_label({"a\"b", "\\N &lt; {|}"}) == R"("a\"b\n\\N &amp;lt; {|}")");
+  CHECK(dot_label({"a\nb"}) == "\"a<U+000A>b\"");
 }
 
 }  // namespace planner::test::diagram_dot_test

@@ -4,7 +4,7 @@
 #include <sstream>
 
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::diagram_mermaid_test {
@@ -70,11 +70,10 @@ TEST_CASE("large layouts are drawn only to a readable depth") {
 }
 
 TEST_CASE("no character in a name ends a label or starts code") {
-  CHECK(emit::mermaid_label("us.west.az-1") == "\"us.west.az-1\"");
-  CHECK(emit::mermaid_label("a\"]; click p0 \"x") == "\"a#34;#93;#59; click p0 #34;x\"");
-  CHECK(emit::mermaid_label("#quot; <b> `md` %% {} |") ==
-        "\"#35;quot#59; #60;b#62; #96;md#96; #37;#37; #123;#125; #124;\"");
-  CHECK(emit::mermaid_label("a\nend") == "\"a#60;U+000A#62;end\"");
+  CHECK(mermaid_label("us.west.az-1") == "\"us.west.az-1\"");
+  CHECK(mermaid_label("a\"]; click p0 \"x") == "\"a#34;#93;#59; click p0 #34;x\"");
+  CHECK(mermaid_label("#quot; <b> `md` %% {} |") == "\"#35;quot#59; #60;b#62; #96;md#96; #37;#37; #123;#125; #124;\"");
+  CHECK(mermaid_label("a\nend") == "\"a#60;U+000A#62;end\"");
   report::Report report = report_of(test::layout({{"r.a", 1, 0, 1}}));
   report.facts.cluster.topology.places[model::PlaceIndex(1)].id = "x\"]\nend\nclick p0 \"javascript:alert(1)\"";
   const std::string text = emit::emit_diagram_mermaid(report);

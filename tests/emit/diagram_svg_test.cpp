@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "planner/emit/diagram_formats.hpp"
+#include "planner/diagram/diagram_formats.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/emit/hostile_strings.hpp"
@@ -150,8 +150,8 @@ TEST_CASE("what stops the Swarm is said in words") {
 }
 
 TEST_CASE("no name ends a text or an attribute") {
-  CHECK(emit::Xml::of("a<b> & \"c\" 'd'") == "a&lt;b&gt; &amp; &quot;c&quot; &apos;d&apos;");
-  CHECK(emit::Xml::of("]]>\x01\xEF\xBF\xBF") == "]]&gt;&lt;U+0001&gt;&lt;U+FFFF&gt;");
+  CHECK(Xml::of("a<b> & \"c\" 'd'") == "a&lt;b&gt; &amp; &quot;c&quot; &apos;d&apos;");
+  CHECK(Xml::of("]]>\x01\xEF\xBF\xBF") == "]]&gt;&lt;U+0001&gt;&lt;U+FFFF&gt;");
   for (const std::string& hostile : hostile_strings()) {
     report::Report report = report_of(layout({{"r.a", 1, 1, 1}}));
     model::Cluster& cluster = report.facts.cluster;

@@ -6,7 +6,7 @@
 
 #include "planner/catalogue/continents.hpp"
 #include "planner/catalogue/countries.hpp"
-#include "planner/emit/dns_text.hpp"
+#include "planner/dns/dns_text.hpp"
 #include "planner/pipeline/plan.hpp"
 
 namespace planner::test::dns_files_test {
@@ -149,10 +149,10 @@ TEST_CASE("health checks of gdnsd keep its limits") {
 }
 
 TEST_CASE("text for DNS servers is quoted") {
-  CHECK(emit::Gdnsd::of("eu.fra-1") == "eu.fra-1");
-  CHECK(emit::Gdnsd::of("a\"b\\c\n{") == "\"a\\034b\\092c\\010{\"");
-  CHECK(emit::Gdnsd::of("$include{x}") == "\"$include{x}\"");
-  CHECK(emit::lua_in_zone("a'b\"c\\") == "'a\\\\039b\\\\034c\\\\092'");
+  CHECK(dns::Gdnsd::of("eu.fra-1") == "eu.fra-1");
+  CHECK(dns::Gdnsd::of("a\"b\\c\n{") == "\"a\\034b\\092c\\010{\"");
+  CHECK(dns::Gdnsd::of("$include{x}") == "\"$include{x}\"");
+  CHECK(dns::lua_in_zone("a'b\"c\\") == "'a\\\\039b\\\\034c\\\\092'");
 }
 
 TEST_CASE("every country has a continent, and those that sources dispute have two") {

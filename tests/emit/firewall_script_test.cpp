@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "planner/emit/firewall_flows.hpp"
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/firewall_flows.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/hostile_strings.hpp"
 #include "tests/layout.hpp"
@@ -11,7 +11,7 @@
 namespace planner::test::firewall_script_test {
 namespace {
 
-using emit::Origin;
+using scripts::Origin;
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 
@@ -32,9 +32,9 @@ stackfile::Stack publishing(std::vector<model::PortMapping> ports, std::vector<m
 }
 
 /// The roles that accept this, such as "manager worker".
-std::string receivers(const std::vector<emit::Flow>& flows, Origin from, std::string_view protocol, int port) {
+std::string receivers(const std::vector<scripts::Flow>& flows, Origin from, std::string_view protocol, int port) {
   std::string roles;
-  for (const emit::Flow& flow : flows) {
+  for (const scripts::Flow& flow : flows) {
     if (flow.from != from || flow.protocol != protocol || std::ranges::find(flow.ports, port) == flow.ports.end())
       continue;
     for (const model::Role role : flow.to) roles += (roles.empty() ? "" : " ") + std::string(model::name_of(role));
@@ -46,7 +46,7 @@ std::string firewall_of(const model::Cluster& cluster, const stackfile::Stack& s
   report::Report report;
   report.facts.cluster = cluster;
   report.facts.stack = stack;
-  return emit::emit_firewall_script(report);
+  return scripts::emit_firewall_script(report);
 }
 
 }  // namespace
@@ -54,23 +54,23 @@ std::string firewall_of(const model::Cluster& cluster, const stackfile::Stack& s
 TEST_CASE("clients use load balancers, and every node where there is none or one of which no address is known") {
   model::Cluster cluster = balanced();
   const stackfile::Stack stack = publishing({{80, 8080}, {81, {}}}, {model::Role::worker});
-  std::vector<emit::Flow> flows = emit::flows_of(cluster, stack);
+  std::vector<scripts::Flow> flows = scripts::flows_of(cluster, stack);
   CHECK(receivers(flows, Origin::anyone, "tcp", 8080) == "loadbalancer");
   CHECK(receivers(flows, Origin::loadbalancers, "tcp", 8080) == "manager worker service");
   CHECK(receivers(flows, Origin::anyone, "tcp", 80).empty());
   for (model::Place& place : cluster.topology.places)
     if (place.id == "north.b") place.endpoint = "lb.example.org";
-  flows = emit::flows_of(cluster, stack);
+  flows = scripts::flows_of(cluster, stack);
   CHECK(receivers(flows, Origin::anyone, "tcp", 8080) == "manager loadbalancer worker service");
   CHECK(receivers(flows, Origin::loadbalancers, "tcp", 8080).empty());
-  flows = emit::flows_of(with_addresses(test::layout({{"north.a", 1, 0, 2}})), stack);
+  flows = scripts::flows_of(with_addresses(test::layout({{"north.a", 1, 0, 2}})), stack);
   CHECK(receivers(flows, Origin::anyone, "tcp", 8080) == "manager loadbalancer worker service");
 }
 
 TEST_CASE("a port in mode host is open where a task may run") {
   const stackfile::Stack stack =
       publishing({{53, 53, "udp", "host"}}, {model::Role::worker, model::Role::loadbalancer});
-  const std::vector<emit::Flow> flows = emit::flows_of(balanced(), stack);
+  const std::vector<scripts::Flow> flows = scripts::flows_of(balanced(), stack);
   CHECK(receivers(flows, Origin::anyone, "udp", 53) == "loadbalancer worker");
   CHECK(receivers(flows, Origin::loadbalancers, "udp", 53).empty());
 }
@@ -100,29 +100,31 @@ TEST_CASE("the overlay port is that of the spec, and tunnels end at public addre
   model::Cluster cluster = balanced();
   cluster.network.data_path_port = 7777;
   cluster.network.wireguard_port = 51820;
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::swarm, "udp", 4789).empty());
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::swarm, "udp", 7777) == "manager loadbalancer worker service");
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::swarm, "tcp", 2377) == "manager");
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::anyone, "udp", 51820) == "manager loadbalancer worker service");
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "udp", 4789).empty());
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "udp", 7777) == "manager loadbalancer worker service");
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "tcp", 2377) == "manager");
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::anyone, "udp", 51820) ==
+        "manager loadbalancer worker service");
   for (model::Node& node : cluster.topology.nodes) node.public_address = "198.51.100.1";
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::anyone, "udp", 51820).empty());
-  CHECK(receivers(emit::flows_of(cluster, {}), Origin::tunnel_ends, "udp", 51820) ==
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::anyone, "udp", 51820).empty());
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::tunnel_ends, "udp", 51820) ==
         "manager loadbalancer worker service");
 }
 
 TEST_CASE("there is no firewall without the addresses of all nodes") {
   model::Cluster cluster = balanced();
-  CHECK(emit::unknown_addresses(cluster).empty());
+  CHECK(scripts::unknown_addresses(cluster).empty());
   model::Cluster scaling = cluster;
   scaling.topology.pools.back().scaling.emplace();
   scaling.topology.pools.back().match = "192.0.2.0/24";
-  CHECK(emit::unknown_addresses(scaling).empty());
-  CHECK(emit::addresses_of(scaling, Origin::swarm).v4.back() == "192.0.2.7");
-  CHECK(std::ranges::count(emit::addresses_of(scaling, Origin::swarm).v4, "192.0.2.0/24") == 1);
+  CHECK(scripts::unknown_addresses(scaling).empty());
+  CHECK(scripts::addresses_of(scaling, Origin::swarm).v4.back() == "192.0.2.7");
+  CHECK(std::ranges::count(scripts::addresses_of(scaling, Origin::swarm).v4, "192.0.2.0/24") == 1);
   scaling.topology.pools.back().match = "engine.labels.a=b";
-  CHECK(has(emit::unknown_addresses(scaling), "the worker pool of north.b scales"));
+  CHECK(has(scripts::unknown_addresses(scaling), "the worker pool of north.b scales"));
   cluster.topology.nodes.back().address = "::::";
-  CHECK(has(emit::unknown_addresses(cluster), "1 of 7 nodes have no `address`, " + cluster.topology.nodes.back().id));
+  CHECK(
+      has(scripts::unknown_addresses(cluster), "1 of 7 nodes have no `address`, " + cluster.topology.nodes.back().id));
 }
 
 TEST_CASE("hostile names stay data") {

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/report_fixture.hpp"
 #include "tests/layout.hpp"
@@ -33,7 +33,7 @@ model::Cluster three_zones() { return balanced({{"fra.a", 0, 1, 0, 2}, {"fra.b",
 std::string script_of(const model::Cluster& cluster) {
   report::Report report;
   report.facts.cluster = cluster;
-  return emit::emit_haproxy_script(report);
+  return scripts::emit_haproxy_script(report);
 }
 
 std::string printed(const model::Cluster& cluster, const std::string& host) {
@@ -46,7 +46,7 @@ std::string printed(const model::Cluster& cluster, const std::string& host) {
 
 TEST_CASE("haproxy.sh: a zone's own hosts come first, then its region, then other regions") {
   const model::Cluster cluster = three_zones();
-  CHECK(emit::missing_haproxy_script(cluster) == "");
+  CHECK(scripts::missing_haproxy_script(cluster) == "");
   CHECK(test::shellcheck(script_of(cluster)) == "");
   const std::string text = printed(cluster, "fra-a-loadbalancer-1");
   CHECK(contains(text,
@@ -67,10 +67,10 @@ TEST_CASE("haproxy.sh: a zone's own hosts come first, then its region, then othe
 TEST_CASE("haproxy.sh: an edge goes to the load balancers of its homes, in failover order") {
   model::Cluster cluster = balanced({{"fra.a", 1, 1, 0, 0}, {"hel.a", 0, 1, 0, 0}, {"lis.a", 0, 1, 0, 0}});
   model::Topology& topology = cluster.topology;
-  CHECK(contains(emit::missing_haproxy_script(cluster), "routing mesh"));
+  CHECK(contains(scripts::missing_haproxy_script(cluster), "routing mesh"));
   topology.places[model::PlaceIndex(4)].edge = topology.places[model::PlaceIndex(5)].edge = true;
   topology.places[model::PlaceIndex(4)].home = {model::PlaceIndex(2), model::PlaceIndex(0)};
-  CHECK(emit::missing_haproxy_script(cluster) == "");
+  CHECK(scripts::missing_haproxy_script(cluster) == "");
   const std::string text = printed(cluster, "lis-a-loadbalancer-1");
   CHECK(contains(text,
                  "  use_backend 80:hel if { nbsrv(80:hel) gt 0 }\n  use_backend 80:fra if { nbsrv(80:fra) gt 0 }\n"));
@@ -96,17 +96,18 @@ TEST_CASE("haproxy.sh: an edge serves what runs there, and falls back on its hom
   CHECK(contains(text, "  server lis-a-service-1 192.0.2.4:80 check\n"));
   CHECK_FALSE(contains(text, "443:lis.a"));
   topology.nodes.back().address.clear();
-  CHECK(contains(emit::missing_haproxy_script(cluster), "no address for 1 of the 4"));
+  CHECK(contains(scripts::missing_haproxy_script(cluster), "no address for 1 of the 4"));
 }
 
 TEST_CASE("haproxy.sh is left out where it could not work") {
   model::Cluster cluster = three_zones();
   cluster.topology.nodes.back().address.clear();
-  CHECK(contains(emit::missing_haproxy_script(cluster), "no address for 1 of the 6 load balancers and service hosts"));
+  CHECK(
+      contains(scripts::missing_haproxy_script(cluster), "no address for 1 of the 6 load balancers and service hosts"));
   cluster = three_zones();
   cluster.services = {publishing({{53, 53, "udp"}})};
-  CHECK(contains(emit::missing_haproxy_script(cluster), "no service publishes a TCP port"));
-  CHECK(contains(emit::missing_haproxy_script(balanced({{"fra.a", 0, 0, 0, 2}})), "no load balancer"));
+  CHECK(contains(scripts::missing_haproxy_script(cluster), "no service publishes a TCP port"));
+  CHECK(contains(scripts::missing_haproxy_script(balanced({{"fra.a", 0, 0, 0, 2}})), "no load balancer"));
 }
 
 TEST_CASE("haproxy.sh: no name gets out of its word") {

@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 
 namespace planner::test::haproxy_text_test {
 namespace {
@@ -25,7 +25,7 @@ std::string read_by_haproxy(const std::string& word) {
 TEST_CASE("names and addresses stay as they are") {
   for (const std::string word :
        {"us-west-az-1-service-1", "ip-10-0-1-5.us-west-2.compute.internal", "10.0.0.1", "fd00::1"})
-    CHECK(emit::haproxy_word(word) == word);
+    CHECK(haproxy_word(word) == word);
 }
 
 TEST_CASE("HAProxy reads every other text back unchanged") {
@@ -37,7 +37,7 @@ TEST_CASE("HAProxy reads every other text back unchanged") {
     return;
   }
   for (const std::string& text : {every, std::string("' \"$HOME\" # \\"), std::string("x\n  server y 1.2.3.4:80")})
-    CHECK(read_by_haproxy(emit::haproxy_word(text)).find("'a" + text + "z'") != std::string::npos);
+    CHECK(read_by_haproxy(haproxy_word(text)).find("'a" + text + "z'") != std::string::npos);
 }
 
 }  // namespace planner::test::haproxy_text_test

@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::labels_json_test {
@@ -19,7 +19,7 @@ TEST_CASE("labels as JSON read back unchanged") {
   pool.match = "engine.labels.pool=\"x\"";
   pool.node_count = 0;
   topology.pools.push_back(pool);
-  const std::string text = emit::emit_labels_json(report);
+  const std::string text = scripts::emit_labels_json(report);
   const auto expected = nlohmann::json::parse(R"({
     "nodes": [
       {"hostname": "north-a-manager-1", "labels": {"region": "north", "role": "manager", "zone": "north.a"}},
@@ -28,7 +28,7 @@ TEST_CASE("labels as JSON read back unchanged") {
     "pools": [
       {"match": "engine.labels.pool=\"x\"", "labels": {"region": "north", "role": "worker", "zone": "north.a"}}]})");
   CHECK(nlohmann::json::parse(text) == expected);
-  CHECK(text == emit::emit_labels_json(report).text());
+  CHECK(text == scripts::emit_labels_json(report).text());
   CHECK(text.find("\"hostname\": \"north-a-manager-1\", \"labels\"") != std::string::npos);
 }
 
@@ -37,12 +37,12 @@ TEST_CASE("special characters in a host name are escaped") {
   report.facts.cluster = test::layout({{"north.a", 1, 0, 0}});
   for (const std::string name : {"it's \"x\"", "a\\b", "a\nb", "a b", ""}) {
     report.facts.cluster.topology.nodes[model::NodeIndex(0)].id = name;
-    CHECK(nlohmann::json::parse(emit::emit_labels_json(report).text())["nodes"][0]["hostname"] == name);
+    CHECK(nlohmann::json::parse(scripts::emit_labels_json(report).text())["nodes"][0]["hostname"] == name);
   }
 }
 
 TEST_CASE("a layout without nodes gives empty lists") {
-  CHECK(emit::emit_labels_json({}).text() == "{\n  \"nodes\": [],\n  \"pools\": []\n}\n");
+  CHECK(scripts::emit_labels_json({}).text() == "{\n  \"nodes\": [],\n  \"pools\": []\n}\n");
 }
 
 }  // namespace planner::test::labels_json_test

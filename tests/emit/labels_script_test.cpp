@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/layout.hpp"
 
@@ -15,7 +15,7 @@ bool has(const std::string& text, const std::string& part) { return text.find(pa
 std::string labels_of(const model::Cluster& cluster) {
   report::Report report;
   report.facts.cluster = cluster;
-  return emit::emit_labels_script(report);
+  return scripts::emit_labels_script(report);
 }
 
 model::Cluster small() { return test::layout({{"north.a", 1, 0, 2}, {"north.b", 0, 1, 1}}); }

@@ -1,5 +1,5 @@
 // Each format keeps its rules, whatever the names in a file are.
-#include "planner/emit/lint_formats.hpp"
+#include "planner/findings/lint_formats.hpp"
 
 #include <doctest/doctest.h>
 

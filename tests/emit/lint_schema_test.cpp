@@ -3,7 +3,7 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "planner/emit/lint_formats.hpp"
+#include "planner/findings/lint_formats.hpp"
 #include "planner/text/text_position.hpp"
 #include "tests/repository.hpp"
 
@@ -13,7 +13,7 @@ using nlohmann::json;
 
 TEST_CASE("lint as JSON: the schema has every member, and every required one is printed") {
   const json schema = json::parse(read_file(repository("schemas/lint.schema.json")));
-  const json document = json::parse(emit::emit_lint_json(std::vector<text::Finding>(1)).text());
+  const json document = json::parse(findings::emit_lint_json(std::vector<text::Finding>(1)).text());
   const auto same_members = [](const json& object, const json& described) {
     for (const auto& member : object.items())
       CHECK_MESSAGE(described["properties"].contains(member.key()), member.key());

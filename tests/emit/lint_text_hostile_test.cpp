@@ -5,7 +5,7 @@
 #include <random>
 #include <vector>
 
-#include "planner/emit/lint_text.hpp"
+#include "planner/findings/lint_text.hpp"
 #include "planner/text/text_position.hpp"
 #include "planner/text/visible_text.hpp"
 
@@ -19,7 +19,7 @@ text::Finding finding(int line, int column, int length, std::string message = "t
 
 std::string shown(const text::Finding& one, std::string text) {
   const text::Sources sources{{one.file, std::move(text)}};
-  return emit::emit_lint_text(std::span(&one, 1), sources, false);
+  return findings::emit_lint_text(std::span(&one, 1), sources, false);
 }
 
 int display_width(std::string_view text) {
@@ -94,7 +94,7 @@ TEST_CASE("many findings of one rule are folded, others are all printed") {
   std::vector<text::Finding> findings(173, finding(1, 1, 1));
   findings.push_back(finding(2, 1, 1, "the last"));
   findings.back().rule = "other";
-  const std::string out = emit::emit_lint_text(findings, {}, false);
+  const std::string out = findings::emit_lint_text(findings, {}, false);
   CHECK(std::count(out.begin(), out.end(), '\n') == 2 * 51 - 1 + 4);
   CHECK(out.find("the last") != std::string::npos);
   CHECK(out.ends_with("\nand 123 more [some-rule]: --format json lists them\n\n174 errors\n"));
@@ -111,7 +111,7 @@ TEST_CASE("megabytes and thousands of findings, on many lines or on one") {
       findings.back().rule = "rule-" + std::to_string(i % 100);
     }
     const text::Sources sources{{"a.toml", text}};
-    const std::string out = emit::emit_lint_text(findings, sources, false);
+    const std::string out = findings::emit_lint_text(findings, sources, false);
     CHECK(out.find(one_line ? "\n  ...xxx" : "\n  xxx") != std::string::npos);
     CHECK(out.ends_with("2000 errors\n"));
   }

@@ -1,8 +1,8 @@
-#include "planner/emit/lint_text.hpp"
+#include "planner/findings/lint_text.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/emit/excerpt.hpp"
+#include "planner/findings/excerpt.hpp"
 #include "planner/text/visible_text.hpp"
 
 namespace planner::test::lint_text_test {
@@ -14,7 +14,7 @@ text::Finding finding(text::SourceRange where, text::Severity severity = text::S
 
 TEST_CASE("one finding: position, line, caret, cure") {
   const text::Finding one = finding({2, 5, 4});
-  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x = 1\n    nmae = 2\n"}}, false).text() ==
+  CHECK(findings::emit_findings_text(std::vector{one}, {{"a.toml", "x = 1\n    nmae = 2\n"}}, false).text() ==
         "a.toml:2:5: error: no such key [unknown-key]\n"
         "      nmae = 2\n"
         "      ^~~~\n"
@@ -25,28 +25,28 @@ TEST_CASE("the last line has the counts, or reports no findings") {
   const std::vector<text::Finding> three{finding({1, 1, 1}, text::Severity::info),
                                          finding({1, 1, 1}, text::Severity::warning),
                                          finding({1, 1, 1}, text::Severity::warning)};
-  CHECK(emit::emit_lint_text(three, {}, false).text().ends_with("\n\n2 warnings, 1 hint\n"));
-  CHECK(emit::emit_lint_text(std::vector{finding({1, 1, 1})}, {}, false).text().ends_with("\n\n1 error\n"));
-  CHECK(emit::emit_lint_text({}, {}, false).text() == "no findings\n");
+  CHECK(findings::emit_lint_text(three, {}, false).text().ends_with("\n\n2 warnings, 1 hint\n"));
+  CHECK(findings::emit_lint_text(std::vector{finding({1, 1, 1})}, {}, false).text().ends_with("\n\n1 error\n"));
+  CHECK(findings::emit_lint_text({}, {}, false).text() == "no findings\n");
 }
 
 TEST_CASE("an unknown file, a missing line and an empty help print no lines") {
   text::Finding one = finding({9, 1, 1});
   one.help.clear();
   const std::string bare = "a.toml:9:1: error: no such key [unknown-key]\n";
-  CHECK(emit::emit_findings_text(std::vector{one}, {}, false).text() == bare);
-  CHECK(emit::emit_findings_text(std::vector{one}, {{"a.toml", "x\n"}}, false).text() == bare);
+  CHECK(findings::emit_findings_text(std::vector{one}, {}, false).text() == bare);
+  CHECK(findings::emit_findings_text(std::vector{one}, {{"a.toml", "x\n"}}, false).text() == bare);
 }
 
 TEST_CASE("colour only adds escapes around severity, position and caret") {
   const std::vector<text::Finding> one{finding({1, 1, 1})};
   const text::Sources sources{{"a.toml", "x = 1\n"}};
-  std::string coloured = emit::emit_findings_text(one, sources, true);
+  std::string coloured = findings::emit_findings_text(one, sources, true);
   CHECK(coloured.find("\x1b[1;31merror:\x1b[0m") != std::string::npos);
   for (std::size_t at = coloured.find('\x1b'); at != std::string::npos; at = coloured.find('\x1b'))
     coloured.erase(at, coloured.find('m', at) - at + 1);
-  CHECK(coloured == emit::emit_findings_text(one, sources, false).text());
-  CHECK(emit::emit_findings_text(one, sources, false).text().find('\x1b') == std::string::npos);
+  CHECK(coloured == findings::emit_findings_text(one, sources, false).text());
+  CHECK(findings::emit_findings_text(one, sources, false).text().find('\x1b') == std::string::npos);
 }
 
 TEST_CASE("control characters from a file never reach the terminal") {
@@ -54,7 +54,7 @@ TEST_CASE("control characters from a file never reach the terminal") {
   hostile.message = "key \x1b[2J\r\n\xE2\x80\xAE";
   hostile.file = "a\x07.toml";
   const std::string text =
-      emit::emit_findings_text(std::vector{hostile}, {{"a\x07.toml", "\x1b]0;x\x07\xC2\x9B \xFF\n"}}, false);
+      findings::emit_findings_text(std::vector{hostile}, {{"a\x07.toml", "\x1b]0;x\x07\xC2\x9B \xFF\n"}}, false);
   for (const char c : text) CHECK((c == '\n' || (static_cast<unsigned char>(c) >= 0x20 && c != '\x7f')));
   CHECK(text.find("<U+001B>[2J<U+000D><U+000A><U+202E>") != std::string::npos);
   CHECK(text.find("<U+009B> <0xFF>") != std::string::npos);
@@ -62,7 +62,7 @@ TEST_CASE("control characters from a file never reach the terminal") {
 
 /// The characters above the underline.
 std::string marked(std::string_view text, text::SourceRange where, int columns = 118) {
-  const emit::Excerpt excerpt = emit::excerpt_at(text::index_text(text), where, columns);
+  const findings::Excerpt excerpt = findings::excerpt_at(text::index_text(text), where, columns);
   std::string result;
   int column = 0;
   for (std::size_t at = 0; at < excerpt.line.size();) {
@@ -86,10 +86,10 @@ TEST_CASE("the caret is below its character after tabs, wide, combining and invi
 }
 
 TEST_CASE("a caret after the end of the line directly follows it") {
-  const emit::Excerpt end = emit::excerpt_at(text::index_text("abc\n"), {1, 4, 1}, 80);
+  const findings::Excerpt end = findings::excerpt_at(text::index_text("abc\n"), {1, 4, 1}, 80);
   CHECK(end.line == "abc");
   CHECK(end.caret == 3);
-  CHECK(emit::excerpt_at(text::index_text("abc\n"), {1, 99, 5}, 80).caret == 3);
+  CHECK(findings::excerpt_at(text::index_text("abc\n"), {1, 99, 5}, 80).caret == 3);
 }
 
 TEST_CASE("a long line is cut around the caret to fit the width") {
@@ -98,7 +98,7 @@ TEST_CASE("a long line is cut around the caret to fit the width") {
     std::string line(10000, '.');
     line.replace(at, 3, "key");
     const text::SourceRange where{1, static_cast<int>(at) + 1, 3};
-    const emit::Excerpt excerpt = emit::excerpt_at(text::index_text(line), where, 80);
+    const findings::Excerpt excerpt = findings::excerpt_at(text::index_text(line), where, 80);
     CHECK(excerpt.line.size() <= 80);
     CHECK(excerpt.caret + excerpt.width <= 80);
     CHECK(marked(line, where, 80) == "key");
@@ -108,12 +108,13 @@ TEST_CASE("a long line is cut around the caret to fit the width") {
 
 TEST_CASE("a line that just fits is not cut, wherever the caret is") {
   const std::string line = std::string(77, '.') + "key";
-  for (const int column : {1, 40, 78}) CHECK(emit::excerpt_at(text::index_text(line), {1, column, 3}, 80).line == line);
-  CHECK(emit::excerpt_at(text::index_text(line), {1, 78, 3}, 79).line != line);
+  for (const int column : {1, 40, 78})
+    CHECK(findings::excerpt_at(text::index_text(line), {1, column, 3}, 80).line == line);
+  CHECK(findings::excerpt_at(text::index_text(line), {1, 78, 3}, 79).line != line);
 }
 
 TEST_CASE("an underline longer than the window ends with it") {
-  const emit::Excerpt excerpt = emit::excerpt_at(text::index_text(std::string(500, 'x')), {1, 1, 500}, 80);
+  const findings::Excerpt excerpt = findings::excerpt_at(text::index_text(std::string(500, 'x')), {1, 1, 500}, 80);
   CHECK(excerpt.caret + excerpt.width <= 80);
   CHECK(excerpt.width > 60);
 }

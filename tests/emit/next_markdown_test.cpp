@@ -1,10 +1,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include "planner/deployment/service_files.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/report_formats.hpp"
-#include "planner/emit/service_files.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/report/report_formats.hpp"
 #include "planner/stackfile/stack_tree.hpp"
 #include "tests/emit/report_fixture.hpp"
 
@@ -221,7 +221,7 @@ TEST_CASE("on an autolocked Swarm nobody is sent to force a new cluster") {
   CHECK_FALSE(contains(text, "Take over**"));
   CHECK(text.find("ssh HOST docker swarm leave --force") < text.find("./bootstrap.sh\n", text.find("a new Swarm")));
   CHECK(contains(text, "### 3. A manager is up and does not count"));
-  const std::string shown = emit::emit_report_text(report);
+  const std::string shown = report::emit_report_text(report);
   CHECK(contains(shown, "The Swarm is autolocked"));
   CHECK_FALSE(contains(shown, "docker swarm init"));
 }
@@ -260,7 +260,7 @@ TEST_CASE("variables without a default are requested before the deploy, each onc
   report.facts.cluster.services.front().placeholder = false;
   CHECK(
       contains(emit::emit_next_markdown(report), "Give `TAG` to the shell first: `stack.yml` has no default for it."));
-  CHECK(contains(emit::emit_stack_yaml(report),
+  CHECK(contains(deployment::emit_stack_yaml(report),
                  "# Set these variables before the deploy, because they have no default: TAG.\n"));
   report.facts.cluster.dot_env = {".env", {"TAG"}};
   const std::string text = emit::emit_next_markdown(report);

@@ -1,28 +1,28 @@
 // No emitter can print a string without its language's quoting: the compiler refuses it.
 #include <doctest/doctest.h>
 
+#include "planner/diagram/diagram_formats.hpp"
+#include "planner/dns/answers.hpp"
+#include "planner/dns/dns_text.hpp"
 #include "planner/drills/rehearsal_report.hpp"
-#include "planner/emit/answers.hpp"
-#include "planner/emit/diagram_formats.hpp"
-#include "planner/emit/dns_text.hpp"
-#include "planner/emit/drift_formats.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/json_text.hpp"
-#include "planner/emit/languages.hpp"
-#include "planner/emit/lint_formats.hpp"
-#include "planner/emit/lint_text.hpp"
-#include "planner/emit/markdown_text.hpp"
-#include "planner/emit/rebalance_formats.hpp"
-#include "planner/emit/report_formats.hpp"
-#include "planner/emit/snapshot_json.hpp"
+#include "planner/findings/lint_formats.hpp"
+#include "planner/findings/lint_text.hpp"
+#include "planner/languages/json_text.hpp"
+#include "planner/languages/languages.hpp"
+#include "planner/languages/markdown_text.hpp"
 #include "planner/live/import_spec.hpp"
 #include "planner/pipeline/findings.hpp"
+#include "planner/report/drift_formats.hpp"
+#include "planner/report/rebalance_formats.hpp"
+#include "planner/report/report_formats.hpp"
+#include "planner/report/snapshot_json.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "planner/text/terminal_text.hpp"
 
 namespace planner::test::quoted_test {
 namespace {
 
-using namespace emit;
 using toml_text::Toml;
 
 template <class Text, class Raw>
@@ -41,29 +41,33 @@ constexpr bool are_closed = (!(Takes<Texts, std::string> || Takes<Texts, std::st
                                Takes<Texts, const char*> || Takes<Texts, char (&)[4]> || Takes<Texts, char> ||
                                Opens<Texts>)&&...);
 
-static_assert(
-    are_closed<Csv, Dot, Gdnsd, JsonText, Markdown, Mermaid, Shell, Terminal, Toml, Workflow, Xml, Yaml, Zone>);
+static_assert(are_closed<Csv, Dot, dns::Gdnsd, JsonText, Markdown, Mermaid, Shell, Terminal, Toml, findings::Workflow,
+                         Xml, Yaml, dns::Zone>);
 static_assert(!are_closed<std::string> && Takes<Shell, const char (&)[4]>);
 static_assert(!Takes<Markdown, Shell> && !Takes<Shell, Markdown>);
 
 // The tables of formats take nothing else.
-static_assert(std::is_constructible_v<decltype(Emitter::emit), Shell (*)(const report::Report&)>);
-static_assert(!std::is_constructible_v<decltype(Emitter::emit), std::string (*)(const report::Report&)>);
-static_assert(!std::is_constructible_v<decltype(LintFormat::emit), std::string (*)(const LintOutput&)>);
+static_assert(std::is_constructible_v<decltype(emit::Emitter::emit), Shell (*)(const report::Report&)>);
+static_assert(!std::is_constructible_v<decltype(emit::Emitter::emit), std::string (*)(const report::Report&)>);
+static_assert(
+    !std::is_constructible_v<decltype(findings::LintFormat::emit), std::string (*)(const findings::LintOutput&)>);
 
 // The emitters that are in no table.
 template <class Text, class... Arguments>
 constexpr bool quotes(Text (*)(Arguments...)) {
   return are_closed<Text>;
 }
-static_assert(quotes(answers_text) && quotes(answers_json) && quotes(draw_svg) && quotes(draw_dot) &&
-              quotes(draw_mermaid) && quotes(emit_drift_text) && quotes(emit_drift_json) && quotes(emit_drift_script) &&
-              quotes(emit_rebalance_text) && quotes(emit_rebalance_script) && quotes(emit_lint_text) &&
-              quotes(emit_findings_text) && quotes(emit_lint_json) && quotes(drills::emit_rehearsal_json) &&
+static_assert(quotes(dns::answers_text) && quotes(dns::answers_json) && quotes(diagram::draw_svg) &&
+              quotes(diagram::draw_dot) && quotes(diagram::draw_mermaid) && quotes(report::emit_drift_text) &&
+              quotes(report::emit_drift_json) && quotes(scripts::emit_drift_script) &&
+              quotes(report::emit_rebalance_text) && quotes(report::emit_rebalance_script) &&
+              quotes(findings::emit_lint_text) && quotes(findings::emit_findings_text) &&
+              quotes(findings::emit_lint_json) && quotes(drills::emit_rehearsal_json) &&
               quotes(drills::emit_rehearsal_junit) && quotes(drills::emit_network_rehearsal_json) &&
-              quotes(drills::emit_network_rehearsal_junit) && quotes(emit_simulation_json) && quotes(story_markdown) &&
-              quotes(terminal_lines) && quotes(live::import_spec) && quotes(pipeline::findings_as_text));
-static_assert(are_closed<decltype(Snapshot::text)>);
+              quotes(drills::emit_network_rehearsal_junit) && quotes(report::emit_simulation_json) &&
+              quotes(report::story_markdown) && quotes(terminal_lines) && quotes(live::import_spec) &&
+              quotes(pipeline::findings_as_text));
+static_assert(are_closed<decltype(report::Snapshot::text)>);
 
 }  // namespace
 
@@ -74,7 +78,7 @@ TEST_CASE("parts are quoted once, and text of another language counts as a value
   CHECK(Markdown::join(std::vector{"*", "_", "c"}, ", ", " and ").text() == "\\*, \\_ and c");
   CHECK(JsonText("[{}]", name).text() == R"(["a; <b>,\""])");
   CHECK(Csv::of(name).text() == R"("a; <b>,""")");
-  CHECK(Zone("{}. A", "*.a;\n@").text() == R"(*.a\059\010\064. A)");
+  CHECK(dns::Zone("{}. A", "*.a;\n@").text() == R"(*.a\059\010\064. A)");
   CHECK(Toml("{} = {}", toml_text::toml_key("a.b"), "\"\n").text() == R"("a.b" = "\"\u000A")");
   CHECK(toml_text::toml_comment("a\n[b]").text() == "# a<U+000A>[b]\n");
   CHECK(terminal_lines("a\x1b\nb\r").text() == "a<U+001B>\nb<U+000D>");
@@ -89,7 +93,7 @@ TEST_CASE("a command that is not run stays a comment, whatever its service is na
   failure::Rebalance rebalance;
   rebalance.updates.emplace_back().update.service = "a\nreboot #";
   rebalance.updates.back().update.risk = "it has data";
-  CHECK(emit_rebalance_script(rebalance).text().ends_with("\n# docker service update --force 'a?reboot #'\n"));
+  CHECK(report::emit_rebalance_script(rebalance).text().ends_with("\n# docker service update --force 'a?reboot #'\n"));
 }
 
 }  // namespace planner::test::quoted_test

@@ -3,7 +3,7 @@
 #include <bit>
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/report_formats.hpp"
+#include "planner/report/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 #include "tests/quorum/brute_force.hpp"
 
@@ -15,7 +15,7 @@ using test::report_of;
 namespace {
 
 ordered_json json_of(const report::Report& report) {
-  return ordered_json::parse(emit::emit_report_json(report).text());
+  return ordered_json::parse(report::emit_report_json(report).text());
 }
 
 std::vector<std::string> keys_of(const ordered_json& json) {
@@ -155,7 +155,7 @@ TEST_CASE("no managers: quorum is null; findings and unjudged parts are complete
 }
 
 TEST_CASE("two spaces of indentation and one final newline") {
-  const std::string text = emit::emit_report_json(report_of(test::documents_layout()));
+  const std::string text = report::emit_report_json(report_of(test::documents_layout()));
   CHECK(text.rfind("{\n  \"cluster\": {\n    \"name\": \"test\",\n", 0) == 0);
   CHECK(text.substr(text.size() - 3) == "\n}\n");
 }

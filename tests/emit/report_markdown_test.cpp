@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/report_formats.hpp"
+#include "planner/report/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::report_markdown_test {
@@ -12,7 +12,7 @@ TEST_CASE("the Markdown report has the content of the text report, with tables a
   report::Report report = report_of(test::documents_layout(), "centralized.toml");
   report.findings = {
       {"manager-count-high", text::Severity::warning, "12 managers | at most 7", "centralized.toml", {}, "", ""}};
-  const std::string text = emit::emit_report_markdown(report);
+  const std::string text = report::emit_report_markdown(report);
   CHECK(contains(text, "# test\n\n1 warning in `centralized.toml`\n\n"));
   CHECK(contains(text, "**LOSING us OR eu STOPS THIS SWARM:** 6 of 12 managers are left, 7 are needed.\n\n"));
   CHECK(contains(text, "| dies | managers left | quorum | more may fail then |\n| --- | --- | --- | --- |\n"));
@@ -32,7 +32,7 @@ TEST_CASE("hostile names are displayed as text in Markdown") {
       report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 1, 0, 1}, {"r.c", 1, 0, 1}}), "a`b|<img src=x>.toml");
   report.facts.cluster.name = "<script>alert(1)</script>[x](y)";
   report.facts.cluster.topology.domains[model::DomainIndex(1)].id = "a|b\n# c";
-  const std::string text = emit::emit_report_markdown(report);
+  const std::string text = report::emit_report_markdown(report);
   CHECK(contains(text, "# \\<script\\>alert(1)\\</script\\>\\[x\\](y)\n"));
   CHECK(contains(text, "`` a`b|<img src=x>.toml ``"));
   CHECK(contains(text, "a\\|b\\<U+000A\\>\\# c (1 manager) |"));
@@ -40,8 +40,9 @@ TEST_CASE("hostile names are displayed as text in Markdown") {
 }
 
 TEST_CASE("decentralized and without managers: a report is printed") {
-  CHECK(contains(emit::emit_report_markdown(report_of(test::layout({{"r.a", 0, 1, 0, 2}}))), "**NO QUORUM TO LOSE:**"));
-  CHECK(contains(emit::emit_report_markdown(report_of(test::layout({{"r.a", 0, 1, 2}}))),
+  CHECK(
+      contains(report::emit_report_markdown(report_of(test::layout({{"r.a", 0, 1, 0, 2}}))), "**NO QUORUM TO LOSE:**"));
+  CHECK(contains(report::emit_report_markdown(report_of(test::layout({{"r.a", 0, 1, 2}}))),
                  "**NO MANAGERS, SO NO SWARM:**"));
 }
 

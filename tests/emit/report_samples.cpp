@@ -1,7 +1,7 @@
 // Prints reports of all kinds of layouts as one JSON array, the input of report_schema_test.py.
 #include <iostream>
 
-#include "planner/emit/report_formats.hpp"
+#include "planner/report/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 using namespace planner;
@@ -111,6 +111,6 @@ int main() {
       with_figures(),
   };
   for (std::size_t i = 0; i < reports.size(); ++i)
-    std::cout << (i == 0 ? "[" : ",") << emit::emit_report_json(reports[i]).text();
+    std::cout << (i == 0 ? "[" : ",") << report::emit_report_json(reports[i]).text();
   std::cout << "]\n";
 }

@@ -4,7 +4,7 @@
 
 #include <random>
 
-#include "planner/emit/report_formats.hpp"
+#include "planner/report/report_formats.hpp"
 #include "tests/emit/report_fixture.hpp"
 
 namespace planner::test::report_text_layouts_test {
@@ -27,7 +27,7 @@ report::Report decentralized() {
 }  // namespace
 
 TEST_CASE("decentralized: no quorum, and a table of losses") {
-  const std::string text = emit::emit_report_text(decentralized());
+  const std::string text = report::emit_report_text(decentralized());
   CHECK(contains(text, "NO QUORUM TO LOSE: no control plane; every service host runs the whole stack."));
   CHECK(says(text, "Losing us or eu leaves 4 of 8 load balancers and 40 of 80 service hosts."));
   CHECK(says(text, "any 1 zone 7 of 8 70 of 80"));
@@ -45,7 +45,7 @@ TEST_CASE("decentralized: zones with one load balancer, two, a managed one, or n
       test::layout({{"r.a", 0, 1, 0, 3}, {"r.b", 0, 2, 0, 1}, {"r.c", 0, 0, 0, 2}, {"s.d", 0, 0, 0, 1}});
   for (model::Place& place : cluster.topology.places)
     if (place.id == "s") place.endpoint = "lb.example";
-  const std::string text = emit::emit_report_text(report_of(cluster));
+  const std::string text = report::emit_report_text(report_of(cluster));
   CHECK(says(text,
              "r.a: a single load balancer. If it dies, 3 service hosts there keep running in reserve: load balancers "
              "elsewhere send requests there when their own hosts fail."));
@@ -54,7 +54,8 @@ TEST_CASE("decentralized: zones with one load balancer, two, a managed one, or n
 }
 
 TEST_CASE("decentralized: nobody takes over from the only load balancer") {
-  const std::string text = emit::emit_report_text(report_of(test::layout({{"r.a", 0, 1, 0, 1}, {"r.b", 0, 0, 0, 2}})));
+  const std::string text =
+      report::emit_report_text(report_of(test::layout({{"r.a", 0, 1, 0, 1}, {"r.b", 0, 0, 0, 2}})));
   CHECK(says(text,
              "r.a: a single load balancer. If it dies, 1 service host there keeps running, but no client reaches the "
              "zone."));
@@ -67,9 +68,9 @@ TEST_CASE("long names get lines of their own, and the columns stay narrow") {
   const std::string name(32, 'n');
   model::Cluster cluster =
       test::layout({{name + "." + name + "." + name, 1, 0, 1}, {"b." + name + "." + name, 2, 0, 1}});
-  const std::string text = emit::emit_report_text(report_of(cluster,
-                                                            "a-folder/with/a/path/that/is/longer/than/a/line/"
-                                                            "of/the/page/could/ever/be/cluster.toml"));
+  const std::string text = report::emit_report_text(report_of(cluster,
+                                                              "a-folder/with/a/path/that/is/longer/than/a/line/"
+                                                              "of/the/page/could/ever/be/cluster.toml"));
   for (const std::string& line : lines_of(text))
     if (line.size() > 80) CHECK(line.find(' ', line.find_first_not_of(' ')) == std::string::npos);
 }
@@ -77,11 +78,11 @@ TEST_CASE("long names get lines of their own, and the columns stay narrow") {
 TEST_CASE("two hundred zones are folded, a hundred thousand nodes are reported at once") {
   std::vector<test::ZoneLine> zones;
   for (int i = 0; i < 200; ++i) zones.push_back({fmt::format("r{}.z{}", i / 4, i), i < 4 ? 20 : 1, 1, 498});
-  const std::string text = emit::emit_report_text(report_of(test::layout(zones)));
+  const std::string text = report::emit_report_text(report_of(test::layout(zones)));
   CHECK(widest(text) <= 80);
   CHECK(lines_of(text).size() <= 45);
   std::vector<test::ZoneLine> two = {{"us.a", 50, 0, 1}, {"eu.a", 50, 0, 1}};
-  CHECK(says(emit::emit_report_text(report_of(test::layout(two))), "and 4"));
+  CHECK(says(report::emit_report_text(report_of(test::layout(two))), "and 4"));
 }
 
 TEST_CASE("every layout: 80 columns, no trailing blanks, deterministic, a correct verdict") {
@@ -95,8 +96,8 @@ TEST_CASE("every layout: 80 columns, no trailing blanks, deterministic, a correc
         for (int z = 0; z <= upto(2); ++z)
           zones.push_back({fmt::format("g{}.r{}.z{}", g, r, z), upto(3), upto(1), 1 + upto(3)});
     const report::Report report = report_of(test::layout(zones));
-    const std::string text = emit::emit_report_text(report);
-    CHECK(text == emit::emit_report_text(report).text());
+    const std::string text = report::emit_report_text(report);
+    CHECK(text == report::emit_report_text(report).text());
     CHECK(widest(text) <= 80);
     for (const std::string& line : lines_of(text)) CHECK((line.empty() || line.back() != ' '));
     longest = std::max(longest, lines_of(text).size());

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "planner/emit/report_formats.hpp"
+#include "planner/report/report_formats.hpp"
 #include "planner/report/story.hpp"
 #include "tests/emit/report_fixture.hpp"
 
@@ -35,14 +35,14 @@ report::Report documents() {
 }  // namespace
 
 TEST_CASE("the documents' layout fits a screen, with findings and unjudged parts") {
-  const std::string text = emit::emit_report_text(documents());
+  const std::string text = report::emit_report_text(documents());
   CHECK(widest(text) <= 80);
   CHECK(lines_of(text).size() <= 40);
   CHECK(text.back() == '\n');
 }
 
 TEST_CASE("the documents' layout: verdict first, then figures, then what to do") {
-  const std::string text = emit::emit_report_text(documents());
+  const std::string text = report::emit_report_text(documents());
   const std::vector<std::string> lines = lines_of(text);
   CHECK(lines[0] == "centralized: 4 warnings, 1 hint              examples/documents/centralized.toml");
   CHECK(lines[2] == "LOSING us OR eu STOPS THIS SWARM: 6 of 12 managers are left, 7 are needed.");
@@ -64,7 +64,7 @@ TEST_CASE("the documents' layout: verdict first, then figures, then what to do")
 }
 
 TEST_CASE("the documents' layout: what to do, with host names") {
-  const std::string text = emit::emit_report_text(documents());
+  const std::string text = report::emit_report_text(documents());
   CHECK(contains(text, "`docker node ls` on a manager says: The swarm does not have a leader."));
   CHECK(says(text,
              "ONE more manager is enough. Repair the cut link, or start any one of "
@@ -83,13 +83,13 @@ TEST_CASE("the documents' layout: what to do, with host names") {
 }
 
 TEST_CASE("findings that the verdict omits are listed, others only counted") {
-  const std::string text = emit::emit_report_text(documents());
+  const std::string text = report::emit_report_text(documents());
   CHECK(contains(text, "\nwarning manager-count-high: swarmplan lint examples/documents/centralized.toml\n"));
   CHECK_FALSE(contains(text, "manager-count-even:"));
   report::Report report = documents();
   for (int i = 0; i < 30; ++i) report.findings.push_back(finding(text::Severity::info, "region-single-zone", "r"));
   report.findings.push_back(finding(text::Severity::error, "label-missing", "no node carries zone"));
-  const std::string full = emit::emit_report_text(report);
+  const std::string full = report::emit_report_text(report);
   CHECK(says(full, "error label-missing, warning manager-count-high, hint region-single-zone: swarmplan lint "));
   CHECK(contains(full, "centralized: 1 error, 4 warnings, 31 hints"));
 }
@@ -98,7 +98,7 @@ TEST_CASE("the command has the addresses of the spec, each with its host") {
   report::Report report = documents();
   for (const model::NodeIndex i : report.facts.cluster.topology.nodes.indices())
     report.facts.cluster.topology.nodes[i].address = fmt::format("10.0.0.{}", i.value());
-  const std::string text = emit::emit_report_text(report);
+  const std::string text = report::emit_report_text(report);
   CHECK_FALSE(contains(text, "ITS-IP"));
   CHECK(says(text,
              "us gone, on eu-north-az-1-manager-1: docker swarm init --force-new-cluster --advertise-addr "
@@ -110,7 +110,7 @@ TEST_CASE("the command has the addresses of the spec, each with its host") {
 }
 
 TEST_CASE("a zone-safe layout: what may fail, the spare, and the effect of a second loss") {
-  const std::string text = emit::emit_report_text(
+  const std::string text = report::emit_report_text(
       report_of(test::layout({{"west.az-1", 3, 1, 4}, {"west.az-2", 2, 1, 4}, {"west.az-3", 2, 1, 4}})));
   CHECK(says(text,
              "ANY ONE ZONE MAY DIE. Two zones, or west as a whole, stop this swarm. "
@@ -137,7 +137,7 @@ TEST_CASE("Docker's own table is zone-safe, with its spare") {
                                  Example{{2, 2, 1}, "nothing more may fail: 3 managers are left, 3 are needed"},
                                  Example{{3, 2, 2}, "nothing more may fail: 4 managers are left, 4 are needed"},
                                  Example{{3, 3, 3}, "1 manager more may fail: 6 managers are left, 5 are needed"}}) {
-    const std::string text = emit::emit_report_text(report_of(test::layout(
+    const std::string text = report::emit_report_text(report_of(test::layout(
         {{"r.a", example.managers[0], 0, 1}, {"r.b", example.managers[1], 0, 1}, {"r.c", example.managers[2], 0, 1}})));
     CHECK(contains(text, "ANY ONE ZONE MAY DIE."));
     CHECK(says(text, example.after));
@@ -147,12 +147,12 @@ TEST_CASE("Docker's own table is zone-safe, with its spare") {
 TEST_CASE("a safe even number of managers is reported as no better than one less") {
   const report::Report report =
       report_of(test::layout({{"r.a", 2, 0, 1}, {"r.b", 1, 0, 1}, {"r.c", 1, 0, 1}, {"r.d", 2, 0, 1}}));
-  CHECK(says(emit::emit_report_text(report), "6 managers: 4 needed, 2 may be down. 5 would tolerate as many."));
+  CHECK(says(report::emit_report_text(report), "6 managers: 4 needed, 2 may be down. 5 would tolerate as many."));
 }
 
 TEST_CASE("with two places, the other may still have a leader: do not force a new cluster while it may run") {
   const std::string text =
-      emit::emit_report_text(report_of(test::layout({{"home.pve1", 2, 0, 1}, {"home.pve2", 1, 0, 1}})));
+      report::emit_report_text(report_of(test::layout({{"home.pve1", 2, 0, 1}, {"home.pve2", 1, 0, 1}})));
   CHECK(says(text, "LOSING home.pve1 STOPS THIS SWARM: 1 of 3 managers is left, 2 are needed."));
   CHECK(says(text, "home.pve1 and home.pve2 cut apart 2 | 1 kept in home.pve1 0"));
   CHECK(says(text, "Never while home.pve1 may still run"));
@@ -160,24 +160,24 @@ TEST_CASE("with two places, the other may still have a leader: do not force a ne
 }
 
 TEST_CASE("one manager, two managers, none") {
-  const std::string one = emit::emit_report_text(report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 0, 0, 2}})));
+  const std::string one = report::emit_report_text(report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 0, 0, 2}})));
   CHECK(contains(one, "LOSING THE ONLY MANAGER STOPS THIS SWARM: r-a-manager-1\n"));
   CHECK(says(one, "If r-a-manager-1 is gone for good no manager is left: only a backup"));
   CHECK_FALSE(contains(one, "--force-new-cluster"));
   CHECK_FALSE(says(one, "survives"));
-  const std::string two = emit::emit_report_text(report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 1, 0, 1}})));
+  const std::string two = report::emit_report_text(report_of(test::layout({{"r.a", 1, 0, 1}, {"r.b", 1, 0, 1}})));
   CHECK(says(two, "LOSING EITHER MANAGER STOPS THIS SWARM: 1 of 2 managers is left, 2 are needed."));
   CHECK(says(two, "Until then 1 manager also tolerates 0."));
   CHECK(says(two, "Only if it is gone for good, on the other: docker swarm init"));
   const std::string none =
-      emit::emit_report_text(report_of(test::layout({{"r.a", 0, 1, 1}, {"r.b", 0, 0, 1}, {"r.c", 0, 0, 1}})));
+      report::emit_report_text(report_of(test::layout({{"r.a", 0, 1, 1}, {"r.b", 0, 0, 1}, {"r.c", 0, 0, 1}})));
   CHECK(contains(none, "NO MANAGERS, SO NO SWARM"));
   CHECK(says(none, "One manager in each of r.a, r.b and r.c"));
 }
 
 TEST_CASE("losing a place with all managers leaves none to recover with") {
   const std::string text =
-      emit::emit_report_text(report_of(test::layout({{"eu.a", 5, 0, 2}, {"us.a", 0, 0, 2}, {"ap.a", 0, 0, 2}})));
+      report::emit_report_text(report_of(test::layout({{"eu.a", 5, 0, 2}, {"us.a", 0, 0, 2}, {"ap.a", 0, 0, 2}})));
   CHECK(
       says(text, "LOSING eu STOPS THIS SWARM: 0 of 5 managers are left, 3 are needed. So does losing the zone eu.a."));
   CHECK(says(text, "3 more managers are enough. Repair the cut link, or start any three of eu: eu-a-manager-1"));
@@ -193,7 +193,7 @@ TEST_CASE("declared domains: reported by name, missed goals first, met goals las
   cluster.goals.survive = {
       {{{"zone", 1}}, false, {}}, {{{"provider", 1}}, false, {}}, {{{"zone", 1}, {"node", 1}}, true, {}}};
   cluster.goals.max_managers = model::MaxManagers{3, {}};
-  const std::string text = emit::emit_report_text(report_of(cluster));
+  const std::string text = report::emit_report_text(report_of(cluster));
   CHECK(says(text, "LOSING provider.hetzner STOPS THIS SWARM: 1 of 3 managers is left, 2 are needed."));
   CHECK(says(text, "GOAL MISSED: survive provider 1. GOAL MISSED"));
   CHECK(says(text, "GOAL MISSED: survive zone 1 and node 1: losing eu."));
@@ -213,7 +213,7 @@ TEST_CASE("a goal whose check hit a limit is neither met nor missed") {
   report::Report report = documents();
   report.facts.cluster.goals.survive = {{{{"zone", 2}}, false, {}}};
   report.facts.quorum->goals = {quorum::GoalQuorum{true, {}, 8, false}};
-  const std::string text = emit::emit_report_text(report);
+  const std::string text = report::emit_report_text(report);
   CHECK(says(text, "Not proved met or missed, too many losses to try: survive zone 2."));
   CHECK_FALSE(says(text, "Goals met"));
 }
@@ -223,7 +223,7 @@ TEST_CASE("control characters in names are displayed, not executed") {
   report.facts.cluster.name = "x\x1b]0;owned\x07";
   report.facts.file = "a\nb\x1b[2J.toml";
   report.findings.push_back(finding(text::Severity::error, "label-missing", "bad \x1b[31m\n label"));
-  const std::string text = emit::emit_report_text(report);
+  const std::string text = report::emit_report_text(report);
   for (const char c : text) CHECK((c == '\n' || (c >= ' ' && c <= '~')));
   CHECK(contains(text, "x<U+001B>]0;owned<U+0007>"));
   CHECK(contains(text, "a<U+000A>b<U+001B>[2J.toml"));

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/script_files.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/report_fixture.hpp"
 #include "tests/layout.hpp"
@@ -18,7 +18,7 @@ const std::string kHere = "SWARMPLAN_ON=" + repository("tests/emit/fake_docker/o
 std::string services_of(const model::Cluster& cluster) {
   report::Report report;
   report.facts.cluster = cluster;
-  return emit::emit_services_script(report);
+  return scripts::emit_services_script(report);
 }
 
 model::Cluster four_hosts() {
@@ -56,10 +56,10 @@ TEST_CASE("services.sh starts compose.yml on every service host, one after anoth
 TEST_CASE("services.sh starts edge.yml on the service hosts of edges, also outside a Swarm") {
   model::Cluster cluster = four_hosts();
   for (model::Place& place : cluster.topology.places) place.edge = place.id.starts_with("fra");
-  CHECK_FALSE(emit::missing_services_script(cluster).empty());
+  CHECK_FALSE(scripts::missing_services_script(cluster).empty());
   cluster.services.emplace_back();
   cluster.services.back().edge = true;
-  CHECK(emit::missing_services_script(cluster).empty());
+  CHECK(scripts::missing_services_script(cluster).empty());
   const std::string script = services_of(cluster);
   CHECK(test::shellcheck(script) == "");
   const test::FakeSwarm hosts;

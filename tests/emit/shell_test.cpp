@@ -2,7 +2,7 @@
 
 #include <cstdio>
 
-#include "planner/emit/languages.hpp"
+#include "planner/languages/languages.hpp"
 #include "planner/text/shell_word.hpp"
 
 namespace planner::test::shell_test {
@@ -67,9 +67,9 @@ TEST_CASE("plain words have no quotes") {
 }
 
 TEST_CASE("a comment stays on one line") {
-  CHECK(emit::shell_comment("shop") == "shop");
-  CHECK(emit::shell_comment("a\nrm -rf /\r\x1b[2J") == "a?rm -rf /??[2J");
-  CHECK(emit::shell_comment("\xe2\x80\xa9") == "???");
+  CHECK(shell_comment("shop") == "shop");
+  CHECK(shell_comment("a\nrm -rf /\r\x1b[2J") == "a?rm -rf /??[2J");
+  CHECK(shell_comment("\xe2\x80\xa9") == "???");
 }
 
 }  // namespace planner::test::shell_test

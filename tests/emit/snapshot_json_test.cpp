@@ -1,5 +1,5 @@
 // What a snapshot keeps, what it leaves out, and that it can be read back.
-#include "planner/emit/snapshot_json.hpp"
+#include "planner/report/snapshot_json.hpp"
 
 #include <doctest/doctest.h>
 
@@ -55,15 +55,15 @@ constexpr std::string_view cluster =
     R"({ "ID": "swarm", "Spec": { "Orchestration": {}, "EncryptionConfig": { "AutoLockManagers": true } },
   "RootRotationInProgress": false, "DefaultAddrPool": [ "10.64.0.0/12" ], "JoinTokens": { "Worker": "hidden" } })";
 
-emit::Snapshot taken(bool environment = false) {
+report::Snapshot taken(bool environment = false) {
   const std::string nodes = dump_of({{"m", true, {{"zone", "a"}}}, {"w", false, {{"zone", "b"}}}});
   const std::string answers[] = {nodes, std::string(service), std::string(task), std::string(others),
                                  std::string(cluster)};
-  return emit::make_snapshot(answers, environment);
+  return report::make_snapshot(answers, environment);
 }
 
 TEST_CASE("no secret is in a snapshot, and what is left out is counted") {
-  const emit::Snapshot snapshot = taken();
+  const report::Snapshot snapshot = taken();
   CHECK(snapshot.text.text().find("hidden") == std::string::npos);
   CHECK(snapshot.text.text().find("aGlkZGVu") == std::string::npos);
   CHECK(snapshot.text.text().find("\"PASSWORD\"") != std::string::npos);
@@ -128,14 +128,14 @@ TEST_CASE("addresses are counted in the subnets that networks have, and only for
 
 TEST_CASE("a snapshot spells out the characters that steer a terminal or reverse a line") {
   const std::vector<std::string> answers{R"([{"ID":"a\u009b2J\u202eb\u007f"}])"};
-  CHECK(emit::make_snapshot(answers, false).text.text() == "[\n{\"ID\":\"a\\u009b2J\\u202eb\\u007f\"}\n]\n");
+  CHECK(report::make_snapshot(answers, false).text.text() == "[\n{\"ID\":\"a\\u009b2J\\u202eb\\u007f\"}\n]\n");
 }
 
 TEST_CASE("an answer that is no JSON gives no snapshot") {
   const std::string answers[] = {"[{\"ID\":"};
-  CHECK(emit::make_snapshot(answers, false).text.empty());
+  CHECK(report::make_snapshot(answers, false).text.empty());
   const std::string nothing[] = {"[]"};
-  CHECK(emit::make_snapshot(nothing, false).text.text() == "[]\n");
+  CHECK(report::make_snapshot(nothing, false).text.text() == "[]\n");
 }
 
 }  // namespace

@@ -5,8 +5,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "planner/deployment/service_files.hpp"
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/service_files.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
 #include "tests/emit/hostile_strings.hpp"
 #include "tests/layout.hpp"
@@ -124,7 +124,7 @@ bool is_printed_right(const std::string& text) {
 }  // namespace
 
 TEST_CASE("the documents' stack: placeholder services with constraints, preferences and host ports") {
-  const std::string text = emit::emit_stack_yaml(report_of(documents_with_stand_ins()));
+  const std::string text = deployment::emit_stack_yaml(report_of(documents_with_stand_ins()));
   const yaml::YamlValue stack = parsed(text);
   CHECK(text.find("version: \"3.8\"") != std::string::npos);
   CHECK(text.find("A stand-in") != std::string::npos);
@@ -156,7 +156,7 @@ TEST_CASE("the routes of the placeholder load balancer are one YAML map that lea
 TEST_CASE("every part of a service is in the stack, with the types that deploy requires") {
   model::Cluster cluster = with(full_service());
   cluster.network.mtu = 1420;
-  const std::string text = emit::emit_stack_yaml(report_of(cluster));
+  const std::string text = deployment::emit_stack_yaml(report_of(cluster));
   const yaml::YamlValue stack = parsed(text);
   CHECK(text.find("version: \"3.9\"") != std::string::npos);
   CHECK(yaml_at(stack, "services.app.command") == "serve --port 80");
@@ -181,7 +181,7 @@ TEST_CASE("every part of a service is in the stack, with the types that deploy r
 TEST_CASE("update: the service's own values take precedence, field by field") {
   model::Service service = plain_service();
   service.update = model::UpdatePolicy{0, "", "pause", "", "stop-first", 0.25};
-  const yaml::YamlValue stack = parsed(emit::emit_stack_yaml(report_of(with(service))));
+  const yaml::YamlValue stack = parsed(deployment::emit_stack_yaml(report_of(with(service))));
   CHECK(yaml_at(stack, "services.app.deploy.update_config.parallelism") == "0");
   CHECK(yaml_at(stack, "services.app.deploy.update_config.delay") == "10s");
   CHECK(yaml_at(stack, "services.app.deploy.update_config.failure_action") == "pause");
@@ -192,11 +192,11 @@ TEST_CASE("update: the service's own values take precedence, field by field") {
 TEST_CASE("parts of a split service are reachable by its name on every network") {
   model::Service service = plain_service();
   service.scale = model::Scale::per_zone;
-  const yaml::YamlValue own = parsed(emit::emit_stack_yaml(report_of(with(service))));
+  const yaml::YamlValue own = parsed(deployment::emit_stack_yaml(report_of(with(service))));
   CHECK(own.find("services")->value.entries.size() == 3);
   CHECK(yaml_at(own, "services.app-fra-b.networks.default.aliases.0") == "app");
   service.networks = {"front", "back"};
-  const yaml::YamlValue two = parsed(emit::emit_stack_yaml(report_of(with(service))));
+  const yaml::YamlValue two = parsed(deployment::emit_stack_yaml(report_of(with(service))));
   CHECK(yaml_at(two, "services.app-fra-c.networks.back.aliases.0") == "app");
 }
 
@@ -204,7 +204,7 @@ TEST_CASE("the spec's name and notes cannot break out of their comment") {
   report::Report report = report_of(with(plain_service()));
   report.facts.file = "a\nservices:\n  evil: {image: x}\r\xE2\x80\xA8z";
   report.facts.stack.notes = {"one\ntwo: 2"};
-  const yaml::YamlValue stack = parsed(emit::emit_stack_yaml(report));
+  const yaml::YamlValue stack = parsed(deployment::emit_stack_yaml(report));
   CHECK(stack.find("services")->value.entries.size() == 1);
   CHECK(yaml_at(stack, "services.app.image") == "app:1");
   CHECK(yaml_at(stack, "two") == "(none)");
@@ -219,7 +219,7 @@ TEST_CASE("docker reads hostile values unchanged") {
   }
   for (std::size_t i = 0; i < service.env.size(); ++i)
     service.labels.emplace_back("l" + std::to_string(i), service.env[i].second);
-  const std::string text = emit::emit_stack_yaml(report_of(with(service)));
+  const std::string text = deployment::emit_stack_yaml(report_of(with(service)));
   const std::optional<yaml::YamlValue> read = read_by_docker(text);
   if (!read) return;
   for (std::size_t i = 0; i < service.env.size(); ++i) {
@@ -233,20 +233,20 @@ TEST_CASE("docker reads hostile values unchanged") {
 
 TEST_CASE("docker accepts the documents' stack and one with every part") {
   const std::optional<yaml::YamlValue> documents =
-      read_by_docker(emit::emit_stack_yaml(report_of(documents_with_stand_ins())));
+      read_by_docker(deployment::emit_stack_yaml(report_of(documents_with_stand_ins())));
   if (!documents) return;
   CHECK(yaml_at(*documents, "services.app.image") == "registry.example/app:2");
   CHECK(yaml_at(*documents, "services.loadbalancer.entrypoint.2") ==
         stackfile::placeholder_services(test::documents_layout().topology)[0].entrypoint[2]);
   model::Cluster cluster = with(full_service());
   cluster.network.mtu = 1420;
-  const std::optional<yaml::YamlValue> full = read_by_docker(emit::emit_stack_yaml(report_of(cluster)));
+  const std::optional<yaml::YamlValue> full = read_by_docker(deployment::emit_stack_yaml(report_of(cluster)));
   CHECK(yaml_at(*full, "services.app.deploy.resources.limits.pids") == "100");
   CHECK(yaml_at(*full, "services.app.deploy.placement.constraints.0") == "node.labels.role == worker");
   model::Service split = full_service();
   split.strict_zone = true;
   split.count = 4;
-  const std::optional<yaml::YamlValue> parts = read_by_docker(emit::emit_stack_yaml(report_of(with(split))));
+  const std::optional<yaml::YamlValue> parts = read_by_docker(deployment::emit_stack_yaml(report_of(with(split))));
   CHECK(parts->find("services")->value.entries.size() == 3);
   CHECK(yaml_at(*parts, "services.app-fra-a.deploy.replicas") == "2");
 }
@@ -254,7 +254,8 @@ TEST_CASE("docker accepts the documents' stack and one with every part") {
 TEST_CASE("the old task stops first unless the spec says otherwise") {
   model::Service service = plain_service();
   const auto order = [&](const std::string& config) {
-    return yaml_at(parsed(emit::emit_stack_yaml(report_of(with(service)))), "services.app.deploy." + config + ".order");
+    return yaml_at(parsed(deployment::emit_stack_yaml(report_of(with(service)))),
+                   "services.app.deploy." + config + ".order");
   };
   CHECK(order("update_config") == "stop-first");
   service.update = model::UpdatePolicy{};
@@ -278,10 +279,10 @@ TEST_CASE("what is printed reads back as the tree that was judged") {
 
 TEST_CASE("stack.yml does not contain the path of the spec") {
   report::Report report = report_of(with(plain_service()));
-  const std::string here = emit::emit_stack_yaml(report);
+  const std::string here = deployment::emit_stack_yaml(report);
   CHECK(here.find("from spec.toml:") != std::string::npos);
   report.facts.file = "/somewhere/else/spec.toml";
-  CHECK(emit::emit_stack_yaml(report).text() == here);
+  CHECK(deployment::emit_stack_yaml(report).text() == here);
 }
 
 }  // namespace planner::test::stack_yaml_test

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/emit/svg_sheet.hpp"
+#include "planner/diagram/svg_sheet.hpp"
 
 namespace planner::test {
 namespace {
@@ -35,10 +35,10 @@ std::string without_entities(std::string text) {
 }
 
 Box box_of_text(const std::string& tag, const std::string& look, const std::string& text) {
-  for (const emit::Look& known :
-       {emit::kTitleLook, emit::kHeadLook, emit::kPlainLook, emit::kSmallLook, emit::kAlarmLook}) {
+  for (const diagram::Look& known :
+       {diagram::kTitleLook, diagram::kHeadLook, diagram::kPlainLook, diagram::kSmallLook, diagram::kAlarmLook}) {
     if (look.substr(0, look.find(' ')) != known.name) continue;
-    const double width = emit::text_width(text, known), x = number(tag, "x");
+    const double width = diagram::text_width(text, known), x = number(tag, "x");
     return {look.ends_with(" e") ? x - width : x, number(tag, "y") - 0.8 * known.size, width, known.size};
   }
   FAIL("a text with an unknown look: " << look);

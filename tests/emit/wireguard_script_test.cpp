@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
 #include "planner/emit/emitter.hpp"
-#include "planner/emit/script_files.hpp"
 #include "planner/pipeline/assess.hpp"
+#include "planner/scripts/script_files.hpp"
 #include "tests/emit/fake_swarm.hpp"
 #include "tests/emit/report_fixture.hpp"
 
@@ -22,7 +22,7 @@ const std::string three_zones =
 }  // namespace
 
 TEST_CASE("wireguard.sh prints the configuration of a node, with every peer that it can reach") {
-  const std::string script = emit::emit_wireguard_script(planned(three_zones));
+  const std::string script = scripts::emit_wireguard_script(planned(three_zones));
   CHECK(shellcheck(script) == "");
   const FakeSwarm hosts;
   const Run run = hosts.run(script, "--print c1");
@@ -35,14 +35,15 @@ TEST_CASE("wireguard.sh prints the configuration of a node, with every peer that
 }
 
 TEST_CASE("without any address there is no wireguard.sh") {
-  CHECK(contains(emit::no_tunnels(planned("[fra]\na = { managers = 1 }\n").facts.cluster), "no node has an `address`"));
-  CHECK(emit::no_tunnels(planned(three_zones).facts.cluster).empty());
+  CHECK(contains(scripts::no_tunnels(planned("[fra]\na = { managers = 1 }\n").facts.cluster),
+                 "no node has an `address`"));
+  CHECK(scripts::no_tunnels(planned(three_zones).facts.cluster).empty());
 }
 
 TEST_CASE("the runbook and bootstrap.sh reach the nodes from outside the tunnels") {
   const report::Report report = planned(three_zones);
   CHECK(!contains(emit::emit_next_markdown(report), "ssh 10.9.0."));
-  CHECK(contains(emit::emit_bootstrap_script(report), "[a1]=192.0.2.1"));
+  CHECK(contains(scripts::emit_bootstrap_script(report), "[a1]=192.0.2.1"));
 }
 
 }  // namespace planner::test::wireguard_script_test

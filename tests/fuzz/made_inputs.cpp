@@ -8,14 +8,14 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "planner/emit/report_formats.hpp"
-#include "planner/emit/snapshot_json.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/compare_swarm.hpp"
 #include "planner/pipeline/import_swarm.hpp"
 #include "planner/pipeline/rebalance_swarm.hpp"
 #include "planner/pipeline/simulate.hpp"
 #include "planner/pipeline/write_live_stack.hpp"
+#include "planner/report/report_formats.hpp"
+#include "planner/report/snapshot_json.hpp"
 #include "planner/yaml/yaml_tree.hpp"
 #include "tests/fuzz/choices.hpp"
 #include "tests/repository.hpp"
@@ -80,7 +80,7 @@ bool steers_a_terminal(std::string_view text) {
 
 /// snapshot, stack --from-live and rebalance.
 std::string broken_by_other_commands(std::string_view dump) {
-  const std::string snapshot = emit::make_snapshot(std::array{std::string(dump)}, false).text;
+  const std::string snapshot = report::make_snapshot(std::array{std::string(dump)}, false).text;
   if (steers_a_terminal(snapshot) || !(snapshot.empty() || Json::accept(snapshot))) return "a snapshot that is no JSON";
   const std::string stack = pipeline::write_live_stack(dump, "dump.json", "shop").content;
   if (steers_a_terminal(stack) || !(stack.empty() || yaml::read_yaml(stack, "stack.yml").root))
@@ -139,13 +139,13 @@ std::string broken_by_dump(std::string_view text, bool any_values) {
   if (opened.cluster && std::ranges::any_of(opened.cluster->services, is_large)) return "";
   const pipeline::Assessed assessed = pipeline::assess(std::move(opened), "dump.json", {}, {});
   if (!assessed.report) return assessed.errors.empty() ? "a dump was refused without a word" : "";
-  const std::string report = emit::emit_report_text(*assessed.report);
-  if (report !=
-      emit::emit_report_text(*pipeline::assess(pipeline::open_dump(text, "dump.json", {}), "dump.json", {}, {}).report)
-          .text())
+  const std::string report = report::emit_report_text(*assessed.report);
+  if (report != report::emit_report_text(
+                    *pipeline::assess(pipeline::open_dump(text, "dump.json", {}), "dump.json", {}, {}).report)
+                    .text())
     return "not the same bytes twice";
   if (steers_a_terminal(report)) return "a control character in the report";
-  if (!Json::accept(emit::emit_report_json(*assessed.report).text())) return "report.json is no JSON";
+  if (!Json::accept(report::emit_report_json(*assessed.report).text())) return "report.json is no JSON";
   const model::Topology& topology = assessed.report->facts.cluster.topology;
   if (!topology.domains.empty()) {
     pipeline::WhatIf question{{topology.domains.front().id}, {}, {}, ""};

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "planner/emit/lint_text.hpp"
+#include "planner/findings/lint_text.hpp"
 #include "planner/live/read_dump.hpp"
 #include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/read_stack.hpp"
@@ -25,7 +25,7 @@ std::string broken_findings(std::string_view text, std::vector<text::Finding> fi
     if (outside(text, finding.where)) return "a finding is outside the text: " + finding.message;
   }
   const text::Sources sources{{"file", std::string(text)}};
-  const std::string printed = emit::emit_lint_text(findings, sources, false);
+  const std::string printed = findings::emit_lint_text(findings, sources, false);
   if (text::first_byte_not_utf8(printed)) return "a report that is not UTF-8";
   const bool control = std::any_of(printed.begin(), printed.end(), [](char c) {
     return (static_cast<unsigned char>(c) < 0x20 && c != '\n') || c == '\x7F';

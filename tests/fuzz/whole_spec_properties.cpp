@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/emit/report_formats.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/plan.hpp"
 #include "planner/pipeline/simulate.hpp"
+#include "planner/report/report_formats.hpp"
 #include "planner/yaml/yaml_tree.hpp"
 
 namespace planner::test {
@@ -89,13 +89,13 @@ std::string broken_on_the_way(std::string_view text, const model::InputFiles& in
   if (reading.cluster->topology.nodes.size() > most_nodes) return "";
   const pipeline::Assessed assessed = pipeline::assess(text, "spec.toml", inputs, {.services = true, .within = {}});
   if (!assessed.report) return "read, and then refused";
-  const std::string report = emit::emit_report_text(*assessed.report);
+  const std::string report = report::emit_report_text(*assessed.report);
   const pipeline::Planned planned = pipeline::plan(text, "spec.toml", inputs);
   if (report.empty() || (planned.valid && report != planned.summary)) return "not the same bytes twice";
   for (const model::Artifact& file : planned.artifacts)
     if (const std::string broken = broken_artifact(file); !broken.empty()) return file.path + " " + broken;
-  if (emit::emit_report_markdown(*assessed.report).empty()) return "no Markdown";
-  if (const std::string broken = broken_report(emit::emit_report_json(*assessed.report)); !broken.empty())
+  if (report::emit_report_markdown(*assessed.report).empty()) return "no Markdown";
+  if (const std::string broken = broken_report(report::emit_report_json(*assessed.report)); !broken.empty())
     return broken;
   return broken_what_ifs(text, *reading.cluster, inputs);
 }
