@@ -162,15 +162,15 @@ add_oracle_test(NAME dns_provider_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/te
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/providers.toml)
 
 # report.json against its schema.
-add_planner_program(report_samples tests/layout.cpp tests/emit/report_samples.cpp)
-add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/report_schema_test.py
+add_planner_program(report_samples tests/layout.cpp tests/report/report_samples.cpp)
+add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/report/report_schema_test.py
   $<TARGET_FILE:report_samples> ${CMAKE_SOURCE_DIR}/schemas/report.schema.json)
 # Diagrams before an XML parser, a real font's metrics, and Graphviz.
-add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/diagrams_test.py
+add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/diagram/diagrams_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-add_planner_program(print_yaml tests/emit/print_yaml.cpp)
+add_planner_program(print_yaml tests/deployment/print_yaml.cpp)
 add_oracle_test(NAME yaml_readers
-  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/yaml_readers_test.py $<TARGET_FILE:print_yaml>)
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/deployment/yaml_readers_test.py $<TARGET_FILE:print_yaml>)
 
 # The table of compose keys before docker's own client.
 add_planner_program(print_compose_keys EXCLUDE_FROM_ALL tests/swarm/print_compose_keys.cpp)
@@ -195,7 +195,7 @@ add_oracle_test(NAME lint_fixes_against_client CLIENT
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/stackfile/fixes_against_client.py $<TARGET_FILE:swarmplan> 100)
 # The formats of code hosts; the schema is downloaded once for all presets.
 add_oracle_test(NAME lint_published_schemas SLOW
-  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/lint_published_schemas_test.py $<TARGET_FILE:swarmplan>
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/findings/lint_published_schemas_test.py $<TARGET_FILE:swarmplan>
   ${CMAKE_SOURCE_DIR}/examples ${CMAKE_SOURCE_DIR}/build/published_schemas)
 
 # Compose files before the client, lint and conversion: what two take, the third takes.
@@ -258,7 +258,7 @@ foreach(part capacity cuts dns edges loss partitions placement)
 endforeach()
 add_test(NAME bench COMMAND ${CMAKE_SOURCE_DIR}/tests/bench/run $<TARGET_FILE:swarmplan> --smoke)
 set_tests_properties(bench PROPERTIES LABELS slow)
-add_oracle_test(NAME simulate_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/emit/simulate_schema_test.py
+add_oracle_test(NAME simulate_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/report/simulate_schema_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas/simulate.schema.json ${CMAKE_SOURCE_DIR}/tests/golden/simulate)
 add_oracle_test(NAME spec_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/layout/schema_test.py $<TARGET_FILE:swarmplan>)
 add_test(NAME new_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/linters/new_files_test.py)

@@ -6,7 +6,7 @@
 
 #include "planner/runbook/quorum_lost.hpp"
 #include "planner/runbook/runbook_headings.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::runbook_test {
 namespace {

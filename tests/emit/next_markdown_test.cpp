@@ -6,7 +6,7 @@
 #include "planner/pipeline/assess.hpp"
 #include "planner/report/report_formats.hpp"
 #include "planner/stackfile/stack_tree.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::next_markdown_test {
 

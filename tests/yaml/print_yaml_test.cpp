@@ -4,7 +4,7 @@
 
 #include "planner/yaml/yaml_edit.hpp"
 #include "planner/yaml/yaml_scalar.hpp"
-#include "tests/emit/hostile_strings.hpp"
+#include "tests/languages/hostile_strings.hpp"
 #include "tests/yaml/yaml_at.hpp"
 
 namespace planner::test::yaml_test {

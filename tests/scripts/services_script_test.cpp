@@ -1,10 +1,10 @@
 #include <doctest/doctest.h>
 
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
-#include "tests/emit/report_fixture.hpp"
 #include "tests/layout.hpp"
+#include "tests/report/report_fixture.hpp"
 #include "tests/repository.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::services_script_test {
 
@@ -13,7 +13,7 @@ using test::contains;
 namespace {
 
 /// All hosts share one home directory.
-const std::string kHere = "SWARMPLAN_ON=" + repository("tests/emit/fake_docker/on") + " HOME=\"$PWD/home\"";
+const std::string kHere = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on") + " HOME=\"$PWD/home\"";
 
 std::string services_of(const model::Cluster& cluster) {
   report::Report report;

@@ -1,4 +1,4 @@
-#include "tests/emit/svg_boxes.hpp"
+#include "tests/diagram/svg_boxes.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>

@@ -9,10 +9,10 @@
 #include "planner/languages/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
 #include "tests/cli/outcome.hpp"
-#include "tests/emit/hostile_strings.hpp"
-#include "tests/emit/report_fixture.hpp"
-#include "tests/emit/svg_boxes.hpp"
+#include "tests/diagram/svg_boxes.hpp"
+#include "tests/languages/hostile_strings.hpp"
 #include "tests/random_spec.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::diagram_svg_test {
 

@@ -2,7 +2,7 @@
 #include <iostream>
 
 #include "planner/report/report_formats.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 using namespace planner;
 

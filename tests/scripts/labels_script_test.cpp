@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
 #include "tests/layout.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::labels_script_test {
 namespace {

@@ -2,7 +2,7 @@
 
 #include "planner/deployment/service_files.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
-#include "tests/emit/hostile_strings.hpp"
+#include "tests/languages/hostile_strings.hpp"
 #include "tests/layout.hpp"
 #include "tests/yaml/yaml_at.hpp"
 

@@ -3,8 +3,8 @@
 #include "planner/emit/emitter.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::wireguard_script_test {
 namespace {

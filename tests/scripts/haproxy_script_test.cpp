@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
-#include "tests/emit/report_fixture.hpp"
 #include "tests/layout.hpp"
+#include "tests/report/report_fixture.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::haproxy_script_test {
 

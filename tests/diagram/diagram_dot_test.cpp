@@ -3,7 +3,7 @@
 #include "planner/diagram/diagram_formats.hpp"
 #include "planner/languages/languages.hpp"
 #include "planner/pipeline/draw_diagram.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::diagram_dot_test {
 

@@ -3,7 +3,7 @@
 
 #include "planner/report/report_formats.hpp"
 #include "planner/report/story.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_text_test {
 

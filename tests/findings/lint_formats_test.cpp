@@ -6,7 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/pipeline/findings.hpp"
-#include "tests/emit/hostile_strings.hpp"
+#include "tests/languages/hostile_strings.hpp"
 
 namespace planner::test::lint_formats_test {
 namespace {

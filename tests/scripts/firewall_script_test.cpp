@@ -4,9 +4,9 @@
 
 #include "planner/scripts/firewall_flows.hpp"
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
-#include "tests/emit/hostile_strings.hpp"
+#include "tests/languages/hostile_strings.hpp"
 #include "tests/layout.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::firewall_script_test {
 namespace {

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/report/report_formats.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_markdown_test {
 

@@ -5,7 +5,7 @@
 #include <random>
 
 #include "planner/report/report_formats.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_text_layouts_test {
 

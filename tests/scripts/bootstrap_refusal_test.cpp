@@ -1,9 +1,9 @@
 #include <doctest/doctest.h>
 
 #include "planner/scripts/script_files.hpp"
-#include "tests/emit/fake_swarm.hpp"
 #include "tests/layout.hpp"
 #include "tests/repository.hpp"
+#include "tests/scripts/fake_swarm.hpp"
 
 namespace planner::test::bootstrap_refusal_test {
 namespace {
@@ -11,7 +11,7 @@ namespace {
 using test::FakeSwarm;
 using test::Run;
 
-const std::string kOn = "SWARMPLAN_ON=" + repository("tests/emit/fake_docker/on");
+const std::string kOn = "SWARMPLAN_ON=" + repository("tests/scripts/fake_docker/on");
 
 bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
 

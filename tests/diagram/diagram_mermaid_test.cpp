@@ -5,7 +5,7 @@
 
 #include "planner/emit/emitter.hpp"
 #include "planner/languages/languages.hpp"
-#include "tests/emit/report_fixture.hpp"
+#include "tests/report/report_fixture.hpp"
 
 namespace planner::test::diagram_mermaid_test {
 
