@@ -20,6 +20,7 @@ struct LostRow {
   std::vector<std::string> names;
   std::vector<std::string> cells;  // from "replicas" on
   std::pair<int, double> left;     // after all, then the share that runs on at once: the worst come first
+  bool skewed = false;
 };
 
 LostRow row_of(const failure::ServiceForecast& service) {
@@ -27,10 +28,11 @@ LostRow row_of(const failure::ServiceForecast& service) {
   const int most = std::max(service.after.running.max, service.after_staggered.running.max);
   const int at_once = std::max(0, service.before.running.min - service.lost.max);
   LostRow row{{service.name}, {}, {std::min(least, 1), 1.0 * at_once / std::max(1, service.replicas)}};
+  row.skewed = service.returned.uneven > 0;
   row.cells = {std::to_string(service.replicas),
                text::range(at_once, std::max(at_once, service.before.running.max - service.lost.min)),
                text::range(least, most) + (service.pending == 0 ? "" : fmt::format(", {} wait", service.pending)),
-               service.returned.uneven > 0 ? "skewed" : "even"};
+               row.skewed ? "skewed" : "even"};
   return row;
 }
 
@@ -97,7 +99,7 @@ Section service_losses_section(const std::vector<failure::ServiceLoss>& losses) 
       const LostRow& row = levels[level][i];
       table.rows.push_back({i == 0 ? losses[level].id : "", names_of(row)});
       table.rows.back().insert(table.rows.back().end(), row.cells.begin(), row.cells.end());
-      const bool skewed = level == 0 && row.cells.back() == "skewed";  // the line below the table speaks of it
+      const bool skewed = level == 0 && row.skewed;  // the line below the table speaks of it
       table.ranks.push_back(table.ranks.empty() ? 2 : skewed ? 4 : i == 0 ? 5 : 6);
       table.subjects.push_back({table.rows.back().front(), ""});
     }

@@ -32,12 +32,14 @@ const std::string& target_of(const drift::Difference& difference) {
 Shell mend_plan(const drift::Drift& drift) {
   Shell plan = "\nplan() {\n  :";
   const drift::Difference* before = nullptr;
+  Shell last_by_hand;  // empty if a command followed it
   for (const drift::Difference& difference : drift.differences) {
     const drift::Mend& mend = difference.mend;
     const bool is_update = mend.act == drift::Mend::Act::update_node || mend.act == drift::Mend::Act::update_service;
     if (mend.act == drift::Mend::Act::by_hand) {
       const Shell line("\n  say {}", fmt::format("by hand: {}: {}", report::subject_of(difference), mend.words));
-      if (!plan.text().ends_with(line.text())) plan += line;  // one deploy mends several differences
+      if (line != last_by_hand) plan += line;  // one deploy mends several differences
+      last_by_hand = line;
       before = nullptr;
       continue;
     }
@@ -47,6 +49,7 @@ Shell mend_plan(const drift::Drift& drift) {
     for (const std::string& option : mend.options)
       if (!goes_on || option != "--force") plan += " " + Shell::of(option);
     before = &difference;
+    last_by_hand = {};
   }
   return plan + "\n}\n";
 }
