@@ -7,7 +7,8 @@
 
 #include "planner/text/visible_text.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 namespace {
 
 /// "<U+202E>", as a terminal shows a hidden character, in the words of JSON: "\u202e". Two units above U+FFFF.
@@ -41,4 +42,5 @@ JsonText JsonLanguage::value(const Json& value, int indent) {
   return JsonText::unchecked(std::move(text));
 }
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

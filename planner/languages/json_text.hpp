@@ -5,7 +5,8 @@
 
 #include "planner/languages/languages.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 using Json = nlohmann::ordered_json;
 
@@ -18,4 +19,5 @@ struct JsonLanguage {
 /// On one line if `indent` is negative. Bytes that are not UTF-8 are replaced; a terminal shows all characters.
 inline JsonText json_text(const Json& value, int indent = 2) { return JsonLanguage::value(value, indent); }
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

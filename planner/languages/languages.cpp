@@ -7,7 +7,8 @@
 #include "planner/text/shell_word.hpp"
 #include "planner/text/visible_text.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 std::string ShellLanguage::quote(std::string_view word) { return text::shell_word(word); }
 
@@ -85,4 +86,5 @@ std::string haproxy_word(std::string_view text) {
   return word;
 }
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

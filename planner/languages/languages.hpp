@@ -8,7 +8,8 @@
 #include "planner/text/quoted.hpp"
 #include "planner/text/terminal_text.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 using text::Quoted;
 using text::Terminal;
@@ -79,4 +80,5 @@ class Printer {
   std::function<std::string(const Input&)> print_;
 };
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

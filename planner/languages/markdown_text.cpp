@@ -6,7 +6,8 @@
 
 #include "planner/text/visible_text.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 namespace {
 
 std::size_t longest_ticks(std::string_view text) {
@@ -64,4 +65,5 @@ Markdown markdown_sentence(std::string_view text) {
   }
 }
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

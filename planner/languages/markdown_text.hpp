@@ -6,7 +6,8 @@
 
 #include "planner/languages/languages.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 struct MarkdownLanguage {
   /// Text on one line that renders literally: it starts no link, tag, table cell or emphasis.
@@ -25,4 +26,5 @@ Markdown markdown_commands(const Shell& commands, int depth = 0);
 /// Keeps the code that a sentence marks with backticks, and quotes the rest.
 Markdown markdown_sentence(std::string_view text);
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

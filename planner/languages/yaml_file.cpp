@@ -2,7 +2,8 @@
 
 #include "planner/yaml/print_yaml.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 Yaml YamlLanguage::comments(const std::vector<std::string>& lines) {
   std::string result;
@@ -12,4 +13,5 @@ Yaml YamlLanguage::comments(const std::vector<std::string>& lines) {
 
 Yaml YamlLanguage::document(const yaml::YamlValue& tree) { return Yaml::unchecked(yaml::print_yaml(tree)); }
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner

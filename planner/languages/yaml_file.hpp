@@ -7,7 +7,8 @@
 #include "planner/languages/languages.hpp"
 #include "planner/yaml/yaml_value.hpp"
 
-namespace planner::inline languages {
+namespace planner {
+inline namespace languages {
 
 struct YamlLanguage {
   static Yaml comments(const std::vector<std::string>& lines);
@@ -18,4 +19,5 @@ struct YamlLanguage {
 inline constexpr auto comment_block = YamlLanguage::comments;
 inline constexpr auto yaml_document = YamlLanguage::document;
 
-}  // namespace planner::inline languages
+}  // namespace languages
+}  // namespace planner
