@@ -1,4 +1,5 @@
 # embed(TARGET FOLDER) makes the shell and JSON files of FOLDER available to the sources of TARGET as string literals.
+# A target takes one folder.
 #
 #   #include "embedded/report.schema.json.hpp"  // defines embedded::report_schema_json
 #   #include "embedded/haproxy.sh.hpp"          // defines embedded::haproxy_sh::head and its other parts
@@ -13,12 +14,16 @@ function(embed target folder)
   endif()
   set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_file.cmake)
   set(headers ${CMAKE_BINARY_DIR}/embedded/${target})
+  set(outputs)
   foreach(file ${files})
     get_filename_component(name ${file} NAME)
     set(header ${headers}/embedded/${name}.hpp)
     add_custom_command(OUTPUT ${header} DEPENDS ${file} ${script} COMMENT "Embedding ${folder}/${name}"
       COMMAND ${CMAKE_COMMAND} -DINPUT=${file} -DOUTPUT=${header} -P ${script} VERBATIM)
-    target_sources(${target} PRIVATE ${header})
+    list(APPEND outputs ${header})
   endforeach()
+  # As sources of TARGET the headers would wait until all libraries that it uses are linked.
+  add_custom_target(${target}_embedded DEPENDS ${outputs})
+  add_dependencies(${target} ${target}_embedded)
   target_include_directories(${target} PRIVATE ${headers})
 endfunction()
