@@ -20,6 +20,8 @@ find_path(LIBYAML_INCLUDE yaml.h REQUIRED)
 find_library(LIBYAML_LIBRARY NAMES libyaml.a yaml REQUIRED)
 find_path(NETTLE_INCLUDE nettle/sha1.h REQUIRED)
 find_library(NETTLE_LIBRARY NAMES libnettle.a nettle REQUIRED)
+find_library(HOGWEED_LIBRARY NAMES libhogweed.a hogweed REQUIRED)  # the part of Nettle that reads DER; it needs GMP
+find_library(GMP_LIBRARY NAMES libgmp.a gmp REQUIRED)
 
 # A compiler cache takes files with a precompiled header only where it knows what may differ, and serves other checkouts
 # only where their paths do not count (https://ccache.dev/manual/4.7.5.html, "Precompiled headers", "base_dir"). The text

@@ -53,7 +53,7 @@ set_source_files_properties(${FMT_CODE} ${TOML_CODE} PROPERTIES
 
 include(planner/rules/registry.cmake)
 
-room(text LIBRARIES ${NETTLE_LIBRARY})
+room(text LIBRARIES ${HOGWEED_LIBRARY} ${NETTLE_LIBRARY} ${GMP_LIBRARY})
 room(yaml COMPUTES USES text LIBRARIES ${LIBYAML_LIBRARY})
 room(model USES text yaml)
 room(docker COMPUTES USES model)

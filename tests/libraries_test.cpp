@@ -27,7 +27,7 @@ const std::vector<Library> kLibraries{
     {"boost/multiprecision/", {"planner/quorum/counting.cpp"}},
     {"yaml.h", {"planner/yaml/yaml_nodes.cpp"}},
     {"CLI/", {"cli/arguments.cpp"}},
-    {"nettle/", {"planner/text/sha1.cpp"}},
+    {"nettle/", {"planner/text/sha1.cpp", "planner/text/x509.cpp"}},
     {"nlohmann/", {"planner/languages/json_text.", "planner/report/", "planner/findings/", "planner/scripts/labels_json.cpp", "planner/dns/", "planner/reference/spec_schema.cpp", "planner/drills/rehearsal_json.cpp", "planner/live/", "cli/rehearse/messages.cpp"}},
 };
 
