@@ -48,8 +48,8 @@ std::optional<std::int64_t> own_addresses(const yaml::YamlValue* definition) {
   for (const yaml::YamlValue& item : config->value.items) {
     const std::string subnet = text_at(&item, "subnet");
     if (docker::holds_variable(subnet)) return kUnlimited;
-    const std::optional<docker::Cidr> cidr = docker::parse_cidr(subnet);
-    if (cidr) sum = sum.value_or(0) + docker::endpoint_addresses(cidr->prefix);
+    const std::optional<docker::Subnet> cidr = docker::parse_cidr(subnet);
+    if (cidr) sum = sum.value_or(0) + docker::endpoint_addresses(cidr->bits);
   }
   return sum;
 }
@@ -67,8 +67,8 @@ std::int64_t subnets_in(const model::Network& network, int mask) {
   if (network.address_pools.empty()) return kUnlimited;
   std::int64_t sum = 0;
   for (const std::string& pool : network.address_pools)
-    if (const std::optional<docker::Cidr> cidr = docker::parse_cidr(pool); cidr && cidr->prefix <= mask)
-      sum += std::int64_t{1} << (mask - cidr->prefix);
+    if (const std::optional<docker::Subnet> cidr = docker::parse_cidr(pool); cidr && cidr->bits <= mask)
+      sum += std::int64_t{1} << (mask - cidr->bits);
   return sum;
 }
 

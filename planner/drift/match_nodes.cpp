@@ -22,9 +22,9 @@ bool is_in_pool(const model::Pool& pool, const live::DumpedNode& node) {
       return each.first == label.substr(0, equals) && each.second == label.substr(equals + 1);
     });
   }
-  const std::optional<docker::Cidr> network = docker::parse_cidr(match);
-  const std::optional<std::uint32_t> address = docker::parse_ipv4(node.address);
-  return network && address && docker::contains(*network, *address);
+  const std::optional<docker::Subnet> network = docker::parse_cidr(match);
+  const std::optional<docker::Subnet> address = docker::parse_ipv4(node.address);
+  return network && address && docker::inside(*network, *address);
 }
 
 }  // namespace

@@ -8,11 +8,11 @@ namespace planner::layout {
 namespace {
 
 /// The first node with an address in the network.
-const model::Node* node_inside(const model::Topology& topology, const docker::Cidr& cidr) {
+const model::Node* node_inside(const model::Topology& topology, const docker::Subnet& cidr) {
   for (const model::Node& node : topology.nodes) {
     if (!topology.pools[node.pool].in_swarm) continue;
-    const std::optional<std::uint32_t> address = docker::parse_ipv4(node.address);
-    if (address && docker::contains(cidr, *address)) return &node;
+    const std::optional<docker::Subnet> address = docker::parse_ipv4(node.address);
+    if (address && docker::inside(cidr, *address)) return &node;
   }
   return nullptr;
 }
@@ -33,7 +33,7 @@ void choose(Resolver& resolver) {
 void check_written(Resolver& resolver, const Texts& pools) {
   Decoder& decoder = resolver.decoder;
   for (std::size_t i = 0; i < pools.size(); ++i) {
-    const docker::Cidr cidr = *docker::parse_cidr(pools[i].value);
+    const docker::Subnet cidr = *docker::parse_cidr(pools[i].value);
     if (const model::Node* node = node_inside(resolver.cluster.topology, cidr))
       decoder.error("invalid-value", pools[i].where,
                     fmt::format("network.address_pool: {} contains {}, the address of {}: an overlay cut from it would "
@@ -44,7 +44,7 @@ void check_written(Resolver& resolver, const Texts& pools) {
         decoder.error("invalid-value", pools[i].where,
                       fmt::format("network.address_pool: {} and {} overlap", pools[j].value, pools[i].value));
     const auto& network = *resolver.spec.network;
-    if (network.mask && network.mask->value < cidr.prefix)
+    if (network.mask && network.mask->value < cidr.bits)
       decoder.error("out-of-range", network.mask->where,
                     fmt::format("network.mask: /{} networks do not fit into {}", network.mask->value, pools[i].value));
   }

@@ -44,10 +44,10 @@ Toml places_comment(const model::Cluster& running) {
 Toml network_of(const Dump& dump, const model::Cluster& running) {
   Toml text;
   const bool free = std::ranges::all_of(dump.address_pools, [&](const std::string& pool) {
-    const std::optional<docker::Cidr> range = docker::parse_cidr(pool);
+    const std::optional<docker::Subnet> range = docker::parse_cidr(pool);
     return range && std::ranges::none_of(running.topology.nodes, [&](const model::Node& node) {
-             const std::optional<std::uint32_t> address = docker::parse_ipv4(node.address);
-             return address && docker::contains(*range, *address);
+             const std::optional<docker::Subnet> address = docker::parse_ipv4(node.address);
+             return address && docker::inside(*range, *address);
            });
   });
   if (free && !dump.address_pools.empty()) text += Toml("address_pool = [{}]\n", Toml::join(dump.address_pools, ", "));

@@ -213,8 +213,8 @@ std::vector<model::RunningTask> running_tasks(const Dump& dump, const std::vecto
 std::optional<int> mask_of_ingress(const Dump& dump) {
   const auto ingress = std::ranges::find(dump.networks, true, &DumpedNetwork::ingress);
   if (ingress == dump.networks.end() || ingress->subnets.empty()) return {};
-  const std::optional<docker::Cidr> subnet = docker::parse_cidr(ingress->subnets.front());
-  return subnet ? std::optional(subnet->prefix) : std::nullopt;
+  const std::optional<docker::Subnet> subnet = docker::parse_cidr(ingress->subnets.front());
+  return subnet ? std::optional(subnet->bits) : std::nullopt;
 }
 
 }  // namespace

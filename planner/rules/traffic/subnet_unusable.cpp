@@ -23,7 +23,7 @@ struct Subnet {
   std::string network;
   std::string text;
   text::SourceRange where;
-  docker::Cidr cidr;
+  docker::Subnet cidr;
 };
 
 bool is_subnet(const std::string& text) {
@@ -59,7 +59,7 @@ void read_network(const yaml::YamlField& network, docker::Holds strict, std::vec
     const yaml::YamlField* subnet = item.find("subnet");
     const std::string text = subnet == nullptr ? "" : subnet->value.text;
     const bool unknown = text.empty() || docker::holds_variable(text);
-    const std::optional<docker::Cidr> cidr = docker::parse_cidr(text);
+    const std::optional<docker::Subnet> cidr = docker::parse_cidr(text);
     only_v6 = only_v6 && !unknown && !cidr && is_subnet(text);
     if (cidr) known.push_back({name, text, subnet->value.where, *cidr});
     if (!unknown && !is_subnet(text))
@@ -87,9 +87,9 @@ void read_network(const yaml::YamlField& network, docker::Holds strict, std::vec
 void check_ingress(const Subnet& subnet, const FileAndLayout& in, std::vector<text::Finding>& findings) {
   const model::Network& network = in.layout.network;
   const bool known = !network.address_pools.empty();
-  std::optional<docker::Cidr> first = docker::parse_cidr(known ? network.address_pools.front() : "10.0.0.0/8");
+  std::optional<docker::Subnet> first = docker::parse_cidr(known ? network.address_pools.front() : "10.0.0.0/8");
   if (!first) return;
-  first->prefix = std::max(first->prefix, network.mask.value_or(docker::kDefaultNetworkMask));
+  first->bits = std::max(first->bits, network.mask.value_or(docker::kDefaultNetworkMask));
   if (!docker::overlap(*first, subnet.cidr)) return;
   findings.push_back({.severity = known ? text::Severity::error : text::Severity::warning,
                       .message = fmt::format("networks.{} has the subnet {}, where the ingress network of {} has its "
