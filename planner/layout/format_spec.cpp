@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "planner/toml_text/bare_value.hpp"
 #include "planner/toml_text/character.hpp"
 #include "planner/toml_text/notation.hpp"
 #include "planner/toml_text/string_syntax.hpp"
+#include "planner/toml_text/token_scan.hpp"
 
 namespace planner::layout {
 namespace {

@@ -1,19 +1,28 @@
-// Stages: check for valid UTF-8; notation pass; our own grammar check, which reports every mistake that we can
-// describe; toml++, which gets only what passed. Statements with mistakes are blanked line by line, so that all values
-// keep their positions.
+// Stages: a check for valid UTF-8; the notation pass; a scan for what is too large or too deep for toml++; toml++.
+// toml++ stops at its first error. After a duplicate, or an error in a one-line zone, it is clear where the statement
+// ends, so the statement is blanked and toml++ starts again. After any other error it reads only the text before it.
 #include "planner/toml_text/read_toml.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
 #include <utility>
+#include <vector>
 
 #include "planner/text/size_limits.hpp"
 #include "planner/text/text_position.hpp"
-#include "planner/toml_text/check_toml.hpp"
+#include "planner/toml_text/redefinition.hpp"
+#include "planner/toml_text/syntax_hints.hpp"
+#include "planner/toml_text/token_scan.hpp"
+#include "planner/toml_text/toml_parser.hpp"
 
 namespace planner::toml_text {
 namespace {
+
+constexpr int kDeepest = 100;  // toml++ and later stages recurse as deep as tables and lists are nested
+constexpr std::size_t kMostMistakes = 100;
+constexpr std::size_t kMostBytesAgain = std::size_t{4} << 20U;  // that are read again to find further mistakes
 
 TomlReading too_large(std::string_view file, text::SourceRange where, std::string message) {
   TomlReading reading;
@@ -35,41 +44,72 @@ text::Finding not_utf8(std::string_view text, std::string_view file, std::size_t
   return text::syntax_finding(text, file, {at, 1, message, "save it as UTF-8"});
 }
 
-void blank(std::string& toml, const Stretch& stretch) {
-  for (std::size_t i = stretch.begin; i < stretch.end; ++i)
+// Scans until the text has too many values or is nested too deep, or else to its end. Comments count as values.
+TokenScan scan_to_limit(const Notation& notation) {
+  TokenScan scan = scan_before(notation.toml, 0);
+  scan.values = notation.comments.size();
+  while (scan.at < scan.text.size() && scan.values <= text::kMostTomlValues && scan.depth <= kDeepest) scan_next(scan);
+  return scan;
+}
+
+text::Mistake too_deep(const TokenScan& scan) {
+  return {scan.token.begin, 1,
+          scan.key_parts > kDeepest ? fmt::format("this name has more than {} parts", kDeepest)
+                                    : fmt::format("tables and lists are nested more than {} deep here", kDeepest),
+          ""};
+}
+
+// Blanks the statement that the scan is in, and for a header also the keys below it. All lines keep their numbers.
+void blank_statement(std::string& toml, TokenScan scan) {
+  const std::size_t begin = scan.statement;
+  const bool header = !scan.header_end.empty();
+  const auto ended = [&] { return scan.statement != begin && (!header || !scan.header_end.empty()); };
+  while (scan.at < toml.size() && !ended()) scan_next(scan);
+  const std::size_t end = ended() ? scan.statement : toml.size();
+  for (std::size_t i = begin; i < end; ++i)
     if (toml[i] != '\n') toml[i] = ' ';
 }
 
-// Skips lines that the notation pass has already reported.
-void add_mistakes(std::vector<text::Finding>& findings, const std::vector<text::Mistake>& mistakes,
-                  std::string_view toml, std::string_view file) {
-  std::vector<int> reported;
-  for (const text::Finding& finding : findings) reported.push_back(finding.where.line);
-  for (const text::Mistake& mistake : mistakes) {
-    text::Finding finding = text::syntax_finding(toml, file, mistake);
-    if (!std::binary_search(reported.begin(), reported.end(), finding.where.line))
-      findings.push_back(std::move(finding));
+struct Parsed {
+  toml::table table;
+  std::vector<text::Finding> findings;
+  bool stopped = false;  // a mistake ended the reading
+};
+
+Parsed parse_around_mistakes(Notation& notation, std::string_view file) {
+  std::string& toml = notation.toml;
+  Parsed parsed;
+  for (std::size_t bytes_again = 0; !parsed.stopped;) {
+    try {
+      parsed.table = toml::parse(toml, std::string_view());
+      return parsed;
+    } catch (const toml::parse_error& error) {
+      const std::size_t at = offset_of(toml, error.source().begin);
+      const bool duplicate = is_redefinition(error.description());
+      const text::Mistake mistake = duplicate ? explain_redefinition(notation, at, error.description())
+                                              : explain_syntax_error(notation, at, error.description());
+      parsed.findings.push_back(text::syntax_finding(toml, file, mistake));
+      const bool zone = std::ranges::binary_search(notation.zone_lines, parsed.findings.back().where.line);
+      bytes_again += at;
+      parsed.stopped = !(duplicate || zone) || parsed.findings.size() == kMostMistakes || bytes_again > kMostBytesAgain;
+      const TokenScan scan = scan_before(toml, mistake.at);
+      if (parsed.stopped)
+        toml.resize(scan.statement);
+      else
+        blank_statement(toml, scan);
+    }
   }
-  std::stable_sort(findings.begin(), findings.end(),
-                   [](const text::Finding& a, const text::Finding& b) { return a.where < b.where; });
+  parsed.table = parse_toml(toml).value_or(toml::table());
+  return parsed;
 }
 
-// If toml++ refuses a text that passed our check, only the line is reported, and the table is empty. The tests search
-// for such differences.
-void parse(TomlReading& reading, std::string_view toml, std::string_view file) {
-  try {
-    reading.table = toml::parse(toml, std::string_view());
-  } catch (const toml::parse_error& error) {
-    const int line = static_cast<int>(error.source().begin.line);
-    reading.findings.push_back({"invalid-syntax",
-                                text::Severity::error,
-                                "this is not TOML, or more than swarmplan reads of it",
-                                std::string(file),
-                                {std::max(1, line), 1, 1},
-                                "",
-                                ""});
-    reading.complete = false;
-  }
+// Skips lines that the notation pass has already reported.
+void add_findings(std::vector<text::Finding>& findings, std::vector<text::Finding> more) {
+  std::vector<int> reported;
+  for (const text::Finding& finding : findings) reported.push_back(finding.where.line);
+  for (text::Finding& finding : more)
+    if (!std::ranges::binary_search(reported, finding.where.line)) findings.push_back(std::move(finding));
+  std::ranges::stable_sort(findings, {}, &text::Finding::where);
 }
 
 }  // namespace
@@ -85,18 +125,26 @@ TomlReading read_toml(std::string_view text, std::string_view file) {
     return reading;
   }
   Notation notation = rewrite_notation(text, file);
-  const TomlCheck check = check_toml(notation);
-  if (check.too_large)
-    return too_large(file, {text::line_of(notation.toml, *check.too_large), 1, 1},
+  const TokenScan limit = scan_to_limit(notation);
+  const bool too_many = limit.values > text::kMostTomlValues;
+  std::optional<text::Finding> excess;
+  if (too_many || limit.depth > kDeepest) {
+    excess = text::syntax_finding(notation.toml, file, too_deep(limit));
+    notation.toml.resize(limit.statement);
+  }
+  Parsed parsed = parse_around_mistakes(notation, file);
+  if (too_many && !parsed.stopped)
+    return too_large(file, {excess->where.line, 1, 1},
                      fmt::format("the spec has more than {} values, tables and comments: that many are not read",
                                  text::kMostTomlValues));
+  if (excess && !parsed.stopped) parsed.findings.push_back(std::move(*excess));
+  if (const std::optional<text::Mistake> mistake = overlooked_redefinition(notation, parsed.table))
+    parsed.findings.push_back(text::syntax_finding(notation.toml, file, *mistake));
+  reading.table = std::move(parsed.table);
   reading.findings = std::move(notation.findings);
   reading.comments = std::move(notation.comments);
-  add_mistakes(reading.findings, check.mistakes, notation.toml, file);
+  add_findings(reading.findings, std::move(parsed.findings));
   reading.complete = reading.findings.empty();
-  notation.toml.resize(check.readable);
-  for (const Stretch& stretch : check.unreadable) blank(notation.toml, stretch);
-  parse(reading, notation.toml, file);
   return reading;
 }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Reads TOML: the notation pass, our own check, then toml++. Reports every syntax error in our own words.
+// Reads TOML: the notation pass, then toml++. Reports every syntax error in our own words.
 #include <toml++/toml.h>
 
 #include <string>

@@ -36,7 +36,7 @@ std::string broken_finding(std::string_view text, const toml_text::Notation& not
     return "a finding is outside its line";
   if (text::first_byte_not_utf8(finding.message + finding.help)) return "a message that is not UTF-8";
   if (finding.message.empty() || finding.rule != "invalid-syntax") return "a finding without words";
-  if (finding.message.starts_with("this is not TOML")) return "toml++ refuses what our check let pass";
+  if (finding.message.ends_with("is declared twice")) return "the first declaration of a duplicate was not found";
   const auto& zones = notation.zone_lines;
   const bool zone = std::binary_search(zones.begin(), zones.end(), finding.where.line);
   if (zone && finding.message.find_first_of("{}") != std::string::npos && line.find_first_of("{}") == std::string::npos)

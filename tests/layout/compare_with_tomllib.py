@@ -18,7 +18,7 @@ except ImportError:
     sys.exit(77)
 
 # tomllib has whole numbers of any size, floats that overflow, any depth and any number of digits of a second.
-OUR_LIMITS = ("does not fit in 64 bits", "is no date or time", "deep", "parts", "characters")
+OUR_LIMITS = ("does not fit in 64 bits", "is not a date or a time", "deep", "parts")
 
 
 def read(text):

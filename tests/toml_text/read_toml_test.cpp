@@ -72,7 +72,7 @@ TEST_CASE("messages on one-line zones refer to the user's own text") {
   CHECK(reported("[az-1] managers = , workers = 2\n") == "1:19 managers has no value");
   CHECK(reported("[az-1] managers = 1, workers =\n") == "1:31 workers has no value");
   CHECK(reported("[az-1] managers # c\n") == "1:8 managers has no value");
-  CHECK(reported("[az-1] managers = 1; workers = 2\n") == "1:20 ; in place of a comma or the end of the line");
+  CHECK(reported("[az-1] managers = 1; workers = 2\n") == "1:20 ; follows a value");
   CHECK(reported("[az-1] managers: 1\n") == "1:16 = is missing after managers");
   CHECK(reported("[us.west]\n[az-1] managers = 1, managers = 2\n") ==
         "2:22 managers is given twice on this line: at columns 8 and 22");
@@ -117,17 +117,17 @@ TEST_CASE("positions are exact, in code points, at the mistake") {
 
 TEST_CASE("common mistakes in TOML") {
   CHECK(reported("a = 1, b = 2\n") == "1:6 a comma follows the value");
-  CHECK(reported("a = 1 b = 2\n") == "1:7 a second key on one line");
+  CHECK(reported("a = 1 b = 2\n") == "1:7 there is a second key on this line");
   CHECK(reported("a = yes\n") == "1:5 yes has no quotes");
   CHECK(reported("memory = 32GiB\n") == "1:10 32GiB is not a number, and text needs quotes");
   CHECK(reported("a = 9223372036854775808\n") == "1:5 9223372036854775808 does not fit in 64 bits");
   CHECK(reported("// note\n") == "1:1 / cannot begin a line");
-  CHECK(reported("[us west]\n") == "1:5 a blank inside a name");
+  CHECK(reported("[us west]\n") == "1:5 a name cannot contain a blank");
   CHECK(reported("[[links]] rtt_ms = 1\n") == "1:11 a key follows a header");
   CHECK(reported("[us.west\nx = 1\n") == "1:1 ] is missing at the end of this header");
   CHECK(reported("a = \"C:\\path\"\n") == "1:8 a backslash before p means nothing");
-  CHECK(reported("z\xC3\xBCrich = 1\n") == "1:2 = is missing after z");
-  CHECK(reported("a = 1\rb = 2\n") == "1:6 a carriage return (U+000D) that ends no line");
+  CHECK(reported("z\xC3\xBCrich = 1\n") == "1:2 \xC3\xBC (U+00FC) cannot be part of a name");
+  CHECK(reported("a = 1\rb = 2\n") == "1:6 a carriage return (U+000D) that ends no line is not allowed here");
 }
 
 TEST_CASE("a text that is not UTF-8 is refused with line and byte") {
@@ -148,8 +148,8 @@ TEST_CASE("excessive nesting is refused without recursion") {
   std::string dots = "a";
   for (int i = 0; i < 100000; ++i) dots += ".a";
   CHECK(first("a = " + std::string(200000, '[')) == "tables and lists are nested more than 100 deep here");
-  CHECK(first(dots + " = 1\n") == "a name of more than 100 parts");
-  CHECK(first("[" + dots + "]\n") == "a name of more than 100 parts");
+  CHECK(first(dots + " = 1\n") == "this name has more than 100 parts");
+  CHECK(first("[" + dots + "]\n") == "this name has more than 100 parts");
   std::string tables = "a = ";
   for (int i = 0; i < 90; ++i) tables += "{ b = ";
   CHECK(first(tables + "1" + std::string(90, '}') + "\n") == "tables and lists are nested more than 100 deep here");

@@ -1,6 +1,4 @@
 // Duplicates that TOML forbids, each reported with both lines; and additions that it allows.
-#include "planner/toml_text/redefinition.hpp"
-
 #include <doctest/doctest.h>
 
 #include <string>
@@ -57,6 +55,17 @@ TEST_CASE("values, lists and tables cannot replace each other") {
   CHECK(reported("[links]\n[[links]]\n") == "2:3 links is a table since line 1, not a list");
   CHECK(reported("[a.b]\n[a]\nb.c = 1\n") == "3:1 a.b has a header of its own on line 1");
   CHECK(reported("[a]\nb.c = 1\n[a.b]\n") == "3:2 a.b is declared twice: first on line 2, by a key with dots");
+}
+
+TEST_CASE("a header cannot follow keys with dots that added only tables, although toml++ accepts it") {
+  CHECK(reported("[a.b.c]\n[a]\nb.x.y = 1\n[a.b]\n") == "4:2 a.b is declared twice: first on line 3, by a key with dots");
+  CHECK(reported("[a.b.c.d]\n[a]\nb.c.x = 1\n[a.b]\n").starts_with("4:2 a.b is declared twice: first on line 3"));
+  CHECK(reported("[a.b.c]\nx.y = 1\n[a]\n[a.b]\n") == "");
+}
+
+TEST_CASE("a large spec is not read again for each of its duplicates") {
+  const std::string text = "# " + std::string(std::size_t{3} << 20U, 'x') + "\na = 1\na = 2\na = 3\na = 4\n";
+  CHECK(reported(text) == "3:1 a is given twice: first on line 2\n4:1 a is given twice: first on line 2");
 }
 
 TEST_CASE("a duplicate key") {
