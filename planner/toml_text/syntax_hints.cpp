@@ -69,7 +69,7 @@ constexpr std::array kHints{
     Hint{kName, "*", "{found} cannot begin a name", kNameRule},
 
     Hint{kAfterHeaderName | kAfterKey, "[! -~]*", "{found} cannot be part of a name", kNameRule},
-    Hint{kAfterHeaderName, "|[]# ]*", "{close} is missing at the end of this header", "write {close} after the name",
+    Hint{kAfterHeaderName, "|[]#]*", "{close} is missing at the end of this header", "write {close} after the name",
          Underline::statement},
     Hint{kAfterHeaderName, kStartsName, "a name cannot contain a blank",
          "join the words with - or _, or put a dot between two names"},
@@ -247,7 +247,7 @@ text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std
   if (std::optional<text::Mistake> it = odd_character(toml, at)) return *it;
   if ((spot_after(scan) & (kAfterEquals | kBeforeItem)) != 0 && end_of_bare_value(toml, at) > at) scan_next(scan);
   if (std::optional<text::Mistake> it = word_mistake(notation, scan, description)) return *it;
-  return hinted(notation, scan, spot_after(scan), std::max(at, scan.token.end));
+  return hinted(notation, scan, spot_after(scan), past_blanks(toml, std::max(at, scan.token.end)));
 }
 
 }  // namespace planner::toml_text
