@@ -240,7 +240,10 @@ std::optional<text::Mistake> open_list(const TokenScan& scan, std::size_t at) {
 
 text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std::string_view description) {
   const std::string_view toml = notation.toml;
-  if (description.find("after '\\r'") != std::string_view::npos) --at;  // toml++ points after the carriage return
+  // toml++ points after a lone carriage return, and may read past the line break after a quote that ends the file.
+  if (description.find("after '\\r'") != std::string_view::npos ||
+      (description.ends_with("string: encountered end-of-file") && toml.ends_with('\n')))
+    --at;
   TokenScan scan = scan_before(toml, at);
   if (std::optional<text::Mistake> it = string_mistake(notation, scan, at, description)) return *it;
   if (std::optional<text::Mistake> it = open_list(scan, at)) return *it;
