@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstring>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -59,15 +60,28 @@ text::Mistake too_deep(const TokenScan& scan) {
           ""};
 }
 
-// Blanks the statement that the scan is in, and for a header also the keys below it. All lines keep their numbers.
+// All lines keep their numbers.
+void blank(std::string& toml, const Stretch& stretch) {
+  for (std::size_t i = stretch.begin; i < stretch.end; ++i)
+    if (toml[i] != '\n') toml[i] = ' ';
+}
+
+// Blanks the statement that the scan is in, and for a header also the keys below it.
 void blank_statement(std::string& toml, TokenScan scan) {
   const std::size_t begin = scan.statement;
   const bool header = !scan.header_end.empty();
   const auto ended = [&] { return scan.statement != begin && (!header || !scan.header_end.empty()); };
   while (scan.at < toml.size() && !ended()) scan_next(scan);
-  const std::size_t end = ended() ? scan.statement : toml.size();
-  for (std::size_t i = begin; i < end; ++i)
-    if (toml[i] != '\n') toml[i] = ' ';
+  blank(toml, {begin, ended() ? scan.statement : toml.size()});
+}
+
+// Blanks the key of an inline table that the scan is at, with its value and the comma before it.
+void blank_pair(std::string& toml, TokenScan scan) {
+  const std::size_t comma = toml.rfind(',', scan.last == Token::dot ? scan.key.begin : scan.at);
+  const std::size_t level = scan.open.size();
+  const auto ended = [&] { return scan.open.size() <= level && std::strchr(",]}#\n", toml[scan.at]) != nullptr; };
+  while (scan.at < toml.size() && !ended()) scan_next(scan);
+  blank(toml, {comma, scan.at});
 }
 
 struct Parsed {
@@ -95,6 +109,8 @@ Parsed parse_around_mistakes(Notation& notation, std::string_view file) {
       const TokenScan scan = scan_before(toml, mistake.at);
       if (parsed.stopped)
         toml.resize(scan.statement);
+      else if (duplicate && !scan.open.empty())
+        blank_pair(toml, scan);
       else
         blank_statement(toml, scan);
     }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "planner/text/text_position.hpp"
+#include "planner/text/wording.hpp"
 #include "planner/toml_text/print_toml.hpp"
 #include "planner/toml_text/token_scan.hpp"
 
@@ -32,7 +33,7 @@ struct Earlier {
 };
 
 std::string joined_path(const std::string& parent, std::string_view name) {
-  return parent + (parent.empty() ? "" : ".") + std::string(toml_key(name).text());
+  return parent + (parent.empty() ? "" : ".") + std::string(toml_key(text::shortened(name)).text());
 }
 
 // Returns the table that a longer header continues in: the node itself, or the last entry of a [[list]].
