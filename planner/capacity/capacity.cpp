@@ -241,8 +241,7 @@ std::optional<UpdateStuck> stuck_after_any(Judge& judge, int task, const LossLev
 std::vector<UpdateStuck> find_stuck(Judge& judge, const std::vector<LossLevel>& levels) {
   std::vector<UpdateStuck> found;
   for (int task = 0; task < static_cast<int>(judge.model.services.size()); ++task) {
-    const std::optional<model::UpdatePolicy>& update = judge.model.services[at(task)]->service.update;
-    if (!update || update->order != "start-first") continue;
+    if (judge.model.services[at(task)]->update_order() != "start-first") continue;
     std::optional<UpdateStuck> stuck = stuck_after(judge, task, {});
     for (const model::Level level : {model::Level::zone, model::Level::node})
       if (!stuck) stuck = stuck_after_any(judge, task, find_level(levels, model::name_of(level)));

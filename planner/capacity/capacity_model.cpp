@@ -7,7 +7,7 @@
 #include <map>
 #include <set>
 
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 #include "planner/text/index.hpp"
 
@@ -34,13 +34,13 @@ struct Lists {
 Lists constraint_lists(const CapacityModel& model) {
   Lists result;
   std::map<std::vector<std::string>, std::size_t> known;
-  for (const stackfile::StackService* service : model.services) {
-    const auto [found, fresh] = known.emplace(service->constraints, result.lists.size());
+  for (const model::Service* service : model.services) {
+    const auto [found, fresh] = known.emplace(model::values_of(service->constraints), result.lists.size());
     result.of.push_back(found->second);
     if (!fresh) continue;
     std::vector<docker::Constraint>& list = result.lists.emplace_back();
     result.impossible.push_back(false);
-    for (const std::string& text : service->constraints) {
+    for (const std::string& text : found->first) {
       const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
       if (!constraint) result.impossible.back() = true;
       if (constraint) list.push_back(*constraint);
@@ -56,20 +56,20 @@ struct ModelMaker {
   std::vector<bool> unsized = {};  // by resource
   std::map<std::pair<Amounts, std::vector<bool>>, int> kinds = {};
 
-  void add_service(const stackfile::StackService& service);
+  void add_service(const model::Service& service);
   void name_resources();
   Amounts sizes_of(const model::Pool& pool) const;
   void add_run(model::PoolIndex pool, model::NodeIndex first, int count, std::vector<bool> may);
   bool add_nodes();
 };
 
-void ModelMaker::add_service(const stackfile::StackService& stacked) {
-  const model::Service& service = stacked.service;
-  TaskKind task{service.scale == model::Scale::global, stacked.replicas, {}, {}, {}};
-  if (service.max_per_node && *service.max_per_node > 0 && !task.global) task.most_per_node = *service.max_per_node;
+void ModelMaker::add_service(const model::Service& service) {
+  TaskKind task{service.is_global(), service.count(), {}, {}, {}};
+  if (service.max_per_node && *service.max_per_node > 0 && !task.global)
+    task.most_per_node = model::bounded(*service.max_per_node);
   for (const model::PortMapping& port : service.ports) {
-    if (port.mode != "host" || !port.published) continue;
-    const std::string name = fmt::format("{}/{}", *port.published, port.protocol);
+    if (!port.is_host() || !port.published) continue;
+    const std::string name = fmt::format("{}/{}", *port.published, *port.protocol);
     const auto found = std::ranges::find(model.ports, name);
     task.ports.push_back(static_cast<int>(found - model.ports.begin()));
     if (found == model.ports.end()) model.ports.push_back(name);
@@ -78,26 +78,25 @@ void ModelMaker::add_service(const stackfile::StackService& stacked) {
   task.ports.erase(std::unique(task.ports.begin(), task.ports.end()), task.ports.end());
   model.limited = model.limited || !task.ports.empty() || task.most_per_node;
   model.question.tasks.push_back(std::move(task));
-  model.services.push_back(&stacked);
-  model.owed.push_back(!stacked.per_place);
+  model.services.push_back(&service);
+  model.owed.push_back(!service.per_place);
 }
 
 void ModelMaker::name_resources() {
   std::set<std::string> generic;
-  for (const stackfile::StackService* service : model.services)
-    if (service->service.reserve)
-      for (const auto& [kind, amount] : service->service.reserve->generic) generic.insert(kind);
+  for (const model::Service* service : model.services)
+    for (const auto& [kind, amount] : service->reserved().generic_amounts()) generic.insert(kind);
   model.resources = {"cpus", "memory"};
   model.resources.insert(model.resources.end(), generic.begin(), generic.end());
   unsized.assign(model.resources.size(), false);
   for (std::size_t i = 0; i < model.services.size(); ++i) {
     Amounts& needs = model.question.tasks[i].needs;
     needs.assign(model.resources.size(), 0);
-    const std::optional<model::Resources>& reserve = model.services[i]->service.reserve;
+    const std::optional<model::Resources>& reserve = model.services[i]->reserve;
     if (!reserve) continue;
-    needs[0] = nano_cpus(reserve->cpus.value_or(0));
+    needs[0] = reserve->nano_cpus();
     needs[1] = reserve->memory.value_or(0);
-    for (const auto& [kind, amount] : reserve->generic)
+    for (const auto& [kind, amount] : reserve->generic_amounts())
       needs[at(std::ranges::find(model.resources, kind) - model.resources.begin())] += amount;
     const bool some = std::ranges::any_of(needs, [](std::int64_t need) { return need > 0; });
     model.reserves = model.reserves || some;
@@ -132,7 +131,7 @@ bool ModelMaker::add_nodes() {
   const Lists lists = constraint_lists(model);
   const std::size_t rows = lists.hosts ? topology.nodes.size() : topology.pools.size();
   if (rows * lists.lists.size() > kLooksAtMost) return false;
-  const std::vector<std::string> levels = layout::level_labels(topology);
+  const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[index];
     if (!pool.in_swarm || pool.down || pool.availability != model::Availability::active) continue;
@@ -168,7 +167,7 @@ void add_networks(const model::Cluster& cluster, const stackfile::Stack& stack, 
   for (OverlayNetwork& network : overlay_networks(stack, cluster.network)) {
     TightNetwork tight;
     std::int64_t most = 1 + model.swarm_nodes;  // an update may start one task more
-    for (const stackfile::StackService* service : network.services) {
+    for (const model::Service* service : network.services) {
       const auto kind = std::ranges::lower_bound(model.services, service);
       tight.tasks.push_back(static_cast<int>(kind - model.services.begin()));
       const TaskKind& task = model.question.tasks[at(tight.tasks.back())];
@@ -186,8 +185,8 @@ void add_networks(const model::Cluster& cluster, const stackfile::Stack& stack, 
 std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack) {
   if (cluster.control == model::Control::decentralized) return std::nullopt;
   ModelMaker maker{cluster.topology};
-  for (const stackfile::StackService& service : stack.services)
-    if (!service.service.placeholder && !service.service.job) maker.add_service(service);
+  for (const model::Service& service : stack.services)
+    if (!service.placeholder && !service.is_job()) maker.add_service(service);
   if (maker.model.services.empty()) return std::nullopt;
   maker.name_resources();
   if (!maker.add_nodes() || maker.model.question.nodes.size() > kKindsAtMost) return std::nullopt;

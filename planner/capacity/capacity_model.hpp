@@ -29,9 +29,9 @@ struct TightNetwork {
 struct CapacityModel {
   FitQuestion question;  // before any loss
   std::vector<NodeRun> runs;
-  std::vector<const stackfile::StackService*> services;  // by kind of task
-  // By kind of task: the tasks are wanted even if no node is left for them. False for StackService::per_place, and for
-  // services that can run only on autoscaling pools with `min` 0.
+  std::vector<const model::Service*> services;  // by kind of task
+  // By kind of task: the tasks are wanted even if no node is left for them. False for model::Service::per_place, and
+  // for services that can run only on autoscaling pools with `min` 0.
   std::vector<bool> owed;
   std::vector<std::string> resources;  // "cpus", "memory", then generic resources by name
   std::vector<std::string> ports;      // "443/tcp"

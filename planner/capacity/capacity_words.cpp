@@ -146,9 +146,8 @@ std::string capacity_cure(const CapacityAfter& after, const Bottleneck* bottlene
 std::string unreserved_words(const model::Cluster& cluster) {
   std::vector<std::string> names;
   for (const model::Service& service : cluster.services)
-    if (std::ranges::any_of(service.at_deploy, [](const model::DeployTimeValue& value) {
-          return value.assumed.empty() && value.key.starts_with("deploy.resources.reservations");
-        }))
+    if (service.reserved().cpus.how() == model::Given::at_deploy ||
+        service.reserved().memory.how() == model::Given::at_deploy)
       names.push_back(service.name);
   if (names.empty()) return "no service reserves cpus or memory";
   return fmt::format("what {} {} is a variable without a default, known only at deploy time", text::enumerate(names),

@@ -16,6 +16,7 @@
 
 #include "planner/docker/cidr.hpp"
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
 
@@ -24,14 +25,14 @@ namespace {
 
 constexpr std::int64_t kUnlimited = std::numeric_limits<std::int64_t>::max();
 
-const yaml::YamlValue* definition_of(const stackfile::Stack& stack, std::string_view name) {
-  const auto found = std::ranges::find(stack.definitions.networks, name, &yaml::YamlField::key);
-  return found == stack.definitions.networks.end() ? nullptr : &found->value;
+const yaml::YamlValue* definition_of(std::span<const yaml::YamlField> definitions, std::string_view name) {
+  const auto found = std::ranges::find(definitions, name, &yaml::YamlField::key);
+  return found == definitions.end() ? nullptr : &found->value;
 }
 
 std::string text_at(const yaml::YamlValue* definition, std::string_view key) {
   const yaml::YamlField* field = definition == nullptr ? nullptr : definition->find(key);
-  return field == nullptr ? "" : field->value.text;
+  return field == nullptr ? "" : *docker::read_text(field->value.text);
 }
 
 bool is_external(const yaml::YamlValue* definition) {
@@ -72,34 +73,37 @@ std::int64_t subnets_in(const model::Network& network, int mask) {
   return sum;
 }
 
-bool is_published(const stackfile::StackService& each) {
-  return std::ranges::any_of(each.service.ports, [](const model::PortMapping& port) { return port.mode == "ingress"; });
+bool is_published(const model::Service& each) {
+  return std::ranges::any_of(each.ports, [](const model::PortMapping& port) { return !port.is_host(); });
 }
 
 }  // namespace
 
-bool has_virtual_ip(const stackfile::StackService& each) {
-  const yaml::YamlField* deploy = each.service.rest.find("deploy");
-  return deploy == nullptr || text_at(&deploy->value, "endpoint_mode") != "dnsrr";
-}
+bool has_virtual_ip(const model::Service& each) { return each.endpoint_mode != "dnsrr"; }
 
 std::vector<OverlayNetwork> overlay_networks(const stackfile::Stack& stack, const model::Network& network) {
+  return overlay_networks(stack.services, stack.definitions.networks, network);
+}
+
+std::vector<OverlayNetwork> overlay_networks(std::span<const model::Service> services,
+                                             std::span<const yaml::YamlField> definitions,
+                                             const model::Network& network) {
   const int mask = network.mask.value_or(docker::kDefaultNetworkMask);
   const std::int64_t by_itself = docker::endpoint_addresses(mask);
-  std::map<std::string, std::vector<const stackfile::StackService*>> users;
+  std::map<std::string, std::vector<const model::Service*>> users;
   OverlayNetwork ingress{.name = "ingress", .addresses = by_itself};
-  for (const stackfile::StackService& each : stack.services) {
-    if (each.service.placeholder || each.service.job) continue;  // a job's tasks end and give their addresses back
+  for (const model::Service& each : services) {
+    if (each.placeholder || each.is_job()) continue;  // a job's tasks end and give their addresses back
     if (is_published(each)) ingress.services.push_back(&each);
-    if (each.service.networks.empty()) users["default"].push_back(&each);
-    for (const std::string& name : each.service.networks) users[name].push_back(&each);
+    if (each.networks.empty()) users["default"].push_back(&each);
+    for (const model::Attachment& joined : each.networks) users[*joined.name].push_back(&each);
   }
   std::vector<OverlayNetwork> networks;
   std::int64_t subnets = subnets_in(network, mask) - 1;
-  for (auto& [name, services] : users) {
-    const yaml::YamlValue* definition = definition_of(stack, name);
+  for (auto& [name, joined] : users) {
+    const yaml::YamlValue* definition = definition_of(definitions, name);
     if (!is_overlay(name, definition)) continue;
-    OverlayNetwork each{name, is_external(definition), by_itself, std::move(services)};
+    OverlayNetwork each{name, is_external(definition), by_itself, std::move(joined)};
     const std::optional<std::int64_t> own = each.external ? std::nullopt : own_addresses(definition);
     if (own)
       each.addresses = *own;
@@ -113,8 +117,8 @@ std::vector<OverlayNetwork> overlay_networks(const stackfile::Stack& stack, cons
 
 AddressCount least_addresses(const OverlayNetwork& network) {
   AddressCount count{.nodes = 1};
-  for (const stackfile::StackService* each : network.services) {
-    count.tasks += each->service.scale == model::Scale::global ? 1 : each->replicas;
+  for (const model::Service* each : network.services) {
+    count.tasks += each->is_global() ? 1 : each->count();
     if (has_virtual_ip(*each)) ++count.virtual_ips;
   }
   return count;

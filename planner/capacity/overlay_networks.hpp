@@ -1,6 +1,7 @@
 #pragma once
 // The overlay networks that a stack uses, and how many addresses each has for them.
 #include <cstdint>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -16,13 +17,16 @@ struct OverlayNetwork {
   std::string name;            // its key in the stack; "ingress": the one of published ports
   bool external = false;       // made outside the stack: taken for as large as Swarm makes it by itself
   std::int64_t addresses = 0;  // for tasks, services and nodes; or kNoSubnet
-  std::vector<const stackfile::StackService*> services = {};  // of the stack, that are on it
+  std::vector<const model::Service*> services = {};  // of the stack, that are on it
 };
 
 /// Without networks whose subnet is a variable. `network` is that of the Swarm. `stack` must outlive them.
 std::vector<OverlayNetwork> overlay_networks(const stackfile::Stack& stack, const model::Network& network);
+std::vector<OverlayNetwork> overlay_networks(std::span<const model::Service> services,
+                                             std::span<const yaml::YamlField> definitions,
+                                             const model::Network& network);
 
-bool has_virtual_ip(const stackfile::StackService& service);
+bool has_virtual_ip(const model::Service& service);
 
 /// Who wants addresses of one network.
 struct AddressCount {

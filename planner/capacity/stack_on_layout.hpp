@@ -4,7 +4,7 @@
 #include <vector>
 
 #include "planner/capacity/capacity.hpp"
-#include "planner/capacity/scheduled_stack.hpp"
+#include "planner/capacity/stack_room.hpp"
 
 namespace planner::capacity {
 

@@ -4,8 +4,7 @@
 #include <limits>
 #include <map>
 
-#include "planner/docker/variables.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 #include "planner/text/index.hpp"
 
@@ -23,7 +22,7 @@ struct Pools {
 
 Pools swarm_pools(const model::Topology& topology) {
   Pools pools{topology};
-  const std::vector<std::string> levels = layout::level_labels(topology);
+  const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex i : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[i];
     if (!pool.in_swarm || (pool.count == 0 && !pool.scaling)) continue;
@@ -88,10 +87,9 @@ void Finder::look_at(model::PoolIndex index, docker::NodeAttributes node) {
   }
 }
 
-StackRoom room_of(const Pools& pools, const stackfile::StackFileService& service) {
+StackRoom room_of(const Pools& pools, const model::Service& service) {
   Finder finder{pools};
-  for (const stackfile::WrittenText& entry : service.constraints) {
-    const std::optional<std::string> text = docker::without_escapes(entry.text);
+  for (const model::Text& text : service.constraints) {
     std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
     if (!constraint) return {.known = false};
     finder.names_nodes = finder.names_nodes || docker::names_node(*constraint);
@@ -179,33 +177,35 @@ bool runs_elsewhere(const model::Topology& topology, const StackRoom& other, con
 }
 
 /// Returns the service's host names and aliases, each with its network.
-std::vector<std::pair<std::string, std::string>> names_of(const stackfile::StackFileService& service) {
-  std::vector<std::pair<std::string, std::string>> names = service.aliases;
-  for (const stackfile::WrittenText& network : service.networks) names.emplace_back(network.text, service.name);
+std::vector<std::pair<std::string, std::string>> names_of(const model::Service& service) {
+  std::vector<std::pair<std::string, std::string>> names;
+  for (const model::Attachment& network : service.networks) {
+    for (const model::Text& alias : network.aliases) names.emplace_back(*network.name, *alias);
+    names.emplace_back(*network.name, service.name);
+  }
   if (service.networks.empty()) names.emplace_back("default", service.name);
   return names;
 }
 
 }  // namespace
 
-std::vector<StackRoom> rooms_of(const model::Topology& topology, const stackfile::StackFile& file) {
+std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services) {
   const Pools pools = swarm_pools(topology);
   const Swarm swarm = swarm_of(pools);
   std::vector<StackRoom> rooms;
   std::vector<const model::FailureDomain*> soles;
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> by_name;
-  for (std::size_t i = 0; i < file.services.size(); ++i) {
-    rooms.push_back(room_of(pools, file.services[i]));
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    rooms.push_back(room_of(pools, services[i]));
     soles.push_back(find_sole(swarm, rooms.back()));
-    for (auto& name : names_of(file.services[i])) by_name[std::move(name)].push_back(i);
+    for (auto& name : names_of(services[i])) by_name[std::move(name)].push_back(i);
   }
-  for (const auto& [name, services] : by_name)
-    for (const std::size_t one : services) {
+  for (const auto& [name, sharing] : by_name)
+    for (const std::size_t one : sharing) {
       StackRoom& room = rooms[one];
       if (room.sole.empty()) continue;
-      for (std::size_t i = 0; i < std::min(services.size(), kMostCompared) && !room.answered_elsewhere; ++i)
-        if (services[i] != one)
-          room.answered_elsewhere = runs_elsewhere(topology, rooms[services[i]], room, soles[one]);
+      for (std::size_t i = 0; i < std::min(sharing.size(), kMostCompared) && !room.answered_elsewhere; ++i)
+        if (sharing[i] != one) room.answered_elsewhere = runs_elsewhere(topology, rooms[sharing[i]], room, soles[one]);
     }
   return rooms;
 }
@@ -216,16 +216,6 @@ std::string only_idle_nodes(const StackRoom& room) {
   if (room.paused) return "only one paused node meets its constraints, and paused nodes take no new task";
   return room.drained == 1 ? "only one drained node meets its constraints, and drained nodes take no task"
                            : "only drained nodes meet its constraints, and drained nodes take no task";
-}
-
-std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<stackfile::StackService>& services) {
-  stackfile::StackFile file;
-  for (const stackfile::StackService& service : services) {
-    file.services.push_back({.name = service.name});
-    for (const std::string& constraint : service.constraints)
-      file.services.back().constraints.push_back({constraint, {}});
-  }
-  return rooms_of(topology, file);
 }
 
 }  // namespace planner::capacity

@@ -19,7 +19,7 @@ struct RoomRun {
 };
 
 struct StackRoom {
-  bool known = true;                   // false if a constraint has a variable or is malformed
+  bool known = true;                   // false if a constraint has a variable without a default, or is malformed
   bool may_grow = false;               // an autoscaling pool also meets the constraints
   std::int64_t nodes = 0;              // active nodes that meet all constraints
   bool on_manager = false;             // one of them is a manager
@@ -37,8 +37,7 @@ struct StackRoom {
 
 /// Returns one entry per service. Assumes that constraints which a spec cannot decide (node.id, engine.labels …) are
 /// met.
-std::vector<StackRoom> rooms_of(const model::Topology& topology, const stackfile::StackFile& file);
-std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<stackfile::StackService>& services);
+std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services);
 
 /// "only drained nodes meet its constraints, and drained nodes take no task"
 std::string only_idle_nodes(const StackRoom& room);

@@ -15,6 +15,8 @@
 #include "planner/compose/steps.hpp"
 #include "planner/docker/compose_keys.hpp"
 #include "planner/docker/format_version.hpp"
+#include "planner/stackfile/read_service.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 #include "planner/text/nearest.hpp"
 #include "planner/yaml/yaml_edit.hpp"
 #include "planner/yaml/yaml_size.hpp"
@@ -173,7 +175,7 @@ void choose_by_profile(Conversion& conversion, yaml::YamlValue& services, const 
 void check_images(Conversion& conversion, const yaml::YamlValue& services, const model::Cluster& cluster) {
   for (const yaml::YamlField& service : services.entries) {
     const model::Service* spec = in_spec(cluster, service.key);
-    if (service.value.find("image") != nullptr || (spec != nullptr && !spec->image.empty())) continue;
+    if (service.value.find("image") != nullptr || (spec != nullptr && !spec->image->empty())) continue;
     if (service.value.find("extends") != nullptr) continue;  // `extends` is reported, and may add an image
     const bool builds = service.value.find("build") != nullptr;
     yaml::YamlValue at = service.value;
@@ -191,7 +193,7 @@ void check_names(Conversion& conversion, const yaml::YamlValue& services, const 
   std::vector<std::string_view> names;
   for (const yaml::YamlField& service : services.entries) names.emplace_back(service.key);
   for (const model::Service& service : cluster.services) {
-    if (!service.image.empty() || services.find(service.name) != nullptr) continue;
+    if (!service.image->empty() || services.find(service.name) != nullptr) continue;
     const std::string_view near = text::nearest(service.name, names);
     conversion.errors.push_back(
         {.rule = "unknown-reference",
@@ -210,9 +212,7 @@ model::Service unplaced(const model::Cluster& cluster, const model::Topology& to
   model::Service service;
   service.name = name;
   service.where = cluster.compose.front().where;
-  service.spread_where = service.where;
-  service.scale_written = false;
-  service.spread = {"zone"};
+  service.preferences = {model::spread_over("zone", service.where)};
   const bool workers = std::ranges::any_of(
       topology.pools, [](const model::Pool& pool) { return pool.role == model::Role::worker && pool.in_swarm; });
   service.on = {cluster.control == model::Control::decentralized ? model::Role::service
@@ -229,10 +229,23 @@ void tell_preferences(Conversion& conversion, const yaml::YamlValue& tree, const
     if (field == nullptr) return;
     value = &field->value;
   }
-  if (service.scale == model::Scale::global && !value->items.empty())
+  if (service.is_global() && !value->items.empty())
     conversion.left_out(
         *value, fmt::format("services.{}.deploy.placement.preferences", service.name),
         "a global service has a task on every node that its constraints allow, so there is nothing to spread");
+}
+
+model::Service read_converted(Conversion& conversion, yaml::YamlField entry) {
+  check_service(conversion, entry);
+  model::Service service = stackfile::read_service(entry);
+  service.name = entry.key;
+  service.other_keys = stackfile::other_keys_of(std::move(entry.value));
+  for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
+    conversion.change(
+        model::ComposeChange::Kind::rewritten, value.where, fmt::format("services.{}.{}", service.name, value.key),
+        value.assumed.empty() ? "is known only at deploy time, and has no default for the analysis"
+                              : "is known only at deploy time: the analysis uses its default, " + value.assumed);
+  return service;
 }
 
 std::vector<model::Service> services_of(Conversion& conversion, const yaml::YamlValue& services,
@@ -243,7 +256,7 @@ std::vector<model::Service> services_of(Conversion& conversion, const yaml::Yaml
     model::Service placed = spec != nullptr ? *spec : unplaced(cluster, cluster.topology, entry.key);
     if (cluster.control == model::Control::centralized && !placed.on_written && places_itself(entry.value))
       placed.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
-    result.push_back(with_spec(read_service(conversion, entry.key, entry.value), placed));
+    result.push_back(with_spec(read_converted(conversion, entry), placed));
     tell_preferences(conversion, entry.value, result.back());
   }
   for (const model::Service& service : cluster.services)

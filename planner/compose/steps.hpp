@@ -26,8 +26,8 @@ void rewrite_services(Conversion& conversion, yaml::YamlValue& root);
 void drop_ignored_keys(Conversion& conversion, yaml::YamlValue& root);
 void rewrite_objects(Conversion& conversion, yaml::YamlValue& root, model::ComposeObjects& objects);
 
-/// Reads a service. Keys without a field go to Service::rest.
-model::Service read_service(Conversion& conversion, std::string_view name, yaml::YamlValue tree);
+/// For each service, before stackfile::read_service reads it.
+void check_service(Conversion& conversion, yaml::YamlField& service);
 
 /// Applies the spec's settings to a service of the compose files. The spec wins; lists are appended.
 model::Service with_spec(model::Service compose, const model::Service& spec);

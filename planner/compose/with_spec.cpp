@@ -1,131 +1,77 @@
 // Applies [services.NAME] of the spec to the service of the same name in the compose files. Values of the spec win,
 // environment and labels are merged by name, and lists are appended.
 #include <algorithm>
-#include <utility>
+#include <tuple>
 
 #include "planner/compose/steps.hpp"
-#include "planner/docker/template.hpp"
 #include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::compose {
 namespace {
 
-std::vector<std::string> escaped(std::vector<std::string> texts) {
-  for (std::string& text : texts) text = docker::escape_dollars(text);
-  return texts;
-}
-
-/// Removes a compose key that would override or repeat a field of the spec.
-void forget(model::Service& service, std::string_view key) { yaml::take(service.rest, key); }
-
-void forget_in_deploy(model::Service& service, std::initializer_list<std::string_view> path) {
-  yaml::YamlValue* map = yaml::value_in(service.rest, "deploy");
-  for (auto key = path.begin(); map != nullptr && key != path.end(); ++key) {
-    if (key + 1 == path.end())
-      yaml::take(*map, *key);
-    else
-      map = yaml::value_in(*map, *key);
-  }
-}
-
-/// Removes the compose key and its variable.
-void settle(model::Service& service, std::string_view key) {
-  std::erase_if(service.at_deploy, [&](const model::DeployTimeValue& value) { return value.key.starts_with(key); });
+template <class T>
+void append_all(std::vector<T>& to, const std::vector<T>& from) {
+  to.insert(to.end(), from.begin(), from.end());
 }
 
 void take_place(model::Service& to, const model::Service& spec) {
   to.on = spec.on;
   to.where = spec.where;
   to.arch = spec.arch;
-  for (std::size_t i = 0; i < spec.constraints.size(); ++i) {
-    to.constraints.push_back(docker::escape_dollars(spec.constraints[i]));
-    to.constraint_where.push_back(spec.constraint_where[i]);
-  }
-  if (spec.scale_written) {
-    to.scale = spec.scale;
-    to.count = spec.count;
-    to.scale_written = true;
-    forget_in_deploy(to, {"replicas"});
-    settle(to, "deploy.replicas");
+  append_all(to.constraints, spec.constraints);
+  if (spec.is_global() || spec.replicas.is_given()) {
+    to.mode = model::mode_of(spec.is_global(), to.is_job());
+    to.replicas = spec.replicas;
+    to.per_zone = spec.per_zone;
   }
   to.strict_zone = spec.strict_zone;
-  if (spec.spread_written || !to.spread_written) to.spread = spec.spread;
+  if (spec.spread_written || !to.spread_written) to.preferences = spec.preferences;
   to.spread_written = to.spread_written || spec.spread_written;
-  to.spread_where = spec.spread_where;
-  if (!spec.max_per_node) return;
-  to.max_per_node = spec.max_per_node;
-  forget_in_deploy(to, {"placement", "max_replicas_per_node"});
-  settle(to, "deploy.placement.max_replicas_per_node");
+  if (spec.max_per_node) to.max_per_node = spec.max_per_node;
 }
 
-template <class T>
-void take_policy(model::Service& to, std::optional<T> model::Service::*field, const model::Service& spec,
-                 std::string_view key) {
-  if (!(spec.*field)) return;
-  to.*field = spec.*field;
-  forget_in_deploy(to, {key});
-}
-
-void take_resources(model::Service& to, const model::Service& spec) {
-  if (spec.limit) {
-    to.limit = spec.limit;
-    forget_in_deploy(to, {"resources", "limits"});
-  }
-  if (!spec.reserve) return;
-  to.reserve = spec.reserve;
-  forget_in_deploy(to, {"resources", "reservations"});
-  settle(to, "deploy.resources.reservations");
-}
-
-void take_pairs(std::vector<std::pair<std::string, std::string>>& to,
-                const std::vector<std::pair<std::string, std::string>>& from) {
-  for (const auto& [name, value] : from) {
-    const auto old = std::ranges::find(to, name, &std::pair<std::string, std::string>::first);
+void take_pairs(std::vector<model::Pair>& to, const std::vector<model::Pair>& from) {
+  for (const model::Pair& pair : from) {
+    std::erase_if(to, [&](const model::Pair& each) { return each.name == *pair.name && !each.value.is_given(); });
+    const auto old = std::ranges::find_if(to, [&](const model::Pair& each) { return each.name == *pair.name; });
     if (old == to.end())
-      to.emplace_back(name, docker::escape_dollars(value));
+      to.push_back(pair);
     else
-      old->second = docker::escape_dollars(value);
+      old->value = pair.value;
   }
 }
 
 void take_process(model::Service& to, const model::Service& spec) {
-  if (!spec.image.empty()) to.image = docker::escape_dollars(spec.image);
+  if (spec.image) to.image = spec.image;
   if (!spec.command.empty()) {
-    to.command = escaped(spec.command);
+    to.command = spec.command;
     to.command_is_shell = spec.command_is_shell;
   }
   if (!spec.entrypoint.empty()) {
-    to.entrypoint = escaped(spec.entrypoint);
+    to.entrypoint = spec.entrypoint;
     to.entrypoint_is_shell = spec.entrypoint_is_shell;
   }
   take_pairs(to.env, spec.env);
-  if (yaml::YamlValue* bare = yaml::value_in(to.rest, "environment")) {
-    std::erase_if(bare->items, [&](const yaml::YamlValue& name) {
-      return std::ranges::find(spec.env, name.text, &std::pair<std::string, std::string>::first) != spec.env.end();
-    });
-    if (bare->items.empty()) forget(to, "environment");
-  }
+  std::stable_partition(to.env.begin(), to.env.end(), [](const model::Pair& each) { return each.value.is_given(); });
   take_pairs(to.labels, spec.labels);
-  std::ranges::sort(to.labels);
-  if (!spec.stop_grace_period.empty()) to.stop_grace_period = spec.stop_grace_period;
+  std::ranges::stable_sort(to.labels, {}, [](const model::Pair& each) { return std::tie(*each.name); });
+  if (spec.stop_grace_period) to.stop_grace_period = spec.stop_grace_period;
   if (!spec.healthcheck) return;
   to.healthcheck = spec.healthcheck;
-  to.healthcheck->test = escaped(to.healthcheck->test);
-  forget(to, "healthcheck");
+  yaml::take(to.other_keys, "healthcheck");
 }
 
 void take_connections(model::Service& to, const model::Service& spec) {
-  to.ports.insert(to.ports.end(), spec.ports.begin(), spec.ports.end());
-  for (const std::string& network : spec.networks)
-    if (std::ranges::find(to.networks, network) == to.networks.end()) to.networks.push_back(network);
-  for (model::Mount mount : spec.volumes) {
-    mount.target = docker::escape_dollars(mount.target);
-    mount.source = docker::escape_dollars(mount.source);
-    std::erase_if(to.volumes, [&](const model::Mount& old) { return old.target == mount.target; });
-    to.volumes.push_back(std::move(mount));
+  append_all(to.ports, spec.ports);
+  for (const model::Attachment& network : spec.networks)
+    if (std::ranges::none_of(to.networks, [&](const model::Attachment& old) { return old.name == *network.name; }))
+      to.networks.push_back(network);
+  for (const model::Mount& mount : spec.volumes) {
+    std::erase_if(to.volumes, [&](const model::Mount& old) { return old.target == *mount.target; });
+    to.volumes.push_back(mount);
   }
-  to.secrets.insert(to.secrets.end(), spec.secrets.begin(), spec.secrets.end());
-  to.configs.insert(to.configs.end(), spec.configs.begin(), spec.configs.end());
+  append_all(to.secrets, spec.secrets);
+  append_all(to.configs, spec.configs);
 }
 
 }  // namespace
@@ -134,10 +80,11 @@ model::Service with_spec(model::Service compose, const model::Service& spec) {
   take_place(compose, spec);
   take_process(compose, spec);
   take_connections(compose, spec);
-  take_resources(compose, spec);
-  take_policy(compose, &model::Service::restart, spec, "restart_policy");
-  take_policy(compose, &model::Service::update, spec, "update_config");
-  take_policy(compose, &model::Service::rollback, spec, "rollback_config");
+  if (spec.limit) compose.limit = spec.limit;
+  if (spec.reserve) compose.reserve = spec.reserve;
+  if (spec.restart) compose.restart = spec.restart;
+  if (spec.update) compose.update = spec.update;
+  if (spec.rollback) compose.rollback = spec.rollback;
   return compose;
 }
 

@@ -19,8 +19,8 @@ namespace {
 /// Compose accepts only lower case, and requires a letter or digit first, which the spec's grammar guarantees.
 std::string project_name(std::string_view name) { return text::lower_case(name); }
 
-bool runs_here(const stackfile::StackService& each) {
-  const std::vector<model::Role>& on = each.service.on;
+bool runs_here(const model::Service& each) {
+  const std::vector<model::Role>& on = each.on;
   return std::find(on.begin(), on.end(), model::Role::service) != on.end();
 }
 
@@ -32,21 +32,20 @@ std::string restart_of(const std::optional<model::RestartPolicy>& given) {
 
 void add_limits(yaml::YamlValue& map, const model::Service& service) {
   if (service.limit) {
-    if (service.limit->cpus) yaml::add(map, "cpus", yaml::new_text(stackfile::cpus_text(*service.limit->cpus)));
-    if (service.limit->memory)
-      yaml::add(map, "mem_limit", yaml::new_text(stackfile::size_text(*service.limit->memory)));
-    yaml::add_if_any(map, "pids_limit", service.limit->pids);
+    stackfile::add_cpus(map, "cpus", service.limit->cpus);
+    stackfile::add_size(map, "mem_limit", service.limit->memory);
+    stackfile::add_value(map, "pids_limit", service.limit->pids);
   }
-  if (service.reserve && service.reserve->memory)
-    yaml::add(map, "mem_reservation", yaml::new_text(stackfile::size_text(*service.reserve->memory)));
+  stackfile::add_size(map, "mem_reservation", service.reserved().memory);
 }
 
 void add_short_ports(yaml::YamlValue& map, const model::Service& service) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::PortMapping& port : service.ports)
-    list.items.push_back(yaml::new_text(port.published
-                                            ? fmt::format("{}:{}/{}", *port.published, port.target, port.protocol)
-                                            : fmt::format("{}/{}", port.target, port.protocol)));
+    if (!port.has_variable())
+      list.items.push_back(yaml::new_text(port.published
+                                              ? fmt::format("{}:{}/{}", *port.published, *port.target, *port.protocol)
+                                              : fmt::format("{}/{}", *port.target, *port.protocol)));
   yaml::add_if_any(map, "ports", std::move(list));
 }
 
@@ -54,22 +53,22 @@ void add_short_ports(yaml::YamlValue& map, const model::Service& service) {
 void add_files(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants) {
   yaml::YamlValue list = yaml::new_sequence();
   for (const model::FileGrant& grant : grants) {
+    if (grant.mode.has_variable()) continue;  // finish_service adds it
     yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "source", yaml::new_text(grant.source));
-    yaml::add_if_any(item, "target", grant.target);
+    stackfile::add_value(item, "source", grant.source);
+    stackfile::add_value(item, "target", grant.target);
     list.items.push_back(std::move(item));
   }
   yaml::add_if_any(map, key, std::move(list));
 }
 
-yaml::YamlValue container_map(const stackfile::StackService& each) {
-  const model::Service& service = each.service;
+yaml::YamlValue container_map(const model::Service& service) {
   yaml::YamlValue map = yaml::new_mapping();
   stackfile::add_process(map, service);
   yaml::add(map, "restart", yaml::new_text(restart_of(service.restart)));
   add_limits(map, service);
   add_short_ports(map, service);
-  yaml::add_if_any(map, "networks", stackfile::texts(service.networks));
+  stackfile::add_networks(map, service);
   stackfile::add_mounts(map, service);
   add_files(map, "secrets", service.secrets);
   add_files(map, "configs", service.configs);
@@ -105,21 +104,19 @@ std::vector<std::string> head(const rules::Facts& facts) {
   lines.emplace_back(
       "For one service host: docker compose up -d. Every service host runs the whole stack by itself, so");
   lines.emplace_back("replicas, per_zone and global all come to one container of each service on each host.");
-  for (const stackfile::StackService& each : facts.stack.services)
+  for (const model::Service& each : facts.stack.services)
     if (!runs_here(each)) lines.push_back(fmt::format("Left out: {}, which does not run on service hosts.", each.name));
   if (!facts.stack.secrets.empty() || !facts.stack.configs.empty())
     lines.emplace_back("Put the files of secrets and configs into the folders secrets and configs first.");
   return lines;
 }
 
-Yaml document_of(const stackfile::Stack& stack, bool (*runs)(const stackfile::StackService&)) {
+Yaml document_of(const stackfile::Stack& stack, bool (*runs)(const model::Service&)) {
   yaml::YamlValue document = yaml::new_mapping();
   yaml::add(document, "name", yaml::new_text(project_name(stack.name)));
   yaml::YamlValue services = yaml::new_mapping();
-  for (const stackfile::StackService& each : stack.services)
-    if (runs(each))
-      yaml::add(services, each.name, stackfile::with_deploy_env(container_map(each), each),
-                stackfile::placeholder_lines(each));
+  for (const model::Service& each : stack.services)
+    if (runs(each)) yaml::add(services, each.name, container_map(each), stackfile::placeholder_lines(each));
   yaml::add(document, "services", std::move(services));
   yaml::add_if_any(document, "networks", bridge_map(stack));
   yaml::YamlValue volumes = yaml::new_mapping();
@@ -138,19 +135,19 @@ stackfile::Stack at_edges(const stackfile::Stack& stack) {
   const auto add = [](std::vector<std::string>& names, const std::string& name) {
     if (!name.empty() && std::ranges::find(names, name) == names.end()) names.push_back(name);
   };
-  for (const stackfile::StackService& each : stack.services) {
-    const model::Service& service = each.service;
+  for (const model::Service& service : stack.services) {
     // A service that is split into zones is one service here.
     if (!service.edge ||
-        std::ranges::find(here.services, service.name, &stackfile::StackService::name) != here.services.end())
+        std::ranges::find(here.services, service.declared_name(), &model::Service::name) != here.services.end())
       continue;
-    here.services.push_back(each);
-    here.services.back().name = service.name;
-    for (const std::string& network : service.networks) add(here.networks, network);
+    here.services.push_back(service);
+    here.services.back().name = service.declared_name();
+    here.services.back().part_of.clear();
+    for (const model::Attachment& network : service.networks) add(here.networks, *network.name);
     for (const model::Mount& mount : service.volumes)
-      if (mount.type == "volume") add(here.volumes, mount.source);
-    for (const model::FileGrant& secret : service.secrets) add(here.secrets, secret.source);
-    for (const model::FileGrant& config : service.configs) add(here.configs, config.source);
+      if (mount.type == "volume") add(here.volumes, *mount.source);
+    for (const model::FileGrant& secret : service.secrets) add(here.secrets, *secret.source);
+    for (const model::FileGrant& config : service.configs) add(here.configs, *config.source);
   }
   return here;
 }
@@ -176,7 +173,7 @@ Yaml emit_edge_yaml(const report::Report& report) {
       "For one service host of an edge: docker compose -f edge.yml up -d, which services.sh does on each.");
   if (!stack.secrets.empty() || !stack.configs.empty())
     lines.emplace_back("Put the files of secrets and configs into the folders secrets and configs first.");
-  return comment_block(lines) + document_of(stack, [](const stackfile::StackService&) { return true; });
+  return comment_block(lines) + document_of(stack, [](const model::Service&) { return true; });
 }
 
 }  // namespace planner::deployment

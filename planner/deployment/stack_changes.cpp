@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/deployment/service_files.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/stackfile/update_policy.hpp"
 #include "planner/text/terminal_text.hpp"
 #include "planner/text/visible_text.hpp"
@@ -19,12 +20,13 @@ std::string changes_in_short(const std::vector<model::ComposeChange>& changes) {
 bool reads_files(const stackfile::Stack& stack) {
   const auto has_file = [](const yaml::YamlField& object) { return object.value.find("file") != nullptr; };
   const auto is_relative = [](const model::Mount& mount) {
-    return mount.type == "bind" && !mount.source.starts_with('/') && !mount.source.starts_with('$');
+    const std::string source = docker::written_text(mount.source);
+    return mount.type == "bind" && !source.starts_with('/') && !source.starts_with('$');
   };
   return std::ranges::any_of(stack.definitions.secrets, has_file) ||
          std::ranges::any_of(stack.definitions.configs, has_file) ||
-         std::ranges::any_of(stack.services, [&](const stackfile::StackService& each) {
-           return std::ranges::any_of(each.service.volumes, is_relative);
+         std::ranges::any_of(stack.services, [&](const model::Service& each) {
+           return std::ranges::any_of(each.volumes, is_relative);
          });
 }
 
@@ -49,9 +51,11 @@ namespace {
 std::string filled_parts(const std::optional<model::UpdatePolicy>& written, const model::UpdatePolicy& printed) {
   const model::UpdatePolicy own = written.value_or(model::UpdatePolicy{});
   std::vector<std::string> parts;
-  if (!own.parallelism && printed.parallelism) parts.push_back(fmt::format("parallelism: {}", *printed.parallelism));
-  const auto add = [&](const char* key, const std::string& before, const std::string& after) {
-    if (before.empty() && !after.empty()) parts.push_back(fmt::format("{}: {}", key, after));
+  if (!own.parallelism.is_given() && printed.parallelism)
+    parts.push_back(fmt::format("parallelism: {}", *printed.parallelism));
+  const auto add = [&](const char* key, const model::Text& before, const model::Text& after) {
+    if (model::is_blank(before) && !model::is_blank(after))
+      parts.push_back(fmt::format("{}: {}", key, docker::written_text(after)));
   };
   add("delay", own.delay, printed.delay);
   add("failure_action", own.failure_action, printed.failure_action);
@@ -61,21 +65,21 @@ std::string filled_parts(const std::optional<model::UpdatePolicy>& written, cons
 }
 
 /// What the stack has besides what the files say, and for which services.
-std::string additions(const stackfile::Stack& stack) {
+std::string additions(const model::Cluster& cluster, const stackfile::Stack& stack) {
   std::vector<std::pair<std::string, std::vector<std::string>>> added;
   const auto add = [&](std::string what, const std::string& service) {
     auto same = std::ranges::find(added, what, &std::pair<std::string, std::vector<std::string>>::first);
     if (same == added.end()) same = added.insert(added.end(), {std::move(what), {}});
     same->second.push_back(service);
   };
-  for (const stackfile::StackService& each : stack.services) {
-    const model::Service& service = each.service;
-    for (const std::string& constraint : each.constraints)
-      if (std::ranges::find(service.constraints, constraint) == service.constraints.end())
+  for (const model::Service& each : stack.services) {
+    const model::Service& service = stackfile::declared_service(cluster, each);
+    for (const std::string& constraint : model::values_of(each.constraints))
+      if (std::ranges::none_of(service.constraints, [&](const model::Text& own) { return own == constraint; }))
         add("placement.constraints: " + constraint, each.name);
-    for (const std::string& preference : each.preferences)
+    for (const std::string& preference : model::values_of(each.preferences))
       if (!service.spread_written) add("placement.preferences: spread: " + preference, each.name);
-    if (service.job) continue;
+    if (service.is_job()) continue;
     if (std::string parts = filled_parts(service.update, stackfile::update_policy(service)); !parts.empty())
       add("update_config: " + parts, each.name);
     if (std::string parts = filled_parts(service.rollback, stackfile::rollback_policy(service)); !parts.empty())
@@ -108,7 +112,7 @@ Terminal emit_stack_changes(const report::Report& report) {
                        text::visible_text(change.path),
                        change.kind == model::ComposeChange::Kind::left_out ? "left out: " : "",
                        text::visible_text(change.explanation));
-  return terminal_lines(with_notes(out + additions(report.facts.stack), report.facts.stack));
+  return terminal_lines(with_notes(out + additions(cluster, report.facts.stack), report.facts.stack));
 }
 
 }  // namespace planner::deployment

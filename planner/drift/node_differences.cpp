@@ -9,7 +9,7 @@
 #include "planner/docker/constraint.hpp"
 #include "planner/docker/node_match.hpp"
 #include "planner/docker/release.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/text/shell_word.hpp"
 
 namespace planner::drift {
@@ -44,10 +44,10 @@ class NodeComparison {
       : planned_(planned),
         dump_(dump),
         spec_(spec),
-        levels_(layout::level_labels(planned)),
+        levels_(model::level_labels(planned)),
         labels_(planned.pools.size(), model::Labels{}) {
     for (const model::PoolIndex pool : planned.pools.indices()) {
-      labels_[pool] = layout::labels_of_pool(planned, pool, levels_);
+      labels_[pool] = model::labels_of_pool(planned, pool, levels_);
       for (const auto& [key, value] : labels_[pool]) keys_.insert(key);
     }
   }

@@ -17,13 +17,13 @@ constexpr UsualPart kUpdateParts[] = {{"parallelism", "1"},        {"delay", "0s
 constexpr UsualPart kRestartParts[] = {{"condition", "any"}, {"delay", "5s"}, {"max-attempts", "0"}, {"window", "0s"}};
 constexpr UsualPart kCheckParts[] = {{"interval", "0s"}, {"timeout", "0s"}, {"start-period", "0s"}, {"retries", "0"}};
 
-void put(PolicyParts& parts, const char* name, const std::string& value) {
-  if (!value.empty()) parts.emplace(name, value);
+void put(PolicyParts& parts, const char* name, const model::Text& value) {
+  if (!model::is_blank(value)) parts.emplace(name, value);
 }
 
 template <class Number>
-void put(PolicyParts& parts, const char* name, const std::optional<Number>& value) {
-  if (value) parts.emplace(name, fmt::format("{}", *value));
+void put(PolicyParts& parts, const char* name, const model::Value<Number>& value) {
+  if (value.is_given()) parts.emplace(name, model::Text(fmt::format("{}", *value), value.where, value.how()));
 }
 
 }  // namespace
@@ -35,7 +35,8 @@ PolicyParts parts_of(const model::UpdatePolicy& policy) {
   put(parts, "parallelism", policy.parallelism);
   put(parts, "delay", policy.delay);
   put(parts, "failure-action", policy.failure_action);
-  if (!is_same_value(policy.monitor, "0s")) put(parts, "monitor", policy.monitor);  // 0 is the default too
+  if (policy.monitor.has_variable() || !is_same_value(*policy.monitor, "0s"))  // 0 is the default too
+    put(parts, "monitor", policy.monitor);
   put(parts, "max-failure-ratio", policy.max_failure_ratio);
   put(parts, "order", policy.order);
   return parts;

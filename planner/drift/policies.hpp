@@ -10,7 +10,7 @@
 
 namespace planner::drift {
 
-using PolicyParts = std::map<std::string, std::string, std::less<>>;
+using PolicyParts = std::map<std::string, model::Text, std::less<>>;
 
 /// Those that have a value.
 PolicyParts parts_of(const model::UpdatePolicy& policy);

@@ -11,9 +11,8 @@
 #include "planner/docker/constraint.hpp"
 #include "planner/docker/image_name.hpp"
 #include "planner/docker/node_match.hpp"
-#include "planner/docker/variables.hpp"
 #include "planner/drift/setting_differences.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 #include "planner/text/ascii.hpp"
 #include "planner/text/wording.hpp"
@@ -58,12 +57,15 @@ bool is_same_image(const std::string& planned, const std::string& live) {
          (tag(*a) == tag(*b) || (!a->digest.empty() && a->tag.empty()));
 }
 
-bool is_known_at_deploy(const model::Service& service, std::string_view key) {
-  return std::ranges::any_of(service.at_deploy, [&](const model::DeployTimeValue& value) { return value.key == key; });
+std::string size_words(const model::Service& service) {
+  return service.is_global() ? "one on every node" : text::counted(service.count(), "replica");
 }
 
-std::string size_words(bool global, int replicas) {
-  return global ? "one on every node" : text::counted(replicas, "replica");
+/// Texts with a variable stay as they are written.
+Texts shown(const std::vector<model::Text>& values) {
+  Texts texts;
+  for (const model::Text& value : values) texts.push_back(value.has_variable() ? value.written : *value);
+  return texts;
 }
 
 std::string or_none(const Texts& texts) { return texts.empty() ? "none" : fmt::format("{}", fmt::join(texts, ", ")); }
@@ -77,13 +79,12 @@ class ServiceComparison {
   }
 
   void compare_all() {
-    for (const stackfile::StackService& service : stack_.services) {
+    for (const model::Service& service : stack_.services) {
       const std::string name = stackfile::deployed_name(stack_.name, service.name);
       auto live = running_.find(name);
       if (live == running_.end()) live = running_.find(service.name);  // created without a stack
       if (live == running_.end()) {
-        add(name, "", size_words(service.service.scale == model::Scale::global, service.replicas), std::nullopt,
-            by_deploy());
+        add(name, "", size_words(service), std::nullopt, by_deploy());
         continue;
       }
       pairs_.emplace(live->second->id, std::pair(&service, live->second));
@@ -96,9 +97,9 @@ class ServiceComparison {
   /// A spec alone cannot have jobs.
   void add_unknown() {
     for (const live::DumpedService& service : dump_.services)
-      if (!(service.job && planned_.compose.empty()) && !service.stack.empty() && service.stack == stack_.name &&
+      if (!(service.is_job() && planned_.compose.empty()) && !service.stack.empty() && service.stack == stack_.name &&
           !pairs_.contains(service.id))
-        add(service.name, "", std::nullopt, size_words(service.global, service.replicas),
+        add(service.name, "", std::nullopt, size_words(service),
             by_hand(fmt::format("add it to {}, or remove it: docker service rm NAME", spec_)));
   }
 
@@ -126,16 +127,16 @@ class ServiceComparison {
     return parsed &&
            std::ranges::any_of(changing_, [&](const std::string& key) { return text::same_word(key, parsed->key); });
   }
-  void compare(const stackfile::StackService& planned, const live::DumpedService& live);
-  void compare_placement(const stackfile::StackService& planned, const live::DumpedService& live);
-  ComparedSettings compare_settings_of(const stackfile::StackService& planned, const live::DumpedService& live);
+  void compare(const model::Service& planned, const live::DumpedService& live);
+  void compare_placement(const model::Service& planned, const live::DumpedService& live);
+  ComparedSettings compare_settings_of(const model::Service& planned, const live::DumpedService& live);
 
   const model::Cluster& planned_;
   const stackfile::Stack& stack_;
   const live::Dump& dump_;
   const std::string& spec_;
   std::map<std::string_view, const live::DumpedService*> running_;
-  std::map<std::string_view, std::pair<const stackfile::StackService*, const live::DumpedService*>> pairs_;  // by id
+  std::map<std::string_view, std::pair<const model::Service*, const live::DumpedService*>> pairs_;  // by id
   std::set<std::string, std::less<>> differing_;  // names of services
   std::set<std::string, std::less<>> changing_;   // keys of constraints
   std::string stripped_;                          // a service of the stack that a deploy would take settings from
@@ -143,23 +144,22 @@ class ServiceComparison {
   bool has_variables_ = false, values_missing_ = false, networks_missing_ = false;
 };
 
-void ServiceComparison::compare(const stackfile::StackService& planned, const live::DumpedService& live) {
-  const model::Service& service = planned.service;
-  const bool global = service.scale == model::Scale::global;
+void ServiceComparison::compare(const model::Service& planned, const live::DumpedService& live) {
+  const bool global = planned.is_global();
   const std::size_t first = found.size();
   ComparedSettings settings = compare_settings_of(planned, live);
-  if (global != live.global || service.job != live.job) {
+  if (global != live.is_global() || planned.is_job() != live.is_job()) {
     const std::string complete = settings.unstated.empty() || live.stack == stack_.name
                                      ? ""
                                      : fmt::format("add its {} to {}, ", text::enumerate(settings.unstated), spec_);
-    return add(live.name, "mode", size_words(global, planned.replicas), size_words(live.global, live.replicas),
+    return add(live.name, "mode", size_words(planned), size_words(live),
                by_deploy(fmt::format("Swarm cannot change the mode: {}remove the service, then ", complete)));
   }
-  if (!service.image.empty() && !docker::holds_variable(service.image) && !is_same_image(service.image, live.image))
-    add(live.name, "image", service.image, live.image, update({"--image", service.image}));
-  if (!global && planned.replicas != live.replicas && !is_known_at_deploy(service, "deploy.replicas"))
-    add(live.name, "replicas", std::to_string(planned.replicas), std::to_string(live.replicas),
-        update({"--replicas", std::to_string(planned.replicas)}));
+  if (!planned.image->empty() && !planned.image.has_variable() && !is_same_image(*planned.image, *live.image))
+    add(live.name, "image", *planned.image, *live.image, update({"--image", *planned.image}));
+  if (!global && planned.count() != live.count() && !planned.replicas.has_variable())
+    add(live.name, "replicas", std::to_string(planned.count()), std::to_string(live.count()),
+        update({"--replicas", std::to_string(planned.count())}));
   compare_placement(planned, live);
   for (SettingDifference& each : settings.differences)
     add(live.name, std::move(each.what), std::move(each.planned), std::move(each.live), std::move(each.mend));
@@ -179,11 +179,10 @@ std::string ServiceComparison::deploy_words() const {
       stack_.name, spec_, text::enumerate(taken_), stripped_);
 }
 
-ComparedSettings ServiceComparison::compare_settings_of(const stackfile::StackService& planned,
+ComparedSettings ServiceComparison::compare_settings_of(const model::Service& planned,
                                                         const live::DumpedService& live) {
-  const PlannedSettings settings = planned_settings(stack_, planned, !planned_.compose.empty());
-  ComparedSettings compared = compare_settings(settings, live, dump_, planned.name, spec_);
-  has_variables_ = has_variables_ || settings.has_variables;
+  ComparedSettings compared = compare_settings(stack_, planned, !planned_.compose.empty(), live, dump_, spec_);
+  has_variables_ = has_variables_ || compared.has_variables;
   values_missing_ = values_missing_ || compared.values_missing;
   networks_missing_ = networks_missing_ || compared.networks_missing;
   if (taken_.empty() && !compared.unstated.empty() && live.stack == stack_.name) {
@@ -205,37 +204,36 @@ std::vector<std::string> ServiceComparison::not_compared() const {
   return parts;
 }
 
-void ServiceComparison::compare_placement(const stackfile::StackService& planned, const live::DumpedService& live) {
-  Texts options, early, constraints = live.constraints;
-  for (const std::string& text : missing_in(live.constraints, planned.constraints)) {
+void ServiceComparison::compare_placement(const model::Service& planned, const live::DumpedService& live) {
+  const Texts wanted = shown(planned.constraints), running = shown(live.constraints);
+  Texts options, early, constraints = running;
+  for (const std::string& text : missing_in(running, wanted)) {
     if (will_break(text)) std::erase(constraints, text);
     Texts& which = will_break(text) ? early : options;
     which.insert(which.end(), {"--constraint-rm", text});
   }
   if (!early.empty())
-    add(live.name, "constraints", or_none(constraints), or_none(live.constraints),
+    add(live.name, "constraints", or_none(constraints), or_none(running),
         {Mend::Act::update_service, std::move(early), "", true});
-  for (const std::string& text : missing_in(planned.constraints, live.constraints))
-    options.insert(options.end(), {"--constraint-add", text});
+  for (const std::string& text : missing_in(wanted, running)) options.insert(options.end(), {"--constraint-add", text});
   if (!options.empty())
-    add(live.name, "constraints", or_none(planned.constraints), or_none(constraints), update(std::move(options)));
+    add(live.name, "constraints", or_none(wanted), or_none(constraints), update(std::move(options)));
   options.clear();
-  Texts preferences = live.preferences;
+  const Texts spread = shown(planned.preferences);
+  Texts preferences = shown(live.preferences);
   std::erase_if(preferences, [&](const std::string& text) {
     const bool sayable = text.starts_with("node.labels.") && docker::is_label_key(text);
-    return !sayable && std::ranges::find(planned.preferences, text) == planned.preferences.end();
+    return !sayable && std::ranges::find(spread, text) == spread.end();
   });
-  if (planned.preferences != preferences && !live.global) {  // Swarm ignores those of a global service
+  if (spread != preferences && !live.is_global()) {  // Swarm ignores those of a global service
     for (const std::string& text : preferences)
       options.insert(options.end(), {"--placement-pref-rm", "spread=" + text});
-    for (const std::string& text : planned.preferences)
-      options.insert(options.end(), {"--placement-pref-add", "spread=" + text});
-    add(live.name, "spread", or_none(planned.preferences), or_none(preferences), update(std::move(options)));
+    for (const std::string& text : spread) options.insert(options.end(), {"--placement-pref-add", "spread=" + text});
+    add(live.name, "spread", or_none(spread), or_none(preferences), update(std::move(options)));
   }
-  const int most = planned.service.max_per_node.value_or(0);
-  if (most != live.max_per_node && !live.global &&
-      !is_known_at_deploy(planned.service, "deploy.placement.max_replicas_per_node"))
-    add(live.name, "max_per_node", std::to_string(most), std::to_string(live.max_per_node),
+  const std::int64_t most = *planned.max_per_node;
+  if (live.max_per_node != most && !live.is_global() && !planned.max_per_node.has_variable())
+    add(live.name, "max_per_node", std::to_string(most), std::to_string(*live.max_per_node),
         update({"--replicas-max-per-node", std::to_string(most)}));
 }
 
@@ -243,7 +241,7 @@ void ServiceComparison::compare_placement(const stackfile::StackService& planned
 /// difference are asked.
 void ServiceComparison::add_tasks(const MatchedNodes& matched,
                                   const std::set<std::string, std::less<>>& differing_nodes) {
-  const std::vector<std::string> levels = layout::level_labels(planned_.topology);
+  const std::vector<std::string> levels = model::level_labels(planned_.topology);
   std::map<std::string_view, const RunningNode*> nodes;
   for (const RunningNode& node : matched.running) nodes.emplace(dump_.nodes[node.number].id, &node);
   std::map<std::pair<std::string, std::string>, int> misplaced;  // service and node
@@ -257,7 +255,7 @@ void ServiceComparison::add_tasks(const MatchedNodes& matched,
     docker::NodeAttributes attributes = stackfile::pool_attributes(planned_.topology, *node->second->pool, levels);
     attributes.host_name = dump_.nodes[node->second->number].hostname;
     attributes.id = dump_.nodes[node->second->number].id;
-    const bool allowed = std::ranges::all_of(service->constraints, [&](const std::string& text) {
+    const bool allowed = std::ranges::all_of(shown(service->constraints), [&](const std::string& text) {
       const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
       return !constraint || docker::matches(attributes, *constraint);
     });

@@ -8,13 +8,17 @@
 namespace planner::drift {
 
 struct Comparison {
-  const PlannedSettings& planned;
+  const stackfile::Stack& stack;
+  const model::Service& written;  // as it is in the stack
+  model::Service planned;         // as the client sends it to the Swarm
+  bool from_compose;              // the plan is complete: what it does not name must not be there
   const live::DumpedService& service;
   const live::Dump& dump;
-  const std::string& name;  // of the service in its stack
   const std::string& spec;  // the name of its file
   ComparedSettings found = {};
 
+  /// The value of a text of the plan. Returns nullopt, and notes that, if the deploy replaces a variable in it.
+  std::optional<std::string> known(const model::Text& text);
   void add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend);
 
   /// Something of `part` runs that the spec leaves out. Compose files are complete.

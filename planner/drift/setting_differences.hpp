@@ -6,9 +6,12 @@
 #include <vector>
 
 #include "planner/drift/drift.hpp"
-#include "planner/drift/planned_settings.hpp"
+#include "planner/live/dump.hpp"
+#include "planner/stackfile/stack.hpp"
 
 namespace planner::drift {
+
+using Texts = std::vector<std::string>;
 
 struct SettingDifference {
   std::string what;                          // "environment PASSWORD"
@@ -24,10 +27,12 @@ struct ComparedSettings {
   std::vector<std::string> unstated;           // what runs and the spec leaves out: "environment"; a deploy removes it
   bool values_missing = false;                 // of environment variables, in the snapshot
   bool networks_missing = false;               // in the snapshot
+  bool has_variables = false;                  // some value of the plan is known only at the deploy
 };
 
-/// `name`: of the service in its stack. `spec`: the name of its file, for commands in sentences.
-ComparedSettings compare_settings(const PlannedSettings& planned, const live::DumpedService& service,
-                                  const live::Dump& dump, const std::string& name, const std::string& spec);
+/// A service of a compose file is stated as a whole. One that only the spec has is stated in what it names, in its
+/// ports and in its reservations. `spec` is the name of the spec's file, for commands in sentences.
+ComparedSettings compare_settings(const stackfile::Stack& stack, const model::Service& planned, bool from_compose,
+                                  const live::DumpedService& service, const live::Dump& dump, const std::string& spec);
 
 }  // namespace planner::drift

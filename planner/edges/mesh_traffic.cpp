@@ -13,7 +13,7 @@
 
 #include "planner/capacity/stack_room.hpp"
 #include "planner/docker/node_match.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 
 namespace planner::edges {
 namespace {
@@ -42,16 +42,15 @@ PoolShares arriving(const model::Topology& topology) {
   return balancers.empty() ? all : balancers;
 }
 
-PoolShares running(const model::Topology& topology, const stackfile::StackService& service,
-                   const capacity::StackRoom& room) {
+PoolShares running(const model::Topology& topology, const model::Service& service, const capacity::StackRoom& room) {
   constexpr std::string_view of_nodes = "node.labels.";
-  const bool spread = !service.preferences.empty() && service.preferences.front().starts_with(of_nodes);
-  const std::string label = spread ? service.preferences.front().substr(of_nodes.size()) : "";
-  const std::vector<std::string> levels = layout::level_labels(topology);
+  const bool spread = !service.preferences.empty() && service.preferences.front()->starts_with(of_nodes);
+  const std::string label = spread ? service.preferences.front()->substr(of_nodes.size()) : "";
+  const std::vector<std::string> levels = model::level_labels(topology);
   std::map<std::string, std::vector<capacity::RoomRun>> branches;
   for (const capacity::RoomRun& run : room.runs)
     if (run.count > 0)
-      branches[std::string(docker::label_of(layout::labels_of_pool(topology, run.pool, levels), label))].push_back(run);
+      branches[std::string(docker::label_of(model::labels_of_pool(topology, run.pool, levels), label))].push_back(run);
   PoolShares shares;
   for (const auto& [value, runs] : branches) {
     double nodes = 0;
@@ -74,9 +73,9 @@ double leaving(const PlaceShares& requests, const PlaceShares& tasks) {
 
 std::vector<MeshTraffic> mesh_traffic(const model::Cluster& cluster, const stackfile::Stack& stack) {
   if (cluster.control != model::Control::centralized || cluster.live) return {};
-  std::vector<stackfile::StackService> published;
-  for (const stackfile::StackService& each : stack.services)
-    if (!each.service.placeholder && stackfile::is_on_mesh(each.service)) published.push_back(each);
+  std::vector<model::Service> published;
+  for (const model::Service& each : stack.services)
+    if (!each.placeholder && stackfile::is_on_mesh(each)) published.push_back(each);
   if (published.empty()) return {};
   const model::Topology& topology = cluster.topology;
   const PoolShares requests = arriving(topology);

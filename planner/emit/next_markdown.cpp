@@ -7,6 +7,7 @@
 #include "planner/deployment/service_files.hpp"
 #include "planner/dns/dns_files.hpp"
 #include "planner/docker/image_name.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/registries.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
@@ -26,7 +27,7 @@ namespace {
 
 bool has_placeholder(const std::vector<model::Service>& services) {
   return std::any_of(services.begin(), services.end(),
-                     [](const model::Service& service) { return service.placeholder && service.interpolate; });
+                     [](const model::Service& service) { return service.placeholder && service.image.has_variable(); });
 }
 
 Markdown review_step() {
@@ -123,8 +124,8 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
 /// Nodes pull images by themselves, and have no login.
 Markdown login_note(const stackfile::Stack& stack) {
   std::set<std::string> registries;
-  for (const stackfile::StackService& service : stack.services)
-    if (const auto image = docker::parse_image_name(service.service.image);
+  for (const model::Service& service : stack.services)
+    if (const auto image = docker::parse_image_name(docker::written_text(service.image));
         image && docker::may_ask_for_login(image->registry))
       registries.insert(image->registry);
   if (registries.empty()) return {};

@@ -220,10 +220,10 @@ std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile:
 }  // namespace
 
 ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) {
-  const stackfile::StackService& deployed = stack.services[service];
-  const std::string data = stackfile::data_left_behind(stack, deployed.service);
+  const model::Service& deployed = stack.services[service];
+  const std::string data = stackfile::data_left_behind(stack, deployed);
   return {stackfile::deployed_name(stack.name, deployed.name),
-          stackfile::update_policy(deployed.service).order == "start-first",
+          stackfile::update_policy(deployed).order == "start-first",
           data.empty() ? "" : data + ": a task that moves leaves the data behind, unless all nodes share it"};
 }
 
@@ -241,7 +241,7 @@ std::vector<const ServiceForecast*> services_gone(const model::Cluster& cluster,
   for (const ServiceForecast& service : forecast.services) {
     if (service.replicas == 0 || std::min(service.after.running.min, service.after_staggered.running.min) > 0) continue;
     const auto spec = std::ranges::find(cluster.services, service.name, &model::Service::name);
-    if (spec == cluster.services.end() || !spec->job) gone.push_back(&service);
+    if (spec == cluster.services.end() || !spec->is_job()) gone.push_back(&service);
   }
   return gone;
 }

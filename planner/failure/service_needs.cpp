@@ -17,7 +17,7 @@
 #include <map>
 
 #include "planner/docker/node_match.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/text/index.hpp"
 
 namespace planner::failure {
@@ -69,15 +69,15 @@ ServiceNeeds::ServiceNeeds(const model::Cluster& cluster, const capacity::Capaci
 
 ServiceNeeds::Part ServiceNeeds::part_of(std::size_t task, const std::vector<std::string>& levels) const {
   const capacity::TaskKind& kind = model_.question.tasks[task];
-  const std::vector<std::string>& preferences = model_.services[task]->preferences;
-  const bool spread = !preferences.empty() && preferences.front().starts_with(kNodeLabels);
-  const std::string key = spread ? preferences.front().substr(kNodeLabels.size()) : "";
+  const std::vector<model::Text>& preferences = model_.services[task]->preferences;
+  const bool spread = !preferences.empty() && preferences.front()->starts_with(kNodeLabels);
+  const std::string key = spread ? preferences.front()->substr(kNodeLabels.size()) : "";
   std::map<std::string, std::vector<int>> branches;
   for (std::size_t run = 0; run < model_.runs.size(); ++run) {
     const capacity::NodeRun& nodes = model_.runs[run];
     if (!model_.question.nodes[at(nodes.kind)].may[task] || nodes.count == stopped_before_[run]) continue;
     const std::string value =
-        spread ? std::string(docker::label_of(layout::labels_of_pool(cluster_.topology, nodes.pool, levels), key)) : "";
+        spread ? std::string(docker::label_of(model::labels_of_pool(cluster_.topology, nodes.pool, levels), key)) : "";
     branches[value].push_back(static_cast<int>(run));
   }
   Part part{kind.global, kind.global ? 0 : static_cast<int>(kind.count), {}};
@@ -97,10 +97,10 @@ int ServiceNeeds::tasks_of(const Running& service) const {
 
 /// Leaves out services with one task: it stops whenever its node does.
 void ServiceNeeds::add_services() {
-  const std::vector<std::string> levels = layout::level_labels(cluster_.topology);
+  const std::vector<std::string> levels = model::level_labels(cluster_.topology);
   std::vector<Running> all;
   for (std::size_t task = 0; task < model_.services.size(); ++task) {
-    const std::string& name = model_.services[task]->service.name;
+    const std::string& name = model_.services[task]->declared_name();
     if (all.empty() || all.back().names.front() != name) all.push_back({{name}, {}});
     all.back().parts.push_back(part_of(task, levels));
   }
@@ -125,8 +125,8 @@ void ServiceNeeds::add_seen() {
     if (!topology.pools[topology.nodes[task.node].pool].down) tasks[task.service].push_back(task.node);
   for (auto& [service, nodes] : tasks) {
     const model::Service& spec = cluster_.services[service];
-    const bool several = nodes.size() > 1 || (spec.scale != model::Scale::global && spec.count > 1);
-    if (!several || spec.job || all_stopped(nodes, before_)) continue;
+    const bool several = nodes.size() > 1 || (!spec.is_global() && spec.count() > 1);
+    if (!several || spec.is_job() || all_stopped(nodes, before_)) continue;
     for (const model::NodeIndex node : nodes) {
       concerned_.nodes[node] = true;
       running_on_[node].push_back(static_cast<int>(service));

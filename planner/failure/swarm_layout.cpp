@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "planner/docker/engine_facts.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 #include "planner/stackfile/update_policy.hpp"
 #include "planner/text/index.hpp"
@@ -16,30 +16,26 @@ namespace {
 
 std::int64_t nano(double cpus) { return std::llround(cpus * 1e9); }
 
-placement::Service converted(const stackfile::StackService& deployed) {
-  const model::Service& spec = deployed.service;
+/// `spec` is in Swarm's terms.
+placement::Service converted(const model::Service& spec) {
   placement::Service service;
-  service.name = deployed.name;
-  service.global = spec.scale == model::Scale::global;
-  service.replicas = deployed.replicas;
-  service.preferences = deployed.preferences;
-  for (const std::string& text : deployed.constraints)
-    if (std::optional<docker::Constraint> constraint = docker::parse_constraint(text))
+  service.name = spec.name;
+  service.global = spec.is_global();
+  service.replicas = spec.count();
+  service.preferences = model::values_of(spec.preferences);
+  for (const model::Text& text : spec.constraints)
+    if (std::optional<docker::Constraint> constraint = docker::parse_constraint(*text))
       service.constraints.push_back(*constraint);
-  if (spec.reserve) {
-    service.nano_cpus = nano(spec.reserve->cpus.value_or(0));
-    service.memory = spec.reserve->memory.value_or(0);
-    service.generic = spec.reserve->generic;
-  }
+  service.nano_cpus = spec.reserved().nano_cpus();
+  service.memory = *spec.reserved().memory;
+  service.generic = spec.reserved().generic_amounts();
   for (const model::PortMapping& port : spec.ports)
-    if (port.mode == "host" && port.published) service.ports.push_back({port.protocol, *port.published});
-  service.max_per_node = spec.max_per_node.value_or(0);
-  if (spec.restart) {
-    service.restarts = spec.restart->condition != "none";
-    service.max_attempts = spec.restart->max_attempts.value_or(0);
-  }
+    if (port.is_host() && port.published) service.ports.push_back({*port.protocol, *port.published});
+  service.max_per_node = model::bounded(*spec.max_per_node);
+  service.restarts = spec.restart_condition() != "none";
+  if (spec.restart) service.max_attempts = model::bounded(*spec.restart->max_attempts);
   const model::UpdatePolicy update = stackfile::update_policy(spec);
-  service.parallelism = update.parallelism.value_or(1);
+  service.parallelism = model::bounded(update.parallelism.value_or(1));
   service.start_first = update.order == "start-first";
   return service;
 }
@@ -47,7 +43,7 @@ placement::Service converted(const stackfile::StackService& deployed) {
 class Builder {
  public:
   Builder(const model::Cluster& cluster, const Failure& failure, const Simulation& simulation)
-      : topology_(cluster.topology), failure_(failure), levels_(layout::level_labels(topology_)) {
+      : topology_(cluster.topology), failure_(failure), levels_(model::level_labels(topology_)) {
     find_leaders_side(simulation);
     std::size_t count = 0;
     for (const model::Pool& pool : topology_.pools) count += at(pool.count);
@@ -57,7 +53,7 @@ class Builder {
 
   SwarmLayout build(const model::Cluster& cluster, const stackfile::Stack& stack) {
     std::vector<placement::Service> services;
-    for (const stackfile::StackService& service : stack.services) services.push_back(converted(service));
+    for (const model::Service& service : stack.services) services.push_back(converted(service));
     constexpr const docker::EngineFact& hang = docker::engine_fact("nested-spread-hangs");
     result_.layout = placement::make_layout(std::move(nodes_), std::move(services),
                                             docker::holds_on_manager(hang, cluster.engines) != docker::Holds::yes);

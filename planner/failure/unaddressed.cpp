@@ -9,8 +9,8 @@ namespace {
 /// As the spec names them: a service that is split into zones is several of the stack.
 std::set<std::string> names_of(const stackfile::Stack& stack, const std::vector<std::string>& deployed) {
   std::set<std::string> names;
-  for (const stackfile::StackService& each : stack.services)
-    if (std::ranges::find(deployed, each.name) != deployed.end()) names.insert(each.service.name);
+  for (const model::Service& each : stack.services)
+    if (std::ranges::find(deployed, each.name) != deployed.end()) names.insert(each.declared_name());
   return names;
 }
 

@@ -48,12 +48,11 @@ TaskRange ZoneTally::Sum::range() const { return {min, count == 0 ? 0 : sum / co
 ZoneTally::ZoneTally(const SwarmLayout& swarm, const stackfile::Stack& stack)
     : swarm_(swarm), stack_(stack), mending_(stack.services.size()) {
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
-    const stackfile::StackService& deployed = stack.services[i];
-    if (services_.empty() || services_.back().name != deployed.service.name)
-      services_.push_back(
-          {deployed.service.name, {}, 0, deployed.service.scale == model::Scale::global, {}, {}, 0, {}, {}});
+    const model::Service& deployed = stack.services[i];
+    if (services_.empty() || services_.back().name != deployed.declared_name())
+      services_.push_back({deployed.declared_name(), {}, 0, deployed.is_global(), {}, {}, 0, {}, {}});
     services_.back().parts.emplace_back(i);
-    services_.back().replicas += deployed.replicas;
+    services_.back().replicas += deployed.count();
   }
   for (ServiceTally& tally : services_)
     for (Sums& sums : tally.phases) sums.zones.resize(swarm.zones.size());

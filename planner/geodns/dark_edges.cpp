@@ -11,7 +11,7 @@ bool check_reaches_home(const model::Cluster& cluster) {
   const PortCheck check = port_check(cluster);
   return !check.path.empty() && std::ranges::none_of(cluster.services, [&](const model::Service& service) {
     return service.edge && std::ranges::any_of(service.ports, [&](const model::PortMapping& port) {
-             return port.published == check.port;
+             return port.published == check.port && !port.has_variable();
            });
   });
 }

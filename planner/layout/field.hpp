@@ -8,6 +8,7 @@
 #include <type_traits>
 
 #include "planner/layout/located.hpp"
+#include "planner/model/service.hpp"
 
 namespace planner::layout {
 
@@ -97,14 +98,38 @@ namespace field_detail {
 
 template <class C, class T>
 C class_of(T C::*);
-template <class C, class T>
-T member_of(T C::*);
+
+/// The member of `object`, or with `Inner` a member of that member.
+template <auto Member, auto... Inner>
+auto& member_in(void* object) {
+  return ((static_cast<decltype(class_of(Member))*>(object)->*Member).*....*Inner);
+}
 
 inline void assign(Text& to, Decoded&& v) { to = {std::move(v.text), v.where}; }
 inline void assign(Integer& to, Decoded&& v) { to = {v.integer, v.where}; }
 inline void assign(Number& to, Decoded&& v) { to = {v.number, v.where}; }
 inline void assign(Flag& to, Decoded&& v) { to = {v.boolean, v.where}; }
+inline void assign(model::Text& to, Decoded&& v) { to = {std::move(v.text), v.where}; }
+inline void assign(model::Count& to, Decoded&& v) { to = {v.integer, v.where}; }
+inline void assign(model::Value<int>& to, Decoded&& v) { to = {static_cast<int>(v.integer), v.where}; }
+inline void assign(model::Value<double>& to, Decoded&& v) { to = {v.number, v.where}; }
+inline void assign(model::Value<bool>& to, Decoded&& v) { to = {v.boolean, v.where}; }
 inline void assign(Texts& to, Decoded&& v) { to = std::move(v.texts); }
+inline void assign(std::vector<std::string>& to, Decoded&& v) { to = values_of(v.texts); }
+inline void assign(std::vector<model::Text>& to, Decoded&& v) {
+  for (Located<std::string>& item : v.texts) to.emplace_back(std::move(item.value), item.where);
+}
+inline void assign(std::vector<model::Attachment>& to, Decoded&& v) {
+  for (Located<std::string>& item : v.texts) to.push_back({{std::move(item.value), item.where}});
+}
+inline void assign(std::vector<model::Pair>& to, Decoded&& v) {
+  for (auto& [key, value] : v.text_map)
+    to.push_back({{std::move(key.value), key.where}, {std::move(value.value), value.where}});
+}
+inline void assign(std::vector<model::GenericResource>& to, Decoded&& v) {
+  for (auto& [key, value] : v.integer_map)
+    to.push_back({{std::move(key.value), key.where}, {value.value, value.where}});
+}
 inline void assign(Numbers& to, Decoded&& v) { to = std::move(v.numbers); }
 inline void assign(std::optional<TextList>& to, Decoded&& v) { to = {std::move(v.texts), v.where}; }
 inline void assign(TextMap& to, Decoded&& v) { to = std::move(v.text_map); }
@@ -114,7 +139,7 @@ inline void assign(NumberTable& to, Decoded&& v) { to = std::move(v.number_table
 
 template <class R>
 R* start(R& record, std::string_view key, text::SourceRange where) {
-  record.where = where;
+  if constexpr (requires { record.where; }) record.where = where;
   if constexpr (requires { record.key; }) record.key = key;
   return &record;
 }
@@ -135,18 +160,17 @@ void* open(std::deque<R>& to, std::string_view key, text::SourceRange where) {
 }  // namespace field_detail
 
 /// Declares the field of a member: `field<&ClusterSpec::name>("name", Shape::text, "…")`.
-template <auto Member>
+template <auto Member, auto... Inner>
 constexpr Field field(std::string_view name, Shape shape, std::string_view doc, Extra extra = {}) {
-  using C = decltype(field_detail::class_of(Member));
-  using T = decltype(field_detail::member_of(Member));
+  using T = decltype(field_detail::member_in<Member, Inner...>(nullptr));
   Field result{name, shape, doc, extra, nullptr, nullptr};
-  if constexpr (requires(T & to, Decoded v) { field_detail::assign(to, std::move(v)); }) {
+  if constexpr (requires(T to, Decoded v) { field_detail::assign(to, std::move(v)); }) {
     result.store = [](void* object, Decoded&& value) {
-      field_detail::assign(static_cast<C*>(object)->*Member, std::move(value));
+      field_detail::assign(field_detail::member_in<Member, Inner...>(object), std::move(value));
     };
   } else {
     result.open = [](void* object, std::string_view key, text::SourceRange where) {
-      return field_detail::open(static_cast<C*>(object)->*Member, key, where);
+      return field_detail::open(field_detail::member_in<Member, Inner...>(object), key, where);
     };
   }
   return result;

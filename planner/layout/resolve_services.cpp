@@ -5,9 +5,9 @@
 #include <map>
 
 #include "planner/docker/constraint.hpp"
+#include "planner/docker/names.hpp"
 #include "planner/layout/place_names.hpp"
 #include "planner/layout/resolve.hpp"
-#include "planner/layout/service_parts.hpp"
 #include "planner/text/ascii.hpp"
 #include "planner/text/size_limits.hpp"
 
@@ -18,14 +18,13 @@ void resolve_scale(Resolver& resolver, const ServiceSpec& spec, model::Service& 
   Decoder& decoder = resolver.decoder;
   const bool global = spec.global && spec.global->value;
   const bool from_compose = resolver.spec.stack && !resolver.spec.stack->compose.empty();
-  const int written = (spec.replicas ? 1 : 0) + (spec.per_zone ? 1 : 0) + (global ? 1 : 0);
-  service.scale_written = written != 0;
+  const int written = (service.replicas ? 1 : 0) + (spec.per_zone ? 1 : 0) + (global ? 1 : 0);
   if (written != 1 && !(written == 0 && (from_compose || decoder.damaged.contains(spec.where))))
     decoder.error(written == 0 ? "missing-key" : "conflicting-keys", spec.where,
                   fmt::format("services.{}: exactly one of replicas, per_zone and global = true is needed, found "
                               "{}",
                               spec.key, written == 0 ? "none" : fmt::format("{} of them", written)));
-  if (spec.strict_zone && spec.strict_zone->value && !spec.replicas && (written != 0 || !from_compose))
+  if (spec.strict_zone && spec.strict_zone->value && !service.replicas && (written != 0 || !from_compose))
     decoder.error("conflicting-keys", spec.strict_zone->where,
                   fmt::format("services.{}: strict_zone fixes replicas to zones, so it needs replicas", spec.key));
   if (resolver.cluster.topology.as_labelled && (spec.per_zone || (spec.strict_zone && spec.strict_zone->value)))
@@ -34,12 +33,11 @@ void resolve_scale(Resolver& resolver, const ServiceSpec& spec, model::Service& 
         fmt::format("services.{}: {} ties tasks to zones by the label zone, which place_labels = false leaves "
                     "out; use replicas and spread",
                     spec.key, spec.per_zone ? "per_zone" : "strict_zone"));
-  service.scale = global ? model::Scale::global : spec.per_zone ? model::Scale::per_zone : model::Scale::replicas;
-  if (spec.replicas) service.count = static_cast<int>(spec.replicas->value);
-  if (spec.per_zone) service.count = static_cast<int>(spec.per_zone->value);
+  if (global) service.mode = {"global", spec.global->where};
+  service.per_zone = spec.per_zone && !global;
+  if (spec.per_zone) service.replicas = {spec.per_zone->value, spec.per_zone->where};
   service.strict_zone = spec.strict_zone && spec.strict_zone->value;
   service.edge = spec.edge && spec.edge->value;
-  if (spec.max_per_node) service.max_per_node = static_cast<int>(spec.max_per_node->value);
 }
 
 void resolve_roles(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
@@ -60,23 +58,20 @@ void resolve_roles(Resolver& resolver, const ServiceSpec& spec, model::Service& 
                                                : model::Role::manager);
 }
 
-void resolve_constraints(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
-  for (const Located<std::string>& constraint : spec.constraints) {
-    if (!docker::parse_constraint(constraint.value))
+void check_constraints(Resolver& resolver, const ServiceSpec& spec) {
+  for (const model::Text& constraint : spec.service.constraints) {
+    if (!docker::parse_constraint(*constraint))
       resolver.decoder.error("invalid-value", constraint.where,
                              fmt::format("services.{}.where: \"{}\" is no Swarm constraint: write KEY == VALUE or KEY "
                                          "!= VALUE, such as node.labels.disk == ssd",
-                                         spec.key, constraint.value));
-    service.constraints.push_back(constraint.value);
-    service.constraint_where.push_back(constraint.where);
+                                         spec.key, *constraint));
   }
 }
 
 void resolve_spread(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
   service.spread_written = spec.spread.has_value();
-  service.spread_where = spec.spread ? spec.spread->where : spec.where;
   if (!spec.spread) {
-    service.spread = {"zone"};
+    service.preferences = {model::spread_over("zone", spec.where)};
     return;
   }
   for (const Located<std::string>& key : spec.spread->items) {
@@ -85,7 +80,7 @@ void resolve_spread(Resolver& resolver, const ServiceSpec& spec, model::Service&
                              fmt::format("services.{}.spread: \"{}\" is no label key: zone, region, or one of your "
                                          "node labels",
                                          spec.key, key.value));
-    service.spread.push_back(key.value);
+    service.preferences.push_back(model::spread_over(key.value, key.where));
   }
 }
 
@@ -98,21 +93,45 @@ void check_name(Resolver& resolver, const ServiceSpec& spec) {
                                      spec.key, full, full.size()));
 }
 
+void check_mounts(Decoder& decoder, const ServiceSpec& spec) {
+  for (const model::Mount& mount : spec.service.volumes) {
+    if (mount.type == "bind" && !mount.source->starts_with('/'))
+      decoder.error("invalid-value", mount.where,
+                    fmt::format("services.{}: a bind mount needs a source that starts with /", spec.key));
+    if (mount.type == "volume" && !mount.source->empty() && !docker::is_object_name(*mount.source))
+      decoder.error("invalid-name", mount.where,
+                    fmt::format("services.{}: \"{}\" is no volume name", spec.key, *mount.source));
+    if (mount.type == "tmpfs" && !mount.source->empty())
+      decoder.error("conflicting-keys", mount.where, fmt::format("services.{}: a tmpfs has no source", spec.key));
+  }
+}
+
+void check_grants(Decoder& decoder, const ServiceSpec& spec, const std::vector<model::FileGrant>& grants,
+                  std::string_view what) {
+  for (const model::FileGrant& grant : grants)
+    if (grant.source && !docker::is_object_name(*grant.source))
+      decoder.error("invalid-name", grant.source.where,
+                    fmt::format("services.{}: \"{}\" is no name of a {}: 1 to 64 of A-Z a-z 0-9 - _ ., the first and "
+                                "last a letter or digit",
+                                spec.key, *grant.source, what));
+}
+
 model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
-  model::Service service;
+  model::Service service = spec.service;
   service.name = spec.key;
   service.where = spec.where;
-  if (spec.image)
-    service.image = spec.image->value;
-  else if ((!resolver.spec.stack || resolver.spec.stack->compose.empty()) &&
-           !resolver.decoder.damaged.contains(spec.where))
+  if (!service.image && (!resolver.spec.stack || resolver.spec.stack->compose.empty()) &&
+      !resolver.decoder.damaged.contains(spec.where))
     resolver.decoder.error("missing-key", spec.where, fmt::format("services.{}: image is missing", spec.key));
   check_name(resolver, spec);
   resolve_scale(resolver, spec, service);
   resolve_roles(resolver, spec, service);
-  resolve_constraints(resolver, spec, service);
+  check_constraints(resolver, spec);
   resolve_spread(resolver, spec, service);
-  copy_service_parts(resolver.decoder, spec, service);
+  check_mounts(resolver.decoder, spec);
+  check_grants(resolver.decoder, spec, service.secrets, "secret");
+  check_grants(resolver.decoder, spec, service.configs, "config");
+  std::ranges::stable_sort(service.labels, {}, [](const model::Pair& label) { return std::tie(*label.name); });
   return service;
 }
 

@@ -9,8 +9,8 @@
 namespace planner::layout {
 namespace {
 
-std::optional<std::int64_t> port_number(std::string_view text) {
-  std::int64_t value = 0;
+std::optional<int> port_number(std::string_view text) {
+  int value = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error != std::errc() || end != text.data() + text.size() || value < 1 || value > 65535) return std::nullopt;
   return value;
@@ -19,7 +19,7 @@ std::optional<std::int64_t> port_number(std::string_view text) {
 }  // namespace
 
 std::string port_from(void* object, const Decoded& value) {
-  auto& port = *static_cast<PortSpec*>(object);
+  auto& port = *static_cast<model::PortMapping*>(object);
   std::string_view text = value.text;
   const std::string number = fmt::format("{}", value.integer);
   if (text.empty()) text = number;
@@ -32,8 +32,8 @@ std::string port_from(void* object, const Decoded& value) {
   }
   const std::size_t colon = text.find(':');
   const std::string_view target = colon == std::string_view::npos ? text : text.substr(colon + 1);
-  const std::optional<std::int64_t> target_port = port_number(target);
-  const std::optional<std::int64_t> published =
+  const std::optional<int> target_port = port_number(target);
+  const std::optional<int> published =
       colon == std::string_view::npos ? std::nullopt : port_number(text.substr(0, colon));
   if (!target_port || (colon != std::string_view::npos && !published))
     return fmt::format(
@@ -46,7 +46,7 @@ std::string port_from(void* object, const Decoded& value) {
 }
 
 std::string mount_from(void* object, const Decoded& value) {
-  auto& mount = *static_cast<MountSpec*>(object);
+  auto& mount = *static_cast<model::Mount*>(object);
   std::vector<std::string> parts;
   std::string_view text = value.text;
   for (std::size_t colon = text.find(':'); colon != std::string_view::npos; colon = text.find(':')) {
@@ -73,7 +73,7 @@ std::string mount_from(void* object, const Decoded& value) {
 }
 
 std::string grant_from(void* object, const Decoded& value) {
-  static_cast<GrantSpec*>(object)->source = {value.text, value.where};
+  static_cast<model::FileGrant*>(object)->source = {value.text, value.where};
   return {};
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/layout/located.hpp"
+#include "planner/model/service.hpp"
 
 namespace planner::layout {
 
@@ -90,69 +91,15 @@ struct LinkSpec {
   Number p, mtbf, mttr;
 };
 
-struct PortSpec {
-  text::SourceRange where;
-  Integer target, published;
-  Text protocol, mode;
-};
-
-struct MountSpec {
-  text::SourceRange where;
-  Text type, source, target;
-  Flag read_only;
-};
-
-struct GrantSpec {
-  text::SourceRange where;
-  Text source, target, uid, gid;
-  Integer mode;
-};
-
-struct HealthcheckSpec {
-  text::SourceRange where;
-  std::optional<TextList> test;
-  Text interval, timeout, start_period;
-  Integer retries;
-};
-
-struct ResourcesSpec {
-  text::SourceRange where;
-  Number cpus;
-  Integer memory, pids;
-  IntegerMap generic;
-};
-
-struct RestartSpec {
-  text::SourceRange where;
-  Text condition, delay, window;
-  Integer max_attempts;
-};
-
-struct UpdateSpec {
-  text::SourceRange where;
-  Integer parallelism;
-  Text delay, failure_action, monitor, order;
-  Number max_failure_ratio;
-};
-
+/// The decoder fills `service` itself. The other members are the keys that the resolver has to check first.
 struct ServiceSpec {
   std::string key;
   text::SourceRange where;
-  Text image, stop_grace_period;
-  Texts on, constraints, arch;
-  Integer replicas, per_zone, max_per_node;
+  model::Service service;
+  Texts on;
+  Integer per_zone;
   Flag global, strict_zone, edge;
   std::optional<TextList> spread;
-  std::optional<TextList> command, entrypoint;
-  TextMap env, labels;
-  std::vector<PortSpec> ports;
-  Texts networks;
-  std::vector<MountSpec> volumes;
-  std::vector<GrantSpec> secrets, configs;
-  std::optional<HealthcheckSpec> healthcheck;
-  std::optional<ResourcesSpec> reserve, limit;
-  std::optional<RestartSpec> restart;
-  std::optional<UpdateSpec> update, rollback;
 };
 
 struct StackSpec {

@@ -2,7 +2,6 @@
 // Nodes, services, tasks and networks of a running Swarm, and the names of its secrets and configs, as `docker …
 // inspect` and `swarmplan snapshot` print them. A dump may have nodes only.
 #include <cstdint>
-#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -47,76 +46,19 @@ struct DumpedNode {
   text::SourceRange where;          // of its host name
 };
 
-struct DumpedPort {
-  int target = 0;
-  int published = 0;     // 0: Swarm chooses one
-  std::string protocol;  // tcp, udp, sctp
-  std::string mode;      // ingress, host
-};
-
-struct DumpedMount {
-  std::string type;    // volume, bind, tmpfs, npipe, cluster
-  std::string source;  // a volume's name or a path; empty: anonymous
-  std::string target;
-  bool read_only = false;
-  bool external = false;  // a volume that its stack did not define: its driver is unknown
-  std::string driver = {};
-  std::vector<std::pair<std::string, std::string>> options = {};  // of the driver; a snapshot has no values
-};
-
-/// A secret or config in a service. Swarm's defaults are written out.
-struct DumpedGrant {
-  std::string name, target;
-  std::string uid, gid;
-  int mode = 0;  // permission bits
-};
-
-struct DumpedLogging {
-  std::string driver;                                        // empty: that of the engine
-  std::vector<std::pair<std::string, std::string>> options;  // sorted; a snapshot has no values
-};
-
-/// What a service runs and how, besides its place.
-struct DumpedSettings {
-  std::vector<std::string> entrypoint, command;  // empty: those of the image
-  /// Sorted; nullopt: the snapshot has no value.
-  std::vector<std::pair<std::string, std::optional<std::string>>> environment;
-  std::vector<DumpedMount> mounts;
-  std::vector<DumpedGrant> secrets, configs;
-  std::vector<std::pair<std::string, std::string>> labels, container_labels;  // sorted; without those of the client
-  std::int64_t most_nano_cpus = 0, most_memory = 0, most_processes = 0;       // limits; 0: none
-  std::optional<model::Healthcheck> healthcheck;
-  DumpedLogging logging;
-  /// By the key of a stack file: "working_dir", "cap_add"; those that say something. Lists are sorted.
-  std::map<std::string, std::vector<std::string>, std::less<>> others;
-};
-
 struct DumpedPlatform {
   std::string os, arch;
 };
 
-struct DumpedService {
+/// A service as it runs, and what only the Swarm knows of it. Its networks are ids, and its image has a digest if the
+/// client resolved it. Environment and labels are sorted, and lack the labels that the client adds. A snapshot may have
+/// the names of variables and options without their values. It always has `reserve`, `limit` and the three policies.
+struct DumpedService : model::Service {
   std::string id;
-  std::string name;
-  std::string stack;  // that it was deployed with; empty: none
-  std::string image;  // with its digest, if the client resolved it
-  bool global = false;
-  bool job = false;
-  int replicas = 1;                        // unused for global
-  std::vector<std::string> constraints;    // in Swarm's syntax
-  std::vector<std::string> preferences;    // spread descriptors, "node.labels.zone", outermost first
-  int max_per_node = 0;                    // 0: no limit
-  std::vector<DumpedPlatform> platforms;   // of the image; empty: any
-  std::int64_t nano_cpus = 0, memory = 0;  // reserved; bytes
-  GenericResources generic;                // reserved
-  std::vector<DumpedPort> ports;
-  std::vector<std::string> networks;  // ids
-  model::RestartPolicy restart;
-  model::UpdatePolicy update, rollback;
+  std::string stack;                      // that it was deployed with; empty: none
+  std::vector<DumpedPlatform> platforms;  // of the image; empty: any
   std::string update_state;  // "updating", "paused", "completed", "rollback_paused" …; empty: never updated
   std::string update_message;
-  DumpedSettings settings;
-  text::SourceRange where;  // of its name
 };
 
 struct DumpedTask {
@@ -150,6 +92,7 @@ struct Dump {
   std::vector<DumpedTask> tasks;
   std::vector<DumpedNetwork> networks;
   std::vector<DumpedObject> secrets, configs;
+  std::vector<yaml::YamlField> volumes;     // that services mount, each once, defined as in a stack file
   std::vector<std::string> address_pools;   // of the Swarm, CIDR; empty: unknown
   std::optional<int> mask, data_path_port;  // as given at init; nullopt: unknown
   bool autolock = false;

@@ -12,10 +12,10 @@ bool is_one_of(const DumpedService& service, const std::set<std::string>& names)
 
 void take_reserved(DumpedNode& node, const DumpedService& service) {
   const auto take = [](std::int64_t& from, std::int64_t amount) { from -= std::min(from, amount); };
-  if (node.nano_cpus) take(*node.nano_cpus, service.nano_cpus);
-  if (node.memory) take(*node.memory, service.memory);
+  if (node.nano_cpus) take(*node.nano_cpus, service.reserved().nano_cpus());
+  if (node.memory) take(*node.memory, *service.reserved().memory);
   for (auto& [kind, has] : node.generic)
-    for (const auto& [wanted, amount] : service.generic)
+    for (const auto& [wanted, amount] : service.reserved().generic_amounts())
       if (kind == wanted && amount > 0) take(has, amount);
 }
 

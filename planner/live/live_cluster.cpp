@@ -256,7 +256,7 @@ model::Cluster make_cluster(const Dump& dump, const Places& places) {
   cluster.autolock = dump.autolock;
   const std::vector<std::string> names = node_names(dump);
   cluster.services = services_of(dump, names);
-  cluster.objects.volumes = volumes_of(dump);
+  cluster.objects.volumes = dump.volumes;
   cluster.objects.networks = networks_of(dump);
   live.tasks = running_tasks(dump, names, cluster.topology);
   return cluster;

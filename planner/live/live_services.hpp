@@ -12,9 +12,6 @@ namespace planner::live {
 /// A layout knows nodes by their `names`, so a constraint on node.id becomes one on node.hostname.
 std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names);
 
-/// Definitions as in a stack file.
-std::vector<yaml::YamlField> volumes_of(const Dump& dump);
-
 /// Definitions as in a stack file, with the subnets that the networks have.
 std::vector<yaml::YamlField> networks_of(const Dump& dump);
 

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "planner/docker/node_match.hpp"
-#include "planner/docker/swarm_defaults.hpp"
 #include "planner/live/certificate.hpp"
 #include "planner/live/dump_size.hpp"
 #include "planner/live/json_values.hpp"
@@ -29,23 +28,6 @@ std::optional<std::int64_t> number_of(const JsonValue& value) {
 
 std::optional<int> number_between(const JsonValue& value, int least, int most) {
   return value.number >= least && value.number <= most ? std::optional(count_in(value)) : std::nullopt;
-}
-
-/// `GenericResources`: {"DiscreteResourceSpec": {"Kind": …, "Value": 2}} or one {"NamedResourceSpec": …} for each unit.
-GenericResources read_generic(const JsonValue& resources) {
-  GenericResources result;
-  for (const JsonValue& entry : resources.items) {
-    const JsonValue& counted = entry["DiscreteResourceSpec"];
-    const std::string& kind = (counted.is_object() ? counted : entry["NamedResourceSpec"])["Kind"].text;
-    const std::int64_t amount = counted.is_object() ? counted["Value"].number : 1;
-    const auto found = std::ranges::find(result, kind, &std::pair<std::string, std::int64_t>::first);
-    if (found == result.end())
-      result.emplace_back(kind, amount);
-    else
-      found->second += amount;
-  }
-  std::ranges::sort(result);
-  return result;
 }
 
 /// A manager may report itself at no address; others connect to the one of its Raft member, "10.0.0.1:2377".
@@ -109,50 +91,18 @@ std::string_view name_of_other(const JsonValue& value) {
   return value.is_object() ? "objects of another kind" : "no objects";
 }
 
-void read_placement(const JsonValue& placement, DumpedService& service) {
-  service.constraints = texts_in(placement["Constraints"]);
-  for (const JsonValue& preference : placement["Preferences"].items)
-    service.preferences.push_back(preference["Spread"]["SpreadDescriptor"].text);
-  service.max_per_node = count_in(placement["MaxReplicas"]);
-  for (const JsonValue& platform : placement["Platforms"].items)
-    service.platforms.push_back({platform["OS"].text, platform["Architecture"].text});
-}
-
-/// A service without a mode is replicated, and has one replica.
-void read_mode(const JsonValue& mode, DumpedService& service) {
-  service.job = mode.has("ReplicatedJob") || mode.has("GlobalJob");
-  service.global = mode.has("Global") || mode.has("GlobalJob");
-  const JsonValue& replicas = mode["Replicated"]["Replicas"];
-  if (replicas.kind == JsonValue::Kind::number) service.replicas = count_in(replicas);
-  if (mode.has("ReplicatedJob")) service.replicas = count_in(mode["ReplicatedJob"]["MaxConcurrent"]);
-}
-
-DumpedService read_service(const JsonValue& value, const text::TextIndex& index) {
-  const JsonValue &spec = value["Spec"], &task = spec["TaskTemplate"], &reserved = task["Resources"]["Reservations"];
-  DumpedService service;
+void add_service(const JsonValue& value, const text::TextIndex& index, Dump& dump) {
+  const JsonValue &spec = value["Spec"], &task = spec["TaskTemplate"];
+  DumpedService& service = dump.services.emplace_back();
+  service.where = range_of(index, spec["Name"].span.bytes > 0 ? spec["Name"].span : value.span);
+  read_settings(spec, service);
   service.id = value["ID"].text;
-  service.name = spec["Name"].text;
   service.stack = spec["Labels"]["com.docker.stack.namespace"].text;
-  service.image = task["ContainerSpec"]["Image"].text;
-  read_mode(spec["Mode"], service);
-  read_placement(task["Placement"], service);
-  service.nano_cpus = reserved["NanoCPUs"].number;
-  service.memory = reserved["MemoryBytes"].number;
-  if (service.nano_cpus < docker::kLeastNanoCpus) service.nano_cpus = 0;  // Swarm has no service with less
-  if (service.memory < docker::kLeastMemory) service.memory = 0;
-  service.generic = read_generic(reserved["GenericResources"]);
-  for (const JsonValue& port : spec["EndpointSpec"]["Ports"].items)
-    service.ports.push_back({count_in(port["TargetPort"]), count_in(port["PublishedPort"]), port["Protocol"].text,
-                             port["PublishMode"].text});
-  service.networks = texts_in(task["Networks"], "Target");
-  service.restart = read_restart(task["RestartPolicy"]);
-  service.update = read_update(spec["UpdateConfig"]);
-  service.rollback = read_update(spec["RollbackConfig"]);
+  for (const JsonValue& platform : task["Placement"]["Platforms"].items)
+    service.platforms.push_back({platform["OS"].text, platform["Architecture"].text});
   service.update_state = value["UpdateStatus"]["State"].text;
   service.update_message = value["UpdateStatus"]["Message"].text;
-  service.settings = read_settings(spec);
-  service.where = range_of(index, spec["Name"].span.bytes > 0 ? spec["Name"].span : value.span);
-  return service;
+  add_volumes(spec, dump.volumes);
 }
 
 DumpedTask read_task(const JsonValue& value) {
@@ -180,7 +130,7 @@ void read_value(const JsonValue& value, const text::TextIndex& index, Dump& dump
       if (dump.authority_until == 0)
         dump.authority_until = certificate_end(value["Description"]["TLSInfo"]["TrustRoot"].text);
       return;
-    case Kind::service: dump.services.push_back(read_service(value, index)); return;
+    case Kind::service: add_service(value, index, dump); return;
     case Kind::task: dump.tasks.push_back(read_task(value)); return;
     case Kind::network: dump.networks.push_back(read_network(value)); return;
     case Kind::secret: dump.secrets.push_back({value["ID"].text, value["Spec"]["Name"].text}); return;
@@ -279,6 +229,8 @@ DumpReading read_dump(std::string_view json, std::string_view file) {
   keep_once(dump.services);
   keep_once(dump.tasks);
   keep_once(dump.networks);
+  std::set<std::string> volumes;
+  std::erase_if(dump.volumes, [&](const yaml::YamlField& volume) { return !volumes.insert(volume.key).second; });
   complete_managers(dump.nodes);
   return {std::move(dump), {}};
 }

@@ -1,16 +1,18 @@
 #pragma once
-// Reads what a service runs and how, besides its place, from what `docker service inspect` prints.
+// Reads the `Spec` of a service in a dump.
+#include <vector>
+
 #include "planner/live/dump.hpp"
 #include "planner/live/json_values.hpp"
 
 namespace planner::live {
 
-/// `spec` is the service's Spec.
-DumpedSettings read_settings(const JsonValue& spec);
+/// Fills all of the service but its position.
+void read_settings(const JsonValue& spec, model::Service& service);
 
-/// UpdateConfig or RollbackConfig.
-model::UpdatePolicy read_update(const JsonValue& policy);
+/// Appends a definition for each named volume that the service mounts.
+void add_volumes(const JsonValue& spec, std::vector<yaml::YamlField>& volumes);
 
-model::RestartPolicy read_restart(const JsonValue& policy);
+GenericResources read_generic(const JsonValue& resources);
 
 }  // namespace planner::live

@@ -48,7 +48,7 @@ void add_placement(const DumpedService& service, const model::Topology& topology
   std::vector<std::string> on, where;
   const bool managers = has_role(topology, model::Role::manager), workers = has_role(topology, model::Role::worker);
   const bool balancers = has_role(topology, model::Role::loadbalancer);
-  for (const std::string& text : service.constraints) {
+  for (const std::string& text : model::values_of(service.constraints)) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
     const bool of_role = constraint && constraint->equal && text::same_word(constraint->key, "node.role");
     if (of_role && on.empty() && (workers || balancers) && text::same_word(constraint->value, "manager"))
@@ -67,12 +67,12 @@ void add_placement(const DumpedService& service, const model::Topology& topology
 }
 
 void add_scale(const model::Service& service, Entries& entries) {
-  if (service.scale == model::Scale::global) {
+  if (service.is_global()) {
     entries.emplace_back("global", "true");
     return;
   }
-  entries.emplace_back("replicas", Toml("{}", service.count));
-  std::vector<std::string> spread = service.spread;
+  entries.emplace_back("replicas", Toml("{}", service.count()));
+  std::vector<std::string> spread = service.spread();
   std::erase_if(spread, [](const std::string& key) { return !is_sayable_key(key); });
   if (spread != std::vector<std::string>{"zone"}) entries.emplace_back("spread", texts(spread));
   if (service.max_per_node) entries.emplace_back("max_per_node", Toml("{}", *service.max_per_node));
@@ -82,15 +82,15 @@ void add_ports(const model::Service& service, Entries& entries) {
   Toml list;
   for (const model::PortMapping& port : service.ports) {
     if (port.mode == "ingress" && port.published) {
-      list += Toml::of(fmt::format("{}:{}{}", *port.published, port.target,
-                                   port.protocol == "tcp" ? "" : "/" + port.protocol)) +
+      list += Toml::of(fmt::format("{}:{}{}", *port.published, *port.target,
+                                   port.protocol == "tcp" ? "" : "/" + *port.protocol)) +
               ", ";
       continue;
     }
-    Entries fields{{"target", Toml("{}", port.target)}};
+    Entries fields{{"target", Toml("{}", *port.target)}};
     if (port.published) fields.emplace_back("published", Toml("{}", *port.published));
-    if (port.protocol != "tcp") fields.emplace_back("protocol", Toml::of(port.protocol));
-    if (port.mode != "ingress") fields.emplace_back("mode", Toml::of(port.mode));
+    if (port.protocol != "tcp") fields.emplace_back("protocol", Toml::of(*port.protocol));
+    if (port.mode != "ingress") fields.emplace_back("mode", Toml::of(*port.mode));
     list += inline_table(fields) + ", ";
   }
   if (!list.empty()) entries.emplace_back("ports", "[" + list + "]");
@@ -101,19 +101,19 @@ void add_reservations(const model::Service& service, Entries& entries) {
   if (service.reserve->cpus) fields.emplace_back("cpus", Toml("{}", *service.reserve->cpus));
   if (service.reserve->memory) fields.emplace_back("memory", Toml::of(size_text(*service.reserve->memory)));
   Entries kinds;
-  for (const auto& [kind, amount] : service.reserve->generic) kinds.emplace_back(kind, Toml("{}", amount));
+  for (const auto& [kind, amount] : service.reserve->generic_amounts()) kinds.emplace_back(kind, Toml("{}", amount));
   if (!kinds.empty()) fields.emplace_back("generic", inline_table(kinds));
   if (!fields.empty()) entries.emplace_back("reserve", inline_table(fields));
 }
 
 void add_policies(const model::Service& service, Entries& entries) {
   Entries restart, update;
-  if (!service.restart->condition.empty() && service.restart->condition != "any")
-    restart.emplace_back("condition", Toml::of(service.restart->condition));
+  if (service.restart->condition && service.restart->condition != "any")
+    restart.emplace_back("condition", Toml::of(*service.restart->condition));
   if (service.restart->max_attempts) restart.emplace_back("max_attempts", Toml("{}", *service.restart->max_attempts));
   if (service.update->parallelism && *service.update->parallelism != 1)
     update.emplace_back("parallelism", Toml("{}", *service.update->parallelism));
-  if (service.update->order == "start-first") update.emplace_back("order", Toml::of(service.update->order));
+  if (service.update->order == "start-first") update.emplace_back("order", Toml::of(*service.update->order));
   if (!restart.empty()) entries.emplace_back("restart", inline_table(restart));
   if (!update.empty()) entries.emplace_back("update", inline_table(update));
 }
@@ -130,8 +130,8 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     const bool of_stack = !result.stack.empty() && dump.services[i].stack == result.stack;
     const std::string name =
         of_stack && service.name.starts_with(prefix) ? service.name.substr(prefix.size()) : service.name;
-    const char* why = service.job                                                 ? "it is a job"
-                      : written_image(service.image).empty()                      ? "the dump has no image of it"
+    const char* why = service.is_job()                                            ? "it is a job"
+                      : written_image(*service.image).empty()                     ? "the dump has no image of it"
                       : !docker::is_service_name(name)                            ? "a spec allows no such name"
                       : prefix.size() + name.size() > docker::kLongestServiceName ? "its name is too long for a stack"
                       : !names.insert(text::lower_case(name)).second ? "another service has this name in its stack"
@@ -140,16 +140,16 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
       result.left_out.push_back(fmt::format("the service {}: {}", service.name, why));
       continue;
     }
-    for (const std::string& each : dump.services[i].preferences)
+    for (const std::string& each : model::values_of(dump.services[i].preferences))
       if (!each.starts_with(kOfLabels) || !is_sayable_key(each.substr(kOfLabels.size())))
         result.left_out.push_back(
             fmt::format("{} spreads over {}: a spec spreads over labels that a constraint can ask for", service.name,
                         text::shortened(each)));
-    for (const std::string& each : dump.services[i].constraints)
+    for (const std::string& each : model::values_of(dump.services[i].constraints))
       if (each.starts_with("node.id") || each.starts_with("engine.labels."))
         result.left_out.push_back(fmt::format("which nodes meet {} of {}: the spec counts all, so use a node label",
                                               text::shortened(each), service.name));
-    Entries entries{{"image", Toml::of(written_image(service.image))}};
+    Entries entries{{"image", Toml::of(written_image(*service.image))}};
     add_scale(service, entries);
     add_placement(dump.services[i], running.topology, entries);
     add_reservations(service, entries);

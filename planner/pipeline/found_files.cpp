@@ -204,10 +204,10 @@ std::string override_of(std::string_view name, std::span<const std::string> file
 }
 
 bool adds_to(const stackfile::StackFile& more, const stackfile::StackFile& base) {
-  const auto has_image = [](const stackfile::StackFileService& service) { return service.image.has_value(); };
+  const auto has_image = [](const model::Service& service) { return service.image.is_given(); };
   if (!std::ranges::all_of(base.services, has_image) || std::ranges::all_of(more.services, has_image)) return false;
-  return std::ranges::all_of(more.services, [&](const stackfile::StackFileService& service) {
-    return service.image || std::ranges::count(base.services, service.name, &stackfile::StackFileService::name) > 0;
+  return std::ranges::all_of(more.services, [&](const model::Service& service) {
+    return service.image.is_given() || std::ranges::count(base.services, service.name, &model::Service::name) > 0;
   });
 }
 

@@ -58,19 +58,15 @@ StackJudged judge_stack(report::Report& report, const std::vector<stackfile::Sta
   if (cluster.control != model::Control::centralized || own) return {};
   const std::string& spec = report.facts.file;
   const std::string name = spec.substr(0, spec.rfind('/') + 1) + "stack.yml";  // its paths begin next to the spec
-  model::Cluster layout;
-  layout.network = cluster.network;  // its ports belong to the nodes
-  layout.engines = cluster.engines;
-  layout.dns = cluster.dns;
   std::vector<stackfile::StackFile> files = comments;
   stackfile::StackFile& stack = files.emplace_back(stackfile::read_stack(std::move(report.facts.stack.tree), name));
   stack.planned = !cluster.live;
   stackfile::look_up_sizes(stack, size_of);
   std::vector<rules::FileAndLayout> inputs;
-  for (const stackfile::StackFile& file : files) inputs.push_back({file, nullptr, layout, files});
+  for (const stackfile::StackFile& file : files) inputs.push_back({file, nullptr, cluster, files});
   capacity::StackOnLayout scheduled;
   if (cluster.live || !only_refused) {  // what deploy refuses does not depend on the nodes
-    scheduled = {capacity::rooms_of(cluster.topology, stack), {}, report.facts.capacity};
+    scheduled = {capacity::rooms_of(cluster.topology, stack.services), {}, report.facts.capacity};
     inputs.back().judged = &scheduled;
   }
   const rules::RuleFilter filter = cluster.live   ? holds_after_deploy

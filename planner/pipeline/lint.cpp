@@ -139,7 +139,7 @@ struct Reader {
   void take_reserved() {
     std::set<std::string> services;
     for (const stackfile::StackFile& stack : stacks)
-      for (const stackfile::StackFileService& service : stack.services) services.insert(service.name);
+      for (const model::Service& service : stack.services) services.insert(service.name);
     if (services.empty() || dump->tasks.empty()) return;
     const std::string stack = live::stack_with(*dump, services);
     Opened rest = open_dump(live::with_free_resources(*dump, stack, services), inputs);

@@ -48,9 +48,9 @@ bool is_refused_by_parser(const Found& found, const text::Finding& finding) {
 }
 
 /// Files with examples repeat their services, and one is deployed instead of the other.
-bool may_be_same(const stackfile::StackFileService& a, const stackfile::StackFileService& b) {
+bool may_be_same(const model::Service& a, const model::Service& b) {
   if (!a.image || !b.image) return a.name == b.name;
-  const auto one = docker::parse_image_name(a.image->text), other = docker::parse_image_name(b.image->text);
+  const auto one = docker::parse_image_name(*a.image), other = docker::parse_image_name(*b.image);
   return one && other ? one->path == other->path : a.name == b.name;
 }
 
@@ -106,8 +106,7 @@ struct FolderReader {
   void merge_addition(std::vector<Found>& found) {
     std::vector<std::pair<std::size_t, std::size_t>> pairs;
     for (std::size_t more = 0; more < found.size(); ++more) {
-      if (std::ranges::all_of(found[more].stack.services,
-                              [](const auto& service) { return service.image.has_value(); }))
+      if (std::ranges::all_of(found[more].stack.services, [](const auto& service) { return service.image.is_given(); }))
         continue;
       for (std::size_t base = 0; base < found.size(); ++base)
         if (!found[more].compose && found[base].names.size() + found[more].names.size() == 2 &&
@@ -134,16 +133,16 @@ class Publishers {
   /// Returns the earlier files whose ports may clash with those of this one.
   std::set<std::size_t> add(std::size_t file, const stackfile::StackFile& stack) {
     std::set<std::size_t> earlier;
-    for (const stackfile::StackFileService& service : stack.services)
-      for (const stackfile::StackPort& port : service.ports) {
-        if (port.published == 0) continue;
-        const std::string& image = service.image ? service.image->text : service.name;
-        for (auto other = known_.lower_bound({port.published - widest_, 0, false, "", ""});
-             other != known_.end() && other->first.first <= port.published_last; ++other)
-          if (other->second != file && other->first.last >= port.published && !(other->first.host && port.host))
+    for (const model::Service& service : stack.services)
+      for (const model::PortMapping& port : service.ports) {
+        if (!port.published) continue;
+        const std::string& image = service.image.is_given() ? *service.image : service.name;
+        for (auto other = known_.lower_bound({*port.published - widest_, 0, false, "", ""});
+             other != known_.end() && other->first.first <= port.last_published(); ++other)
+          if (other->second != file && other->first.last >= *port.published && !(other->first.host && port.is_host()))
             earlier.insert(other->second);
-        known_.try_emplace({port.published, port.published_last, port.host, port.protocol, image}, file);
-        widest_ = std::max(widest_, port.published_last - port.published);
+        known_.try_emplace({*port.published, port.last_published(), port.is_host(), *port.protocol, image}, file);
+        widest_ = std::max(widest_, port.last_published() - *port.published);
       }
     return earlier;
   }

@@ -43,24 +43,36 @@ std::int64_t length_of(const Texts&... texts) {
   return (std::ssize(texts) + ...);
 }
 
+template <class... Texts>
+std::int64_t written_length(const Texts&... texts) {
+  return (std::max(std::ssize(*texts), std::ssize(texts.written)) + ...);
+}
+
 /// As yaml::size_of would count them in the stack. Settings of a fixed size are part of kService.
 std::int64_t size_of_settings(const model::Service& service) {
   constexpr auto kValue = static_cast<std::int64_t>(yaml::kBytesOfValue);
-  std::int64_t size = length_of(service.image) + static_cast<std::int64_t>(yaml::size_of(service.rest));
-  for (const std::vector<std::string>* list :
-       {&service.constraints, &service.spread, &service.arch, &service.command, &service.entrypoint, &service.networks})
-    for (const std::string& item : *list) size += kValue + length_of(item);
-  for (const model::Labels* pairs : {&service.env, &service.labels})
-    for (const auto& [key, value] : *pairs) size += kValue + length_of(key, value);
+  std::int64_t size = written_length(service.image) + static_cast<std::int64_t>(yaml::size_of(service.other_keys));
+  for (const std::vector<model::Text>* list :
+       {&service.constraints, &service.preferences, &service.command, &service.entrypoint})
+    for (const model::Text& item : *list) size += kValue + written_length(item);
+  for (const std::string& arch : service.arch) size += kValue + std::ssize(arch);
+  for (const auto& [name, aliases] : service.networks) {
+    size += kValue + written_length(name);
+    for (const model::Text& alias : aliases) size += kValue + written_length(alias);
+  }
+  for (const std::vector<model::Pair>* pairs : {&service.env, &service.labels})
+    for (const auto& [key, value] : *pairs) size += kValue + written_length(key, value);
   if (service.healthcheck)
-    for (const std::string& word : service.healthcheck->test) size += kValue + length_of(word);
+    for (const model::Text& word : service.healthcheck->test) size += kValue + written_length(word);
   if (service.reserve)
-    for (const auto& [kind, amount] : service.reserve->generic) size += 4 * kValue + length_of(kind);
-  for (const model::Mount& mount : service.volumes)
-    size += 3 * kValue + length_of(mount.source, mount.target) + static_cast<std::int64_t>(yaml::size_of(mount.rest));
+    for (const auto& [kind, amount] : service.reserve->generic) size += 4 * kValue + written_length(kind);
+  for (const model::Mount& mount : service.volumes) {
+    size += 4 * kValue + written_length(mount.source, mount.target);
+    for (const yaml::YamlField& other : mount.other_keys) size += static_cast<std::int64_t>(yaml::size_of(other.value));
+  }
   for (const std::vector<model::FileGrant>* grants : {&service.secrets, &service.configs})
     for (const model::FileGrant& grant : *grants)
-      size += 6 * kValue + length_of(grant.source, grant.target, grant.uid, grant.gid);
+      size += 6 * kValue + written_length(grant.source, grant.target, grant.uid, grant.gid);
   return size + 5 * kValue * std::ssize(service.ports);
 }
 
@@ -80,10 +92,10 @@ ServiceCounts count_services(const model::Cluster& cluster) {
     counts.services += parts;
     counts.settings += parts * size_of_settings(service);
     if (!swarm) continue;
-    if (service.scale == model::Scale::global)
+    if (service.is_global())
       counts.tasks += std::ssize(cluster.topology.nodes);
     else
-      counts.tasks += service.count * (service.scale == model::Scale::replicas ? 1 : counts.zones);
+      counts.tasks += service.count() * (service.per_zone ? counts.zones : 1);
   }
   const model::ComposeObjects& objects = cluster.objects;
   for (const auto* definitions : {&objects.networks, &objects.volumes, &objects.secrets, &objects.configs})

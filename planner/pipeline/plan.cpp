@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/docker/password_name.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/report/report_formats.hpp"
@@ -54,7 +54,7 @@ std::string refusal_of(const report::Report& report, const emit::Emitter& emitte
 bool has_passwords(const model::Cluster& cluster) {
   for (const model::Service& service : cluster.services)
     for (const auto& [name, value] : service.env)
-      if (docker::holds_password(name, service.interpolate ? value : docker::escape_dollars(value))) return true;
+      if (docker::holds_password(*name, docker::written_text(value))) return true;
   return cluster.has_env_values || !cluster.env_passwords.empty();
 }
 

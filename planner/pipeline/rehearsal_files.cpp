@@ -45,8 +45,8 @@ void fill_services(drills::RehearsalPlan& plan, const report::Report& report) {
   for (const model::Service& service : cluster.services) {
     add(plan.images, stackfile::image_of(service, variables));
     drills::RehearsedService& own = plan.services.emplace_back(drills::RehearsedService{service.name, {}});
-    for (const stackfile::StackService& part : stack.services)
-      if (part.service.name == service.name) own.deployed.push_back(cluster.name + "_" + part.name);
+    for (const model::Service& part : stack.services)
+      if (part.declared_name() == service.name) own.deployed.push_back(cluster.name + "_" + part.name);
   }
 }
 

@@ -6,6 +6,7 @@
 #include "planner/report/report_formats.hpp"
 #include "planner/report/report_json.hpp"
 #include "planner/report/simulation_report.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 
 namespace planner::report {
 namespace {
@@ -137,7 +138,7 @@ Json json_load_after(const Simulated& simulated) {
 Json json_assumed(const model::Cluster& cluster) {
   Json json = Json::array();
   for (const model::Service& service : cluster.services)
-    for (const model::DeployTimeValue& value : service.at_deploy) {
+    for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service)) {
       const std::string taken = value.assumed.empty() && value.key == "deploy.replicas" ? "1" : value.assumed;
       json.push_back({{"service", service.name},
                       {"key", value.key},

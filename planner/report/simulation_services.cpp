@@ -7,6 +7,7 @@
 #include "planner/capacity/capacity_words.hpp"
 #include "planner/docker/engine_facts.hpp"
 #include "planner/report/simulation_report.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::report {
@@ -152,7 +153,7 @@ Section rebalance_section(const failure::Forecast& forecast) {
 void add_assumed(const model::Cluster& cluster, Section& section) {
   std::vector<std::string> words;
   for (const model::Service& service : cluster.services)
-    for (const model::DeployTimeValue& value : service.at_deploy)
+    for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
       words.push_back(fmt::format("{} of {} is {}{}", value.key, service.name, value.written,
                                   !value.assumed.empty()           ? ", assumed " + value.assumed
                                   : value.key == "deploy.replicas" ? ", assumed 1"

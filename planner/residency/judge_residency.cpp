@@ -96,7 +96,7 @@ void ResidencyJudge::judge_nodes(Crossing::Holder holder, const model::Service& 
     const std::string& region = topology.places[*model::ancestor(topology, place, model::Level::region)].id;
     if (std::ranges::find(crossing.outside, region) == crossing.outside.end()) crossing.outside.push_back(region);
   }
-  crossing.everywhere = service.scale != model::Scale::replicas;
+  crossing.everywhere = service.is_global() || service.per_zone;
   if (!crossing.outside.empty()) crossings.push_back(std::move(crossing));
 }
 
@@ -140,7 +140,7 @@ void ResidencyJudge::judge_data(model::Service service, const std::vector<model:
       continue;
     judge_nodes(Crossing::Holder::service, service, runs_in, volume.places);
     if (crossings.size() > before) return;
-    service.image.clear();  // a database keeps its data in that volume
+    service.image = {};  // a database keeps its data in that volume
   }
   if (is_named(service.name) || !stackfile::data_held(service).empty())
     judge_nodes(Crossing::Holder::service, service, runs_in, allowed_for(service.name, cluster.residency->places));
@@ -164,7 +164,7 @@ void ResidencyJudge::judge_services(const stackfile::Stack& stack) {
     if (service.placeholder) continue;
     std::vector<model::PlaceIndex> runs_in;  // of all parts of a service that is split into zones
     for (std::size_t i = 0; i < places.size(); ++i)
-      if (stack.services[i].service.name == service.name)
+      if (stack.services[i].declared_name() == service.name)
         runs_in.insert(runs_in.end(), places[i].begin(), places[i].end());
     const std::size_t before = crossings.size();
     judge_data(service, runs_in);

@@ -2,18 +2,17 @@
 
 #include <fmt/format.h>
 
-#include "planner/docker/variables.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::rules {
 
-std::optional<text::Finding> built_without_registry(std::string_view path, std::string_view image) {
-  if (docker::holds_variable(image) || image.find('/') != std::string_view::npos) return std::nullopt;
+std::optional<text::Finding> built_without_registry(std::string_view path, const model::Text& image) {
+  if (!image || image->find('/') != std::string_view::npos) return std::nullopt;
   return text::Finding{
       .severity = text::Severity::warning,
       .message = fmt::format("{} has no effect, and the image {} names no registry: nodes that did not build it "
                              "reject each task (No such image)",
-                             path, text::shortened(image)),
+                             path, text::shortened(*image)),
       .help = "build it, push it, and name it with its registry: image: registry.example/shop/api:1.4"};
 }
 

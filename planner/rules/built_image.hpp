@@ -3,11 +3,12 @@
 #include <optional>
 #include <string_view>
 
+#include "planner/model/value.hpp"
 #include "planner/text/finding.hpp"
 
 namespace planner::rules {
 
 /// Returns a warning if `image` is a bare name (shop, shop:latest). `path` is that of the key: services.api.build.
-std::optional<text::Finding> built_without_registry(std::string_view path, std::string_view image);
+std::optional<text::Finding> built_without_registry(std::string_view path, const model::Text& image);
 
 }  // namespace planner::rules

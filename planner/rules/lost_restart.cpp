@@ -5,13 +5,10 @@
 
 #include <algorithm>
 
-#include "planner/docker/template.hpp"
+#include "planner/docker/read_value.hpp"
 
 namespace planner::rules {
 namespace {
-
-/// A variable counts as its default.
-std::string settled(const std::string& text) { return docker::default_of(text).value_or(text); }
 
 const yaml::YamlField* policy_of(const yaml::YamlField& service) {
   const yaml::YamlField* deploy = service.value.find("deploy");
@@ -28,16 +25,16 @@ std::optional<std::size_t> place_of(const stackfile::StackFile& stack, std::stri
 
 }  // namespace
 
-std::optional<LostRestart> lost_restart(const stackfile::StackFileService& service, const yaml::YamlField& written) {
+std::optional<LostRestart> lost_restart(const model::Service& service, const yaml::YamlField& written) {
   const yaml::YamlField* restart = written.value.find("restart");
   if (restart == nullptr || !restart->value.is_scalar()) return {};
   if (service.mode != "replicated" && service.mode != "global") return {};
-  const std::string text = settled(restart->value.text);
+  const std::string text = *docker::read_text(restart->value.text);
   const bool never = text == "no";
   const bool on_failure = text == "on-failure" || text.starts_with("on-failure:");
   const bool policy = policy_of(written) != nullptr;
   if (!never && !(on_failure && policy)) return {};
-  if (service.restart_condition && !service.restart_condition->text.empty()) return {};
+  if (!service.restart_condition()->empty()) return {};
   return LostRestart{.written = text,
                      .where = restart->where,
                      .beside_policy = policy,
@@ -55,10 +52,9 @@ bool is_restart_default(const stackfile::StackFile& stack, std::string_view serv
   if (!place) return false;
   const yaml::YamlField* restart = stackfile::written_services(stack)[*place].value.find("restart");
   if (restart == nullptr) return false;
-  const std::string text = settled(restart->value.text);
-  const std::optional<stackfile::WrittenText>& condition = stack.services[*place].restart_condition;
-  return (text == "always" || text == "unless-stopped") &&
-         (!condition || condition->text.empty() || condition->text == "any");
+  const std::string text = *docker::read_text(restart->value.text);
+  const model::Text& condition = stack.services[*place].restart_condition();
+  return (text == "always" || text == "unless-stopped") && (condition->empty() || condition == "any");
 }
 
 bool is_restart_left_out(const stackfile::StackFile& stack, std::string_view service) {
@@ -66,7 +62,7 @@ bool is_restart_left_out(const stackfile::StackFile& stack, std::string_view ser
   if (!place) return false;
   const yaml::YamlField& written = stackfile::written_services(stack)[*place];
   const yaml::YamlField* restart = written.value.find("restart");
-  return policy_of(written) != nullptr || (restart != nullptr && settled(restart->value.text) == "no");
+  return policy_of(written) != nullptr || (restart != nullptr && *docker::read_text(restart->value.text) == "no");
 }
 
 }  // namespace planner::rules

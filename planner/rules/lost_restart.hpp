@@ -17,7 +17,7 @@ struct LostRestart {
 
 /// Variables count as their defaults. Returns nullopt for a job, which never restarts after success; if a condition is
 /// given, since that one applies; and for a variable without a default.
-std::optional<LostRestart> lost_restart(const stackfile::StackFileService& service, const yaml::YamlField& written);
+std::optional<LostRestart> lost_restart(const model::Service& service, const yaml::YamlField& written);
 
 /// The same for the service of that name.
 std::optional<LostRestart> lost_restart(const stackfile::StackFile& stack, std::string_view service);

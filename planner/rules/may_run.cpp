@@ -20,11 +20,11 @@ bool has_platform(const live::DumpedService& service, const live::DumpedNode& no
 
 bool may_run(const live::DumpedService& service, const live::DumpedNode& node) {
   if (live::is_down(node) || (!node.availability.empty() && node.availability != "active")) return false;
-  if (service.nano_cpus > node.nano_cpus.value_or(service.nano_cpus)) return false;
-  if (service.memory > node.memory.value_or(service.memory) || !has_platform(service, node)) return false;
+  if (node.nano_cpus && service.reserved().nano_cpus() > *node.nano_cpus) return false;
+  if ((node.memory && *service.reserved().memory > *node.memory) || !has_platform(service, node)) return false;
   const docker::NodeAttributes attributes = live::attributes_of(node);
-  return std::ranges::all_of(service.constraints, [&](const std::string& text) {
-    const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
+  return std::ranges::all_of(service.constraints, [&](const model::Text& text) {
+    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
     return constraint && docker::matches(attributes, *constraint);
   });
 }

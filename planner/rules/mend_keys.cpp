@@ -88,8 +88,8 @@ std::string value_for(const Moved& moved, const YamlText& yaml, const yaml::Yaml
 /// The task of a job ends for good once it ends well; another condition would change when it is tried again.
 bool is_job(const ToMend& in, const YamlEntry& entry) {
   const std::optional<YamlEntry> service = yaml::entry_around(in.content, entry.map);
-  return service && std::ranges::any_of(in.stack.services, [&](const stackfile::StackFileService& one) {
-           return one.name == in.content.nodes[service->key].text && one.mode.ends_with("-job");
+  return service && std::ranges::any_of(in.stack.services, [&](const model::Service& one) {
+           return one.name == in.content.nodes[service->key].text && one.is_job();
          });
 }
 

@@ -63,7 +63,7 @@ Mend mend_quotes(const ToMend& in) {
 
 Mend mend_mode(const ToMend& in) {
   const yaml::YamlNode* scalar = yaml::scalar_at(in.content, in.finding.where);
-  if (scalar == nullptr) return {};
+  if (scalar == nullptr || !is_number(scalar->text)) return {};
   return {yaml::replace(in.content, *scalar, "0" + scalar->text), false};
 }
 

@@ -8,7 +8,7 @@
 namespace planner::rules {
 
 /// Returns true if two services of different files are the same one.
-using SameService = bool (*)(const stackfile::StackFileService&, const stackfile::StackFileService&);
+using SameService = bool (*)(const model::Service&, const model::Service&);
 
 /// A finding for each port of `stack` that another service of `other` publishes too. At most 1,000 ports of each file
 /// are compared.

@@ -20,7 +20,7 @@ namespace planner::rules {
 /// A service of a stack file.
 struct ServiceInFile {
   const stackfile::StackFile& stack;
-  const stackfile::StackFileService& service;
+  const model::Service& service;
   const yaml::YamlField& written;               // the same service with all its keys, as in the file
   const capacity::StackRoom* room = nullptr;    // where it may run on `layout`; null without a spec
   const model::Cluster& layout;                 // of the spec given with the file; otherwise empty

@@ -58,7 +58,7 @@ struct RuleRun {
     for (const FileAndLayout& in : inputs.files) {
       const std::span<const yaml::YamlField> written = stackfile::written_services(in.stack);
       for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
-        const stackfile::StackFileService& service = in.stack.services[i];
+        const model::Service& service = in.stack.services[i];
         const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
         std::vector<text::Finding> found = check({in.stack, service, written[i], room, in.layout, in.files});
         for (text::Finding& finding : found)

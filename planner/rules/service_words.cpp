@@ -1,29 +1,28 @@
 #include "planner/rules/service_words.hpp"
 
+#include <algorithm>
 #include <array>
 #include <string_view>
-#include <utility>
 
 #include "planner/text/ascii.hpp"
 
 namespace planner::rules {
 
-std::vector<std::string> words_of(const yaml::YamlValue& service) {
+std::vector<std::string> words_of(const model::Service& service) {
   std::vector<std::string> words;
-  for (const std::string_view key : {"command", "entrypoint", "environment"}) {
-    const yaml::YamlField* field = service.find(key);
-    if (field == nullptr) continue;
-    std::string word;
-    for (const char c : field->value.text + ' ') {
-      if (c != ' ' && c != '\n')
-        word += c;
-      else if (!word.empty())
-        words.push_back(text::lower_case(std::exchange(word, {})));
+  const auto add = [&](const std::vector<model::Text>& texts, bool is_shell) {
+    for (const model::Text& text : texts) {
+      const std::string_view line = *text;
+      for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end + 1) {
+        end = is_shell ? std::min(line.find_first_of(" \n", begin), line.size()) : line.size();
+        if (end > begin) words.push_back(text::lower_case(line.substr(begin, end - begin)));
+      }
     }
-    for (const yaml::YamlValue& item : field->value.items) words.push_back(text::lower_case(item.text));
-    for (const yaml::YamlField& entry : field->value.entries)
-      words.push_back(text::lower_case(entry.key + "=" + entry.value.text));
-  }
+  };
+  add(service.command, service.command_is_shell);
+  add(service.entrypoint, service.entrypoint_is_shell);
+  for (const auto& [name, value] : service.env)
+    words.push_back(text::lower_case(value.is_given() ? *name + "=" + *value : *name));
   return words;
 }
 

@@ -3,11 +3,11 @@
 #include <string>
 #include <vector>
 
-#include "planner/yaml/yaml_value.hpp"
+#include "planner/model/service.hpp"
 
 namespace planner::rules {
 
-/// Arguments and variables in lower case, each as "--a.b=c" or "a_b=c". `service` has all its keys, as in the file.
-std::vector<std::string> words_of(const yaml::YamlValue& service);
+/// Arguments and variables in lower case, each as "--a.b=c" or "a_b=c".
+std::vector<std::string> words_of(const model::Service& service);
 
 }  // namespace planner::rules

@@ -4,19 +4,19 @@
 
 namespace planner::rules {
 
-/// A constraint == on a label, a host name, an id or an address, including one with a variable.
-bool is_pinned(const stackfile::StackFileService& service);
+/// A constraint == on a label, a host name, an id or an address, and one that is not known.
+bool is_pinned(const model::Service& service);
 
 /// The same for one constraint.
-bool is_pin(const std::string& text);
+bool is_pin(const model::Text& text);
 
 /// The constraint that holds it to nodes of a role, "worker" or "manager": == on it, or != on the other. Null if none.
-const stackfile::WrittenText* held_to_role(const stackfile::StackFileService& service, std::string_view role);
+const model::Text* held_to_role(const model::Service& service, std::string_view role);
 
 /// A constraint holds it to nodes with Windows.
-bool held_to_windows(const stackfile::StackFileService& service);
+bool held_to_windows(const model::Service& service);
 
 /// A constraint == on a host name or an id.
-bool names_one_node(const stackfile::WrittenText& constraint);
+bool names_one_node(const model::Text& constraint);
 
 }  // namespace planner::rules

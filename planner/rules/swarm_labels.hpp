@@ -21,7 +21,4 @@ std::vector<LabelledPool> labelled_pools(const model::Topology& topology);
 /// The part after "node.labels.", which may be in any case; empty for other keys.
 std::string_view node_label_key(std::string_view constraint_key);
 
-/// The valid constraints; a spec with invalid ones is rejected earlier.
-std::vector<docker::Constraint> written_constraints(const model::Service& service);
-
 }  // namespace planner::rules

@@ -10,7 +10,6 @@
 #include "planner/docker/address.hpp"
 #include "planner/docker/arch.hpp"
 #include "planner/docker/constraint.hpp"
-#include "planner/docker/variables.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 #include "planner/text/ascii.hpp"
 #include "planner/text/nearest.hpp"
@@ -47,7 +46,7 @@ std::string near_key(const std::string& key) {
 struct Asked {
   std::string key, value;
   bool equal = true;
-  const stackfile::WrittenText* entry = nullptr;
+  const model::Text* entry = nullptr;
 };
 
 /// Why no node can satisfy the constraint; empty if one may.
@@ -79,16 +78,15 @@ bool contradict(const Asked& a, const Asked& b) {
 
 }  // namespace
 
-std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const stackfile::StackFileService& service) {
+std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const model::Service& service) {
   std::vector<UnsatisfiableConstraint> result;
   std::map<std::string, std::vector<Asked>> by_key;
-  for (const stackfile::WrittenText& entry : service.constraints) {
-    const std::optional<std::string> text = docker::without_escapes(entry.text);
-    const std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
+  for (const model::Text& entry : service.constraints) {
+    const std::optional<docker::Constraint> constraint = entry ? docker::parse_constraint(*entry) : std::nullopt;
     if (!constraint) continue;
     const Asked asked{key_of(*constraint), text::lower_case(constraint->value), constraint->equal, &entry};
     if (const auto [why, help] = reason(asked); !why.empty()) {
-      result.push_back({&entry, why, help});
+      result.push_back({&entry, why, help, entry.is_assumed()});
       continue;
     }
     std::vector<Asked>& before = by_key[asked.key];
@@ -97,8 +95,9 @@ std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const stackfile::
     if (other != before.end())
       result.push_back(
           {&entry,
-           fmt::format("{} is asked for too, and all constraints have to hold", text::shortened(other->entry->text)),
-           "take one of the two out; there is no \"or\": give the nodes that are meant one label"});
+           fmt::format("{} is asked for too, and all constraints have to hold", text::shortened(**other->entry)),
+           "take one of the two out; there is no \"or\": give the nodes that are meant one label",
+           entry.is_assumed() || other->entry->is_assumed()});
     else if (before.size() < most_compared)
       before.push_back(asked);
   }

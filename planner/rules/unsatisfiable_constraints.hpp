@@ -8,11 +8,12 @@
 namespace planner::rules {
 
 struct UnsatisfiableConstraint {
-  const stackfile::WrittenText* entry = nullptr;
+  const model::Text* entry = nullptr;
   std::string why, help;
+  bool assumed = false;  // it, or the constraint that excludes it, is the default of a variable
 };
 
-/// In the order of the constraints. Skips invalid ones and those with a variable.
-std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const stackfile::StackFileService& service);
+/// In the order of the constraints. Skips invalid ones and those that are not known.
+std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const model::Service& service);
 
 }  // namespace planner::rules

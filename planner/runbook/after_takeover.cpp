@@ -56,8 +56,8 @@ Markdown services_without_node(const rules::Facts& facts, const report::Outlook&
 
 Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
   std::vector<std::string> local;
-  for (const stackfile::StackService& service : facts.stack.services)
-    if (std::ranges::any_of(service.service.volumes,
+  for (const model::Service& service : facts.stack.services)
+    if (std::ranges::any_of(service.volumes,
                             [&](const auto& mount) { return stackfile::is_local(facts.stack, mount); }))
       local.push_back(service.name);
   RunbookSteps steps;

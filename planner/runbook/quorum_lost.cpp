@@ -70,8 +70,8 @@ Markdown even_out(int step, const stackfile::Stack& stack) {
   std::vector<std::string> held;
   bool changes_order = false;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
-    const stackfile::StackService& service = stack.services[i];
-    if (service.service.scale == model::Scale::global || service.service.job || service.replicas < 2) continue;
+    const model::Service& service = stack.services[i];
+    if (service.is_global() || service.is_job() || service.count() < 2) continue;
     const failure::ForceUpdate update = failure::force_update_of(stack, i);
     if (!update.risk.empty()) {
       held.push_back("`" + update.service + "`");

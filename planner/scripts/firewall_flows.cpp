@@ -83,15 +83,16 @@ void add_services(std::vector<Flow>& flows, const model::Cluster& cluster, const
   const bool balanced = clients_use_load_balancers(cluster.topology);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(cluster.topology);
   Published clients, forwarded, on_tasks;
-  for (const stackfile::StackService& each : stack.services)
-    for (const model::PortMapping& port : each.service.ports) {
-      if (!port.published) continue;
+  for (const model::Service& each : stack.services)
+    for (const model::PortMapping& port : each.ports) {
+      if (!port.published || port.has_variable()) continue;
       if (swarm && port.mode == "host") {
-        on_tasks[{port.protocol, roles_of_tasks(cluster.topology, each.service, nodes)}].push_back(*port.published);
+        const model::Service& declared = stackfile::declared_service(cluster, each);
+        on_tasks[{*port.protocol, roles_of_tasks(cluster.topology, declared, nodes)}].push_back(*port.published);
         continue;
       }
-      clients[{port.protocol, balanced ? std::vector{Role::loadbalancer} : kAllRoles}].push_back(*port.published);
-      if (balanced) forwarded[{port.protocol, kAllButLoadBalancers}].push_back(*port.published);
+      clients[{*port.protocol, balanced ? std::vector{Role::loadbalancer} : kAllRoles}].push_back(*port.published);
+      if (balanced) forwarded[{*port.protocol, kAllButLoadBalancers}].push_back(*port.published);
     }
   add_published(flows, clients, Origin::anyone, "published ports, for clients");
   add_published(flows, forwarded, Origin::loadbalancers, "published ports: forwarded requests and health checks");

@@ -42,12 +42,12 @@ BalancedPorts balanced_ports(const model::Cluster& cluster) {
   BalancedPorts ports;
   for (const model::Service& service : cluster.services)
     for (const model::PortMapping& port : service.ports) {
-      if (!port.published || !reaches_balancers(cluster, service, port)) continue;
+      if (!port.published || port.has_variable() || !reaches_balancers(cluster, service, port)) continue;
       if (service.edge && port.protocol == "tcp") ports.at_edges.push_back(*port.published);
       if (port.protocol == "tcp")
         ports.tcp.push_back(*port.published);
       else
-        ports.others.push_back(fmt::format("{}/{} of {}", *port.published, port.protocol, service.name));
+        ports.others.push_back(fmt::format("{}/{} of {}", *port.published, *port.protocol, service.name));
     }
   std::sort(ports.tcp.begin(), ports.tcp.end());
   ports.tcp.erase(std::unique(ports.tcp.begin(), ports.tcp.end()), ports.tcp.end());

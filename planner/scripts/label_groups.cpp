@@ -3,7 +3,7 @@
 #include <unordered_map>
 
 #include "planner/languages/languages.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 
 namespace planner::scripts {
 namespace {
@@ -66,11 +66,11 @@ void append_pools(Shell& script, const model::Topology& topology, const LabelGro
 std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
   std::vector<LabelGroup> groups;
   std::unordered_map<std::string, std::size_t> known;
-  const std::vector<std::string> levels = layout::level_labels(topology);
+  const std::vector<std::string> levels = model::level_labels(topology);
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = pool_at(topology, index);
     if (!pool.in_swarm || (pool.node_count == 0 && !pool.scaling)) continue;
-    model::Labels labels = layout::labels_of_pool(topology, index, levels);
+    model::Labels labels = model::labels_of_pool(topology, index, levels);
     const auto [at, is_new] = known.try_emplace(key_of(labels), groups.size());
     if (is_new) groups.push_back({std::move(labels), {}});
     groups[at->second].pools.push_back(index);

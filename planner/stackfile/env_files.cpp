@@ -5,7 +5,7 @@
 #include <map>
 
 #include "planner/docker/env_file.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/text/path.hpp"
 #include "planner/text/size_limits.hpp"
 #include "planner/text/wording.hpp"
@@ -44,7 +44,7 @@ std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::Inpu
   const std::string folder = stack.file.substr(0, stack.file.rfind('/') + 1);  // empty: the working directory
   std::map<std::string, StackEnvFile> known;
   const auto look = [&](const std::string& service, const yaml::YamlValue& named) {
-    const std::optional<std::string> path = named.is_mapping() ? std::nullopt : docker::without_escapes(named.text);
+    const model::Text path = docker::read_text(&named);
     if (!path || path->empty() || path->starts_with('~') || known.size() >= kMostFiles) return;
     const std::string place = text::path_from(folder, *path);
     if (!known.contains(place)) {
@@ -59,7 +59,8 @@ std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::Inpu
     }
     StackEnvFile& file = stack.env_files.emplace_back(known.at(place));
     file.service = service;
-    file.path = named.text;
+    file.path = *path;
+    file.assumed = path.is_assumed();
     file.where = named.where;
   };
   for (const yaml::YamlField& service : written_services(stack)) {

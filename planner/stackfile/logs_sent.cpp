@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "planner/docker/variables.hpp"
+#include "planner/docker/read_value.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -33,17 +33,18 @@ std::string host_in(std::string_view address) {
 }  // namespace
 
 LogsSent logs_sent(const model::Service& service) {
-  const yaml::YamlField* logging = service.rest.find("logging");
+  const yaml::YamlField* logging = service.other_keys.find("logging");
   const yaml::YamlField* driver = logging == nullptr ? nullptr : logging->value.find("driver");
   if (driver == nullptr) return {};
-  const auto sender = std::ranges::find(kSenders, driver->value.text, &Sender::driver);
+  const auto sender = std::ranges::find(kSenders, *docker::read_text(&driver->value), &Sender::driver);
   if (sender == kSenders.end()) return {};
   const yaml::YamlField* options = logging->value.find("options");
   const yaml::YamlField* option = options == nullptr ? nullptr : options->value.find(sender->option);
   if (option == nullptr)  // syslog and fluentd then ask the node's own daemon
     return {.away = sender->driver != "syslog" && sender->driver != "fluentd"};
-  const std::string& text = option->value.text;
-  if (docker::holds_variable(text)) return {.away = true};
+  const model::Text address = docker::read_text(option->value.text);
+  if (!address) return {.away = true};
+  const std::string& text = *address;
   if (sender->names_region) return {.away = true, .region = text};
   const bool own_socket = text.starts_with("unix");
   const std::string host = host_in(text);

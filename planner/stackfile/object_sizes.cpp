@@ -1,6 +1,5 @@
 #include "planner/stackfile/object_sizes.hpp"
 
-#include "planner/docker/variables.hpp"
 #include "planner/text/path.hpp"
 
 namespace planner::stackfile {
@@ -10,7 +9,7 @@ void look_up_sizes(StackFile& stack, const model::FileSize& size_of) {
   const std::string folder = stack.file.substr(0, stack.file.rfind('/') + 1);  // empty: the working directory
   for (auto* objects : {&stack.secrets, &stack.configs})
     for (StackObject& object : *objects) {
-      const std::optional<std::string> path = object.file ? docker::without_escapes(object.file->text) : std::nullopt;
+      const model::Text& path = object.file;
       if (object.external || !path || path->empty() || path->starts_with('~')) continue;
       const model::FileFound found = size_of(text::path_from(folder, *path));
       object.bytes = found.bytes;

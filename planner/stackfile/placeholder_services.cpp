@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <initializer_list>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/stackfile/zone_parts.hpp"
 
 namespace planner::stackfile {
@@ -33,7 +34,7 @@ model::Service load_balancer(const SwarmNodes& nodes) {
   service.name = "loadbalancer";
   service.image = "traefik:3.6";
   service.on = {first_role(nodes, {model::Role::loadbalancer, model::Role::worker, model::Role::manager})};
-  service.scale = model::Scale::global;
+  service.mode = "global";
   service.entrypoint = {"/bin/sh", "-c", std::string(kStart)};
   service.env = {{"ROUTES", std::string(kRoutes)}};
   service.ports = {{80, 80, "tcp", "host"}, {443, 443, "tcp", "host"}};
@@ -44,12 +45,11 @@ model::Service load_balancer(const SwarmNodes& nodes) {
 model::Service application(const model::Topology& topology, const SwarmNodes& nodes) {
   model::Service service;
   service.name = "app";
-  service.image = "${APP_IMAGE:?set APP_IMAGE to the image of your application}";
+  service.image = docker::read_text("${APP_IMAGE:?set APP_IMAGE to the image of your application}");
   service.on = {first_role(nodes, {model::Role::worker, model::Role::manager, model::Role::loadbalancer})};
-  service.spread = {"zone"};
-  service.interpolate = true;
+  service.preferences = {model::spread_over("zone")};
   service.placeholder = true;
-  service.count = std::max(2, static_cast<int>(zones_of(topology, service, nodes).size()));
+  service.replicas = std::max(2, static_cast<int>(zones_of(topology, service, nodes).size()));
   return service;
 }
 

@@ -4,7 +4,7 @@
 
 #include "planner/docker/arch.hpp"
 #include "planner/docker/constraint.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -26,7 +26,7 @@ std::string is_not(std::string_view key, std::string_view value) {
 }
 
 /// Swarm knows managers and workers; a load balancer is a worker with the label role = loadbalancer.
-void add_swarm_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<std::string>& constraints) {
+void add_swarm_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
   const auto leaves_out = [&](model::Role role) { return contains(nodes.roles, role) && !contains(service.on, role); };
   const bool managers = contains(service.on, model::Role::manager);
   const bool balancers = contains(service.on, model::Role::loadbalancer);
@@ -43,7 +43,7 @@ void add_swarm_roles(const model::Service& service, const SwarmNodes& nodes, std
 
 /// All constraints must hold, so "any of these" is written as "none of the others". A node without the label satisfies
 /// every !=, which is why every node gets all labels.
-void add_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<std::string>& constraints) {
+void add_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
   if (!nodes.role_labels) return add_swarm_roles(service, nodes, constraints);
   if (service.on.size() == 1) {
     constraints.push_back(is("node.labels.role", model::name_of(service.on.front())));
@@ -56,7 +56,7 @@ void add_roles(const model::Service& service, const SwarmNodes& nodes, std::vect
 /// For one architecture, returns one constraint. For several, excludes those that some node has and the image lacks. If
 /// no node declares its architecture there is nothing to exclude, and only Swarm's platform filter remains; it reads
 /// the image's manifest at deploy time.
-void add_archs(const model::Service& service, const SwarmNodes& nodes, std::vector<std::string>& constraints) {
+void add_archs(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
   std::vector<std::string> wanted;
   for (const std::string& arch : service.arch) wanted.emplace_back(docker::reported_arch(arch));
   sort_unique(wanted);
@@ -91,7 +91,7 @@ docker::NodeAttributes pool_attributes(const model::Topology& topology, model::P
   if (!pool.arch.empty()) node.arch = docker::reported_arch(pool.arch);
   node.os = pool.os;
   node.engine_labels = pool.engine_labels;
-  node.labels = layout::labels_of_pool(topology, index, levels);
+  node.labels = model::labels_of_pool(topology, index, levels);
   return node;
 }
 
@@ -108,13 +108,13 @@ SwarmNodes swarm_nodes(const model::Topology& topology) {
   for (const model::Role role :
        {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service})
     if (roles[static_cast<std::size_t>(role)]) nodes.roles.push_back(role);
-  nodes.levels = layout::level_labels(topology);
+  nodes.levels = model::level_labels(topology);
   nodes.role_labels = !topology.as_labelled;
   return nodes;
 }
 
-std::vector<std::string> constraints_of(const model::Service& service, const SwarmNodes& nodes) {
-  std::vector<std::string> constraints;
+std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes) {
+  std::vector<model::Text> constraints;
   add_roles(service, nodes, constraints);
   constraints.insert(constraints.end(), service.constraints.begin(), service.constraints.end());
   add_archs(service, nodes, constraints);
@@ -134,8 +134,8 @@ bool is_eligible(const model::Topology& topology, model::PoolIndex index, const 
   if (pool.os == "linux" && service.constraints.empty()) return true;
   const docker::NodeAttributes node = pool_attributes(topology, index, nodes.levels);
   std::vector<docker::Constraint> constraints;
-  for (const std::string& text : service.constraints) {
-    std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
+  for (const model::Text& text : service.constraints) {
+    std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
     if (!constraint || !some_host_matches(topology, pool, node, *constraint)) return false;
     constraints.push_back(std::move(*constraint));
   }

@@ -20,7 +20,7 @@ struct SwarmNodes {
 SwarmNodes swarm_nodes(const model::Topology& topology);
 
 /// Returns constraints for the role, the user's own, then the architecture.
-std::vector<std::string> constraints_of(const model::Service& service, const SwarmNodes& nodes);
+std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes);
 
 /// The attributes of a pool's nodes that constraints use, without host names; `levels` is level_labels(topology).
 docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex pool,

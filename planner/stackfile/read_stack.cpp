@@ -8,7 +8,7 @@
 #include "planner/docker/compose_keys.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 #include "planner/stackfile/lost_dollars.hpp"
-#include "planner/stackfile/read_stack_service.hpp"
+#include "planner/stackfile/read_service.hpp"
 #include "planner/stackfile/rejected_values.hpp"
 #include "planner/text/size_limits.hpp"
 #include "planner/yaml/yaml_size.hpp"

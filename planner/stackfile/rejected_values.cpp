@@ -10,9 +10,10 @@
 #include "planner/docker/constraint.hpp"
 #include "planner/docker/container_values.hpp"
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/task_template.hpp"
 #include "planner/docker/variables.hpp"
-#include "planner/stackfile/read_stack_service.hpp"
+#include "planner/stackfile/read_service.hpp"
 #include "planner/text/wording.hpp"
 
 namespace planner::stackfile {
@@ -63,7 +64,7 @@ bool on_host_network(const yaml::YamlValue& root, const yaml::YamlValue& service
     const yaml::YamlField* entry = networks->value.find(key);
     if (entry == nullptr) return false;
     const StackObject network = read_object(*entry);
-    return network.external && (network.name ? network.name->text : key) == "host";
+    return network.external && (network.name.is_given() ? docker::written_text(network.name) : key) == "host";
   };
   return std::ranges::any_of(joined->items, [&](const yaml::YamlValue& item) { return is_host(item.text); }) ||
          std::ranges::any_of(joined->entries, [&](const yaml::YamlField& entry) { return is_host(entry.key); });

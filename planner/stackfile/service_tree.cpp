@@ -7,55 +7,160 @@
 #include <utility>
 
 #include "planner/docker/docker_values.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/docker/read_value.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 #include "planner/yaml/yaml_edit.hpp"
 #include "planner/yaml/yaml_scalar.hpp"
 
 namespace planner::stackfile {
 namespace {
 
-/// In keys too: see list_variable_names.
-void double_dollars(yaml::YamlValue& value) {
-  const auto escape = [](std::string& text) {
-    if (text.find('$') != std::string::npos) text = docker::escape_dollars(text);
-  };
-  escape(value.text);
-  for (yaml::YamlValue& item : value.items) double_dollars(item);
-  for (yaml::YamlField& entry : value.entries) {
-    escape(entry.key);
-    double_dollars(entry.value);
-  }
+/// `fixed` makes the tree of a value that is known and has no variable.
+template <class T, class Fixed>
+void add_typed(yaml::YamlValue& map, std::string_view key, const model::Value<T>& value, Fixed fixed) {
+  if (value.how() == model::Given::fixed)
+    yaml::add(map, key, fixed(*value));
+  else if (value.is_given())
+    yaml::add(map, key, yaml::new_plain(value.written));
+}
+
+yaml::YamlValue text_value(const model::Text& text) { return yaml::new_text(docker::written_text(text)); }
+
+/// An item of a list keeps the position of the one that it was read from.
+yaml::YamlValue& append_item(yaml::YamlValue& list, yaml::YamlValue item, const text::SourceRange& where) {
+  item.where = where;
+  return list.items.emplace_back(std::move(item));
 }
 
 /// Docker splits one string like a shell and takes a list literally.
-void add_words(yaml::YamlValue& map, std::string_view key, const std::vector<std::string>& words, bool is_shell) {
+void add_words(yaml::YamlValue& map, std::string_view key, const std::vector<model::Text>& words, bool is_shell) {
   if (words.empty()) return;
-  yaml::add(map, key, is_shell && words.size() == 1 ? yaml::new_text(words.front()) : texts(words));
+  yaml::add(map, key, is_shell && words.size() == 1 ? text_value(words.front()) : texts(words));
 }
 
-/// Written as a list, because docker replaces variables in list items but not in the keys of a map.
-yaml::YamlValue environment(const model::Service& service) {
+/// Written as a list, because docker replaces variables in list items but not in the keys of a map. The second part of
+/// it, `late`, starts at the first name without a value.
+yaml::YamlValue environment(const model::Service& service, bool late) {
   yaml::YamlValue list = yaml::new_sequence();
-  for (const auto& [name, value] : service.env) list.items.push_back(yaml::new_text(name + "=" + value));
+  bool second_part = false;
+  for (const auto& [name, value] : service.env) {
+    second_part = second_part || !value.is_given();
+    if (second_part == late)
+      list.items.push_back(
+          yaml::new_text(docker::written_text(name) + (value.is_given() ? "=" + docker::written_text(value) : "")));
+  }
   return list;
 }
 
 yaml::YamlValue healthcheck(const model::Healthcheck& health) {
   yaml::YamlValue map = yaml::new_mapping();
   yaml::add_if_any(map, "test", texts(health.test));
-  yaml::add_if_any(map, "interval", health.interval);
-  yaml::add_if_any(map, "timeout", health.timeout);
-  yaml::add_if_any(map, "start_period", health.start_period);
-  yaml::add_if_any(map, "retries", health.retries);
+  add_value(map, "interval", health.interval);
+  add_value(map, "timeout", health.timeout);
+  add_value(map, "start_period", health.start_period);
+  add_value(map, "retries", health.retries);
   return map;
+}
+
+/// How many ports from `first` on a range of the short form can hold. That form knows only the ingress mode.
+std::size_t run_of_ports(const std::vector<model::PortMapping>& ports, std::size_t first) {
+  const model::PortMapping& begin = ports[first];
+  std::size_t count = 1;
+  if (!begin.published || !begin.target || begin.mode != "ingress" || begin.has_variable()) return count;
+  for (int next = 1; first + count < ports.size(); ++next, ++count) {
+    const model::PortMapping& port = ports[first + count];
+    if (port.published != *begin.published + next || port.target != *begin.target + next || port.mode != *begin.mode ||
+        port.protocol != *begin.protocol || port.has_variable())
+      break;
+  }
+  return count;
+}
+
+yaml::YamlValue port_list(const std::vector<model::PortMapping>& ports, bool late) {
+  constexpr std::size_t worth_a_range = 4;
+  yaml::YamlValue list = yaml::new_sequence();
+  for (std::size_t i = 0; i < ports.size(); ++i) {
+    const model::PortMapping& port = ports[i];
+    if (port.has_variable() != late) continue;
+    if (const std::size_t count = run_of_ports(ports, i); count >= worth_a_range) {
+      i += count - 1;
+      append_item(list,
+                  yaml::new_text(fmt::format("{}-{}:{}-{}/{}", *port.published, *ports[i].published, *port.target,
+                                             *ports[i].target, *port.protocol)),
+                  port.where);
+      continue;
+    }
+    yaml::YamlValue& item = append_item(list, yaml::new_mapping_for(4), port.where);
+    add_value(item, "target", port.target);
+    add_value(item, "published", port.published);
+    if (!late || port.protocol.is_given()) yaml::add(item, "protocol", text_value(port.protocol));
+    if (!late || port.mode.is_given()) yaml::add(item, "mode", text_value(port.mode));
+  }
+  return list;
+}
+
+yaml::YamlValue mount_list(const std::vector<model::Mount>& mounts, bool late) {
+  yaml::YamlValue list = yaml::new_sequence();
+  for (const model::Mount& mount : mounts) {
+    if ((!mount.short_form.empty() || mount.read_only.has_variable()) != late) continue;
+    if (!mount.short_form.empty()) {
+      append_item(list, yaml::new_text(mount.short_form), mount.where);
+      continue;
+    }
+    yaml::YamlValue& item = append_item(list, yaml::new_mapping(), mount.where);
+    yaml::add(item, "type", text_value(mount.type));
+    add_value(item, "source", mount.source);
+    yaml::add(item, "target", text_value(mount.target));
+    if (late || *mount.read_only) add_typed(item, "read_only", mount.read_only, yaml::new_flag);
+    for (const yaml::YamlField& other : mount.other_keys) yaml::add(item, other.key, as_docker_reads(other.value));
+  }
+  return list;
+}
+
+/// Writes the mode in decimal, because readers disagree on whether 0440 is octal.
+yaml::YamlValue grant_list(const std::vector<model::FileGrant>& grants, bool late) {
+  yaml::YamlValue list = yaml::new_sequence();
+  for (const model::FileGrant& grant : grants) {
+    if (grant.mode.has_variable() != late) continue;
+    yaml::YamlValue& item = append_item(list, yaml::new_mapping(), grant.where);
+    yaml::add(item, "source", text_value(grant.source));
+    add_value(item, "target", grant.target);
+    add_value(item, "uid", grant.uid);
+    add_value(item, "gid", grant.gid);
+    add_value(item, "mode", grant.mode);
+    if (grant.mode.how() == model::Given::fixed)
+      item.entries.back().comment = {fmt::format("0{:o} in octal", static_cast<unsigned>(*grant.mode))};
+  }
+  return list;
 }
 
 }  // namespace
 
-yaml::YamlValue texts(const std::vector<std::string>& texts) {
+yaml::YamlValue texts(const std::vector<model::Text>& texts) {
   yaml::YamlValue list = yaml::new_sequence();
-  for (const std::string& text : texts) list.items.push_back(yaml::new_text(text));
+  for (const model::Text& text : texts) list.items.push_back(text_value(text));
   return list;
+}
+
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Text& text) {
+  if (!model::is_blank(text)) yaml::add(map, key, text_value(text));
+}
+
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Value<int>& number) {
+  add_typed(map, key, number, yaml::new_integer);
+}
+
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Count& number) {
+  add_typed(map, key, number, yaml::new_integer);
+}
+
+void add_size(yaml::YamlValue& map, std::string_view key, const model::Count& bytes) {
+  add_typed(map, key, bytes, [](std::int64_t size) { return yaml::new_text(size_text(size)); });
+}
+
+void add_cpus(yaml::YamlValue& map, std::string_view key, const model::Value<double>& cpus) {
+  if (cpus.is_given())
+    yaml::add(map, key, yaml::new_text(cpus.how() == model::Given::fixed ? cpus_text(*cpus) : cpus.written));
 }
 
 yaml::YamlValue as_docker_reads(yaml::YamlValue value) {
@@ -84,10 +189,16 @@ void join(yaml::YamlValue& base, yaml::YamlValue over) {
 }
 
 void finish_service(yaml::YamlValue& map, const model::Service& service) {
-  if (service.rest.is_mapping()) join(map, as_docker_reads(service.rest));
+  if (service.other_keys.is_mapping()) join(map, as_docker_reads(service.other_keys));
+  yaml::YamlValue late = yaml::new_mapping();
+  yaml::add_if_any(late, "environment", environment(service, true));
+  yaml::add_if_any(late, "ports", port_list(service.ports, true));
+  yaml::add_if_any(late, "volumes", mount_list(service.volumes, true));
+  yaml::add_if_any(late, "secrets", grant_list(service.secrets, true));
+  yaml::add_if_any(late, "configs", grant_list(service.configs, true));
+  join(map, std::move(late));
   std::erase_if(map.entries,
                 [](const yaml::YamlField& entry) { return yaml::is_empty(entry.value) && entry.key != "healthcheck"; });
-  if (!service.interpolate) double_dollars(map);
 }
 
 void list_variable_names(yaml::YamlValue& map) {
@@ -103,44 +214,44 @@ void list_variable_names(yaml::YamlValue& map) {
   }
 }
 
-yaml::YamlValue label_map(const model::Labels& labels) {
+yaml::YamlValue label_map(const std::vector<model::Pair>& labels) {
   yaml::YamlValue map = yaml::new_mapping();
-  for (const auto& [key, value] : labels) yaml::add(map, key, yaml::new_text(value));
+  for (const auto& [key, value] : labels) yaml::add(map, docker::written_text(key), text_value(value));
   return map;
 }
 
 void add_process(yaml::YamlValue& map, const model::Service& service) {
-  yaml::add(map, "image", yaml::new_text(service.image));
+  yaml::add(map, "image", text_value(service.image));
   add_words(map, "entrypoint", service.entrypoint, service.entrypoint_is_shell);
   add_words(map, "command", service.command, service.command_is_shell);
-  yaml::add_if_any(map, "environment", environment(service));
+  yaml::add_if_any(map, "environment", environment(service, false));
   if (service.healthcheck) yaml::add_if_any(map, "healthcheck", healthcheck(*service.healthcheck));
-  yaml::add_if_any(map, "stop_grace_period", service.stop_grace_period);
+  add_value(map, "stop_grace_period", service.stop_grace_period);
 }
 
-yaml::YamlValue with_deploy_env(yaml::YamlValue map, const StackService& service) {
-  if (service.deploy_env.empty()) return map;
-  auto found = std::ranges::find(map.entries, "environment", &yaml::YamlField::key);
-  if (found == map.entries.end()) {
-    yaml::add(map, "environment", yaml::new_sequence());
-    found = map.entries.end() - 1;
-  }
-  for (const auto& [name, value] : service.deploy_env) found->value.items.push_back(yaml::new_text(name + "=" + value));
-  return map;
+void add_ports(yaml::YamlValue& map, const model::Service& service) {
+  yaml::add_if_any(map, "ports", port_list(service.ports, false));
 }
 
 void add_mounts(yaml::YamlValue& map, const model::Service& service) {
-  yaml::YamlValue list = yaml::new_sequence();
-  for (const model::Mount& mount : service.volumes) {
-    yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "type", yaml::new_text(mount.type));
-    yaml::add_if_any(item, "source", mount.source);
-    yaml::add(item, "target", yaml::new_text(mount.target));
-    if (mount.read_only) yaml::add(item, "read_only", yaml::new_flag(true));
-    if (mount.rest.is_mapping()) join(item, as_docker_reads(mount.rest));
-    list.items.push_back(std::move(item));
-  }
-  yaml::add_if_any(map, "volumes", std::move(list));
+  yaml::add_if_any(map, "volumes", mount_list(service.volumes, false));
+}
+
+void add_grants(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants) {
+  yaml::add_if_any(map, key, grant_list(grants, false));
+}
+
+void add_networks(yaml::YamlValue& map, const model::Service& service) {
+  const std::vector<model::Attachment> networks = attachments_of(service);
+  const bool only_names = service.other_keys.find("networks") == nullptr &&
+                          std::ranges::all_of(networks, [](const auto& each) { return each.aliases.empty(); });
+  yaml::YamlValue joined = only_names ? yaml::new_sequence() : yaml::new_mapping();
+  for (const auto& [name, aliases] : networks)
+    if (only_names)
+      joined.items.push_back(text_value(name));
+    else
+      yaml::add_if_any(yaml::add(joined, docker::written_text(name), yaml::new_mapping()), "aliases", texts(aliases));
+  yaml::add_if_any(map, "networks", std::move(joined));
 }
 
 std::string size_text(std::int64_t bytes) {
@@ -156,10 +267,10 @@ std::string cpus_text(double cpus) {
   return text;
 }
 
-std::vector<std::string> placeholder_lines(const StackService& service) {
-  if (!service.service.placeholder) return {};
+std::vector<std::string> placeholder_lines(const model::Service& service) {
+  if (!service.placeholder) return {};
   std::vector<std::string> lines = {"A stand-in: the spec has no [services]."};
-  if (service.service.interpolate) {
+  if (service.image.has_variable()) {
     lines.emplace_back("Your application: it is expected to answer HTTP on port 80 of its container.");
     return lines;
   }

@@ -9,10 +9,18 @@
 
 namespace planner::stackfile {
 
-yaml::YamlValue texts(const std::vector<std::string>& texts);
+/// A list of texts, as a stack file has to say them.
+yaml::YamlValue texts(const std::vector<model::Text>& texts);
 
-/// Adds the compose keys for which Service has no field. Then, if the service's texts are not templates, doubles every
-/// dollar: docker replaces $NAME and ${NAME}, and reads $$ as a dollar.
+/// Each appends the value unless it is missing or empty. A value with a variable is written as it was read.
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Text& text);
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Value<int>& number);
+void add_value(yaml::YamlValue& map, std::string_view key, const model::Count& number);
+void add_size(yaml::YamlValue& map, std::string_view key, const model::Count& bytes);
+void add_cpus(yaml::YamlValue& map, std::string_view key, const model::Value<double>& cpus);
+
+/// Adds the keys for which Service has no field, and then the entries of lists that only the deploy completes: names
+/// in `environment` without a value, and ports, mounts, secrets and configs with a variable in place of a number.
 void finish_service(yaml::YamlValue& map, const model::Service& service);
 
 /// Writes numbers as docker reads them, because other readers disagree on 012 and 1_000.
@@ -21,7 +29,7 @@ yaml::YamlValue as_docker_reads(yaml::YamlValue value);
 /// Merges `over` into `base`: merges maps, appends lists, and replaces scalars.
 void join(yaml::YamlValue& base, yaml::YamlValue over);
 
-yaml::YamlValue label_map(const model::Labels& labels);
+yaml::YamlValue label_map(const std::vector<model::Pair>& labels);
 
 /// Writes labels and sysctls as a list if one of their names has a dollar: docker replaces variables there and not in
 /// the keys of a map.
@@ -30,11 +38,12 @@ void list_variable_names(yaml::YamlValue& map);
 /// Adds image, entrypoint, command, environment, healthcheck and stop_grace_period.
 void add_process(yaml::YamlValue& map, const model::Service& service);
 
-/// Adds the variables that are set at deploy time to the service's environment. Keeps their dollars.
-yaml::YamlValue with_deploy_env(yaml::YamlValue map, const StackService& service);
-
-/// Adds volumes.
+/// Each leaves out the entries that finish_service adds.
+void add_ports(yaml::YamlValue& map, const model::Service& service);
 void add_mounts(yaml::YamlValue& map, const model::Service& service);
+void add_grants(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants);
+
+void add_networks(yaml::YamlValue& map, const model::Service& service);
 
 /// "512M", "3K" or "1000B"; docker's units are powers of 1024.
 std::string size_text(std::int64_t bytes);
@@ -43,6 +52,6 @@ std::string size_text(std::int64_t bytes);
 std::string cpus_text(double cpus);
 
 /// Returns the comment above a placeholder service.
-std::vector<std::string> placeholder_lines(const StackService& service);
+std::vector<std::string> placeholder_lines(const model::Service& service);
 
 }  // namespace planner::stackfile

@@ -6,7 +6,7 @@
 #include <tuple>
 
 #include "planner/docker/node_match.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 
 namespace planner::stackfile {
@@ -68,7 +68,7 @@ bool Labeller::label(const model::Service& service, const std::string& over, con
   own.clear();
   std::vector<bool> may;
   for (const model::PoolIndex pool : pools) {
-    own.emplace_back(docker::label_of(layout::labels_of_pool(topology, pool, nodes.levels), over));
+    own.emplace_back(docker::label_of(model::labels_of_pool(topology, pool, nodes.levels), over));
     may.push_back(is_eligible(topology, pool, service, nodes));
   }
   if (!has_closed_value(may)) return false;
@@ -93,34 +93,33 @@ void add_spread_labels(model::Cluster& cluster) {
   std::optional<Labeller> labeller;
   std::map<Limits, std::string> known;  // the key, or empty where none is needed
   for (model::Service& service : cluster.services) {
-    if (service.constraints.empty() || service.scale != model::Scale::replicas || service.strict_zone ||
-        service.spread_written || service.spread.size() != 1)
+    if (service.constraints.empty() || service.is_global() || service.per_zone || service.strict_zone ||
+        service.spread_written || service.preferences.size() != 1)
       continue;
     if (!labeller) labeller.emplace(cluster.topology);
-    const std::string level = service.spread.front();
+    const std::string level = service.spread().front();
     const bool on_workers = service.on.size() == 1 && service.on.front() == model::Role::worker;
-    const std::string over = on_workers ? layout::spread_label(labeller->nodes.levels, level) : level;
-    const auto [found, fresh] = known.try_emplace({service.on, service.constraints, service.arch, over});
+    const std::string over = on_workers ? model::spread_label(labeller->nodes.levels, level) : level;
+    const auto [found, fresh] =
+        known.try_emplace({service.on, model::values_of(service.constraints), service.arch, over});
     if (const std::string key = level + kOfService + service.name;
         fresh && !is_taken(cluster.topology, key) && labeller->label(service, over, key))
       found->second = key;
-    if (!found->second.empty()) service.spread.front() = found->second;
+    if (!found->second.empty()) service.preferences = {model::spread_over(found->second)};
   }
 }
 
 std::vector<std::string> derived_spread_labels(const model::Topology& topology, const Stack& stack) {
-  const std::vector<std::string> levels = layout::level_labels(topology);
+  const std::vector<std::string> levels = model::level_labels(topology);
   const auto replaces_level = [&](const std::string& key) {
     return std::ranges::any_of(
-        levels, [&](const std::string& level) { return level != key && layout::spread_label(levels, level) == key; });
+        levels, [&](const std::string& level) { return level != key && model::spread_label(levels, level) == key; });
   };
   std::set<std::string> keys;
-  for (const StackService& part : stack.services)
-    for (const std::string& preference : part.preferences) {
-      std::string key = preference.substr(std::string_view("node.labels.").size());
-      if (replaces_level(key) || (!part.service.spread_written && key.find(kOfService) != std::string::npos))
+  for (const model::Service& part : stack.services)
+    for (std::string& key : part.spread())
+      if (replaces_level(key) || (!part.spread_written && key.find(kOfService) != std::string::npos))
         keys.insert(std::move(key));
-    }
   return {keys.begin(), keys.end()};
 }
 

@@ -5,7 +5,7 @@
 // With three zones and `where = "node.labels.zone != fra.c"`, four tasks come out 3/1 about as often as 2/2. So that no
 // value is without a node, every node gets one more label: its own zone if the service may run there, otherwise the
 // nearest one where it may. It is called zone-of-SERVICE, after the first service that needs it. For zones without any
-// workers see layout/node_labels.hpp.
+// workers see model/node_labels.hpp.
 #include "planner/model/cluster.hpp"
 #include "planner/stackfile/stack.hpp"
 

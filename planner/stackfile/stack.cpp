@@ -6,13 +6,14 @@
 #include <array>
 #include <set>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/swarm_defaults.hpp"
-#include "planner/docker/variables.hpp"
 #include "planner/docker/wireguard.hpp"
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/placement_constraints.hpp"
 #include "planner/stackfile/stack_tree.hpp"
 #include "planner/stackfile/storage_environment.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 #include "planner/stackfile/zone_parts.hpp"
 
 namespace planner::stackfile {
@@ -22,43 +23,18 @@ std::string zone_constraint(const model::Topology& topology, model::PlaceIndex z
   return "node.labels.zone == " + topology.places[zone].id;
 }
 
-StackService whole_service(const model::Service& service, const SwarmNodes& nodes) {
-  StackService result;
-  result.name = service.name;
-  result.service = service;
-  result.replicas = service.count;
-  result.constraints = constraints_of(service, nodes);
-  if (service.scale == model::Scale::global) return result;  // Swarm ignores a global service's preferences
-  result.service.scale = model::Scale::replicas;
-  const bool on_workers = service.on.size() == 1 && service.on.front() == model::Role::worker;
-  for (const std::string& key : service.spread)
-    result.preferences.push_back("node.labels." + (on_workers ? layout::spread_label(nodes.levels, key) : key));
-  return result;
-}
-
-bool is_mesh_port(const model::PortMapping& port) { return port.mode == "ingress" && port.published; }
-
-/// A published port with a variable.
-bool is_mesh_entry(const yaml::YamlValue& port) {
-  const yaml::YamlField* mode = port.find("mode");
-  return port.find("published") != nullptr && (mode == nullptr || mode->value.text != "host");
-}
+bool is_mesh_port(const model::PortMapping& port) { return !port.is_host() && port.published.is_given(); }
 
 /// Swarm gives an ingress port to one service only, so the parts cannot share it. On a single part, the port would fail
 /// with that part's zone; as a host port, it would limit each node to one task. So the port is left out and reported.
 /// Host ports, and ingress ports that Swarm chooses, do not conflict.
-void drop_mesh_ports(StackService& part, std::vector<std::string>& dropped) {
-  std::vector<model::PortMapping>& ports = part.service.ports;
+void drop_mesh_ports(model::Service& part, std::vector<std::string>& dropped) {
   dropped.clear();
-  for (const model::PortMapping& port : ports)
-    if (is_mesh_port(port)) dropped.push_back(fmt::format("{}/{}", *port.published, port.protocol));
-  ports.erase(std::remove_if(ports.begin(), ports.end(), is_mesh_port), ports.end());
-  for (yaml::YamlField& entry : part.service.rest.entries) {
-    if (entry.key != "ports") continue;
-    for (const yaml::YamlValue& port : entry.value.items)
-      if (is_mesh_entry(port)) dropped.push_back(port.find("published")->value.text);
-    std::erase_if(entry.value.items, is_mesh_entry);
-  }
+  for (const model::PortMapping& port : part.ports)
+    if (is_mesh_port(port))
+      dropped.push_back(port.has_variable() ? port.published.written
+                                            : fmt::format("{}/{}", *port.published, *port.protocol));
+  std::erase_if(part.ports, is_mesh_port);
 }
 
 void add_parts(const model::Cluster& cluster, const model::Service& service, const SwarmNodes& nodes,
@@ -66,20 +42,23 @@ void add_parts(const model::Cluster& cluster, const model::Service& service, con
   const std::vector<int> shares = shares_of(service, zones.size());
   std::vector<std::string> dropped;
   for (std::size_t i = 0; i < zones.size(); ++i) {
-    StackService part = whole_service(service, nodes);
+    model::Service part = with_placement(service, nodes);
     part.name = names[i];
-    part.replicas = shares[i];
+    part.replicas = {shares[i], service.replicas.where,
+                     service.replicas.has_variable() ? model::Given::by_default : model::Given::fixed};
+    part.replicas.written = service.replicas.written;
+    part.per_zone = part.strict_zone = false;
     part.constraints.push_back(zone_constraint(cluster.topology, zones[i]));
     // These labels have the same value on all nodes of a zone.
-    const auto is_spent = [&](const std::string& preference) {
+    const auto is_spent = [&](const model::Text& preference) {
       return std::ranges::any_of(std::array{"group", "region", "zone"}, [&](const char* level) {
-        return preference == "node.labels." + layout::spread_label(nodes.levels, level);
+        return preference == "node.labels." + model::spread_label(nodes.levels, level);
       });
     };
     part.preferences.erase(std::remove_if(part.preferences.begin(), part.preferences.end(), is_spent),
                            part.preferences.end());
-    part.aliases = {service.name};
-    part.per_place = service.scale == model::Scale::per_zone;
+    part.part_of = service.name;
+    part.per_place = service.per_zone;
     if (zones.size() > 1) drop_mesh_ports(part, dropped);
     stack.services.push_back(std::move(part));
   }
@@ -106,7 +85,7 @@ void add_services(const model::Cluster& cluster, Stack& stack) {
   std::size_t next = 0;
   for (std::size_t i = 0; i < cluster.services.size(); ++i) {
     const model::Service& service = cluster.services[i];
-    if (zones[i].empty()) stack.services.push_back(whole_service(service, nodes));
+    if (zones[i].empty()) stack.services.push_back(with_placement(service, nodes));
     if (zones[i].empty() && is_split(service))
       stack.notes.push_back(
           fmt::format("{} is fixed to zones, but no zone has an active node that it may use: it is one service that "
@@ -119,34 +98,30 @@ void add_services(const model::Cluster& cluster, Stack& stack) {
 
 void add_host_services(const model::Cluster& cluster, Stack& stack) {
   for (const model::Service& service : cluster.services) {
-    StackService copy;
-    copy.name = service.name;
-    copy.service = service;
-    copy.service.scale = model::Scale::replicas;
-    stack.services.push_back(std::move(copy));
+    model::Service& copy = stack.services.emplace_back(service);
+    copy.mode = model::mode_of(false, service.is_job());
+    copy.replicas = 1;
+    copy.per_zone = false;
+    copy.constraints.clear();
+    copy.preferences.clear();
     if (!service.constraints.empty())
       stack.notes.push_back(
           fmt::format("{}: `where` is Swarm's and is left out: every host runs all services.", service.name));
   }
 }
 
-/// Skips names with a variable: the object is only known at deploy time.
-bool is_name(const model::Service& service, std::string_view source) {
-  return !service.interpolate || !docker::holds_variable(source);
-}
-
 void collect_objects(Stack& stack) {
   std::set<std::string> networks, volumes, secrets, configs;
-  for (const StackService& each : stack.services) {
-    const model::Service& service = each.service;
-    networks.insert(service.networks.begin(), service.networks.end());
+  // Which object a name with a variable means is known only at deploy time.
+  const auto add = [](std::set<std::string>& names, const model::Text& name) {
+    if (!name->empty() && !name.has_variable()) names.insert(*name);
+  };
+  for (const model::Service& service : stack.services) {
+    for (const model::Attachment& network : service.networks) networks.insert(docker::written_text(network.name));
     for (const model::Mount& mount : service.volumes)
-      if (mount.type == "volume" && !mount.source.empty() && is_name(service, mount.source))
-        volumes.insert(mount.source);
-    for (const model::FileGrant& secret : service.secrets)
-      if (is_name(service, secret.source)) secrets.insert(secret.source);
-    for (const model::FileGrant& config : service.configs)
-      if (is_name(service, config.source)) configs.insert(config.source);
+      if (mount.type == "volume") add(volumes, mount.source);
+    for (const model::FileGrant& secret : service.secrets) add(secrets, secret.source);
+    for (const model::FileGrant& config : service.configs) add(configs, config.source);
   }
   const auto add_defined = [](const std::vector<yaml::YamlField>& definitions, std::set<std::string>& names) {
     for (const yaml::YamlField& definition : definitions) names.insert(definition.key);
@@ -187,10 +162,11 @@ Stack make_stack(const model::Cluster& cluster) {
   return stack;
 }
 
-bool is_on_mesh(const model::Service& service) {
-  const yaml::YamlField* with_variables = service.rest.find("ports");
-  return std::ranges::any_of(service.ports, is_mesh_port) ||
-         (with_variables != nullptr && std::ranges::any_of(with_variables->value.items, is_mesh_entry));
+const model::Service& declared_service(const model::Cluster& cluster, const model::Service& of_stack) {
+  const auto found = std::ranges::find(cluster.services, of_stack.declared_name(), &model::Service::name);
+  return found == cluster.services.end() ? of_stack : *found;
 }
+
+bool is_on_mesh(const model::Service& service) { return std::ranges::any_of(service.ports, is_mesh_port); }
 
 }  // namespace planner::stackfile

@@ -8,18 +8,6 @@
 
 namespace planner::stackfile {
 
-struct StackService {
-  std::string name;
-  model::Service service;                // scale is replicas or global; per-zone services are already split
-  int replicas = 1;                      // unused for global
-  std::vector<std::string> constraints;  // all of them, Swarm's grammar
-  std::vector<std::string> preferences;  // "node.labels.zone", outermost first
-  std::vector<std::string> aliases;      // on every network: the name of the service before the split
-  bool per_place = false;  // one of several parts in different places: need not replace tasks of a lost place
-  /// Further environment variables, as docker reads them: ${NAME} is expanded at deploy time.
-  std::vector<std::pair<std::string, std::string>> deploy_env = {};
-};
-
 /// Ports of a service that is split into zones: Swarm gives an ingress port to one service only.
 struct UnpublishedPorts {
   std::string service;
@@ -29,7 +17,7 @@ struct UnpublishedPorts {
 
 struct Stack {
   std::string name;                    // empty for a running Swarm, whose services may be of several stacks
-  std::vector<StackService> services;  // in declaration order
+  std::vector<model::Service> services;  // in declaration order, with their placement; split into zones
   std::vector<std::string> networks, volumes, secrets, configs;  // used by the services or defined; sorted
   model::ComposeObjects definitions;                             // of some of them
   std::optional<int> mtu;                                        // of the underlay, for every overlay network
@@ -50,6 +38,9 @@ Stack make_stack(const model::Cluster& cluster);
 /// The spec's own MTU, else the lowest of its links, less what WireGuard takes where tunnels are planned; nullopt if
 /// the overlay networks can keep their default.
 std::optional<int> underlay_mtu(const model::Cluster& cluster);
+
+/// The service of the cluster that a service of its stack comes from.
+const model::Service& declared_service(const model::Cluster& cluster, const model::Service& of_stack);
 
 /// True if the service publishes a port through the routing mesh.
 bool is_on_mesh(const model::Service& service);

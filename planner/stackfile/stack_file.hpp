@@ -14,72 +14,17 @@
 
 namespace planner::stackfile {
 
-/// A text in the file: "node.labels.zone == a".
-struct WrittenText {
-  std::string text{};
-  text::SourceRange where{};
-};
-
-/// A port or a range of ports.
-struct StackPort {
-  int target = 0;     // the first
-  int published = 0;  // the first; 0: Swarm chooses one
-  int published_last = 0;
-  std::string protocol = "tcp";
-  bool host = false;
-  text::SourceRange where{};
-};
-
-struct StackMount {
-  std::string type{};    // volume, bind, tmpfs, npipe, cluster
-  std::string source{};  // a volume's key or a path; empty: anonymous
-  std::string target{};
-  std::vector<std::string> options{};  // as in the short form: "ro", "nocopy"
-  text::SourceRange where{};
-};
-
-struct StackLabel {
-  std::string key{}, value{};
-  text::SourceRange where{};
-};
-
-struct StackFileService {
-  std::string name{};
-  text::SourceRange where{};
-  std::optional<WrittenText> image{};
-  std::vector<WrittenText> constraints{};
-  std::vector<WrittenText> preferences{};  // the value of `spread`: "node.labels.zone"
-  std::string mode = "replicated";         // as written: may hold a variable
-  text::SourceRange mode_where{};
-  std::optional<std::int64_t> replicas{};  // nullopt: missing, or a variable
-  std::optional<text::SourceRange> replicas_where{};
-  std::int64_t wanted = 1;     // replicas; for a variable its default, or 1
-  model::Resources reserve{};  // for a variable its default, or nothing
-  std::optional<std::int64_t> max_replicas_per_node{};
-  std::optional<WrittenText> endpoint_mode{}, update_order{}, restart_condition{};
-  std::optional<text::SourceRange> update_config{};
-  std::optional<std::int64_t> max_attempts{};
-  std::optional<text::SourceRange> max_attempts_where{};
-  bool restart_window = false;             // given and not 0
-  std::vector<StackPort> ports{};          // without those that contain a variable
-  std::vector<StackPort> default_ports{};  // those, as they are without a value for the variable
-  std::vector<StackMount> mounts{};
-  std::vector<WrittenText> networks{}, secrets{}, configs{};    // the keys of the objects
-  std::vector<WrittenText> secret_targets{}, config_targets{};  // their targets, else their keys
-  std::vector<std::pair<std::string, std::string>> aliases{};   // the key of a network, an additional name there
-  std::vector<StackLabel> labels{}, container_labels{};
-};
-
 /// A top-level network, volume, secret or config.
 struct StackObject {
   std::string key{};
   text::SourceRange where{};
-  bool external = false;
-  std::optional<WrittenText> name{};  // nullopt: STACK_KEY, or the key of an external object
-  std::string driver{};
-  std::vector<StackLabel> driver_opts{};
+  model::Text name{};  // missing: STACK_KEY, or the key of an external object
+  model::Text driver{};
+  std::vector<model::Pair> driver_opts{};
+  model::Text file{};
   bool from_file = false;
-  std::optional<WrittenText> file{};      // its path as written
+  bool external = false;                  // also for a variable without a default
+  bool assumed_own = false;               // not external, by the default of a variable
   std::optional<std::uintmax_t> bytes{};  // of that file; nullopt if unknown
   bool absent = false;                    // there is no such plain file
   std::string barred{};                   // why nobody looked for it
@@ -96,6 +41,7 @@ struct StackEnvFile {
   std::string refused{};               // "is no NAME=value"
   std::vector<std::string> literal{};  // variables whose value deploy keeps literally, unlike Compose:
   std::size_t literals = 0;            // the first few, and their number
+  bool assumed = false;                // the path is the default of a variable
 };
 
 /// A key or value that `docker stack deploy` refuses or ignores.
@@ -130,7 +76,7 @@ struct StackTrouble {
 
 struct StackFile {
   std::string file{};                        // as the user named it
-  std::vector<StackFileService> services{};  // in the order of the file
+  std::vector<model::Service> services{};    // in the order of the file
   std::vector<StackObject> networks{}, volumes{}, secrets{}, configs{};
   std::vector<StackEnvFile> env_files{};             // those that were searched for
   int version = 13;                                  // of the format, 3.N

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "planner/docker/compose_keys.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/stackfile/service_tree.hpp"
 #include "planner/stackfile/update_policy.hpp"
 #include "planner/yaml/yaml_edit.hpp"
@@ -33,26 +34,27 @@ std::string version_of(const yaml::YamlValue& document) {
 
 yaml::YamlValue policy(const model::UpdatePolicy& update) {
   yaml::YamlValue map = yaml::new_mapping_for(5);
-  yaml::add_if_any(map, "parallelism", update.parallelism);
-  yaml::add_if_any(map, "delay", update.delay);
-  yaml::add_if_any(map, "failure_action", update.failure_action);
-  yaml::add_if_any(map, "monitor", update.monitor);
-  if (update.max_failure_ratio) yaml::add(map, "max_failure_ratio", yaml::new_real(*update.max_failure_ratio));
-  yaml::add_if_any(map, "order", update.order);
+  add_value(map, "parallelism", update.parallelism);
+  add_value(map, "delay", update.delay);
+  add_value(map, "failure_action", update.failure_action);
+  add_value(map, "monitor", update.monitor);
+  if (const model::Value<double>& ratio = update.max_failure_ratio; ratio || ratio.has_variable())
+    yaml::add(map, "max_failure_ratio", ratio.has_variable() ? yaml::new_text(ratio.written) : yaml::new_real(*ratio));
+  add_value(map, "order", update.order);
   return map;
 }
 
 yaml::YamlValue resources(const model::Resources& given) {
   yaml::YamlValue map = yaml::new_mapping();
-  if (given.cpus) yaml::add(map, "cpus", yaml::new_text(cpus_text(*given.cpus)));
-  if (given.memory) yaml::add(map, "memory", yaml::new_text(size_text(*given.memory)));
-  yaml::add_if_any(map, "pids", given.pids);
+  add_cpus(map, "cpus", given.cpus);
+  add_size(map, "memory", given.memory);
+  add_value(map, "pids", given.pids);
   yaml::YamlValue list = yaml::new_sequence();
   for (const auto& [kind, value] : given.generic) {
     yaml::YamlValue item = yaml::new_mapping();
     yaml::YamlValue& spec = yaml::add(item, "discrete_resource_spec", yaml::new_mapping());
-    yaml::add(spec, "kind", yaml::new_text(kind));
-    yaml::add(spec, "value", yaml::new_integer(value));
+    add_value(spec, "kind", kind);
+    add_value(spec, "value", value);
     list.items.push_back(std::move(item));
   }
   yaml::add_if_any(map, "generic_resources", std::move(list));
@@ -61,37 +63,36 @@ yaml::YamlValue resources(const model::Resources& given) {
 
 yaml::YamlValue restart(const model::RestartPolicy& given) {
   yaml::YamlValue map = yaml::new_mapping();
-  yaml::add_if_any(map, "condition", given.condition);
-  yaml::add_if_any(map, "delay", given.delay);
-  yaml::add_if_any(map, "max_attempts", given.max_attempts);
-  yaml::add_if_any(map, "window", given.window);
+  add_value(map, "condition", given.condition);
+  add_value(map, "delay", given.delay);
+  add_value(map, "max_attempts", given.max_attempts);
+  add_value(map, "window", given.window);
   return map;
 }
 
-yaml::YamlValue placement(const StackService& each) {
+yaml::YamlValue placement(const model::Service& each) {
   yaml::YamlValue map = yaml::new_mapping_for(2);
   yaml::add_if_any(map, "constraints", texts(each.constraints));
   yaml::YamlValue preferences = yaml::new_sequence();
-  for (const std::string& preference : each.preferences) {
+  for (const model::Text& preference : each.preferences) {
     yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "spread", yaml::new_text(preference));
+    yaml::add(item, "spread", yaml::new_text(docker::written_text(preference)));
     preferences.items.push_back(std::move(item));
   }
   yaml::add_if_any(map, "preferences", std::move(preferences));
-  yaml::add_if_any(map, "max_replicas_per_node", each.service.max_per_node);
+  if (each.max_per_node != 0 || each.max_per_node.how() != model::Given::fixed)
+    add_value(map, "max_replicas_per_node", each.max_per_node);
   return map;
 }
 
-yaml::YamlValue deploy(const StackService& each) {
-  const model::Service& service = each.service;
+yaml::YamlValue deploy(const model::Service& service) {
   yaml::YamlValue map = yaml::new_mapping_for(6);
-  const bool global = service.scale == model::Scale::global;
-  yaml::add(map, "mode",
-            yaml::new_text(fmt::format("{}{}", global ? "global" : "replicated", service.job ? "-job" : "")));
-  if (!global) yaml::add(map, "replicas", yaml::new_integer(each.replicas));
+  add_value(map, "mode", service.mode);
+  if (!service.is_global())
+    add_value(map, "replicas", service.replicas.is_given() ? service.replicas : model::Count(1));
   yaml::add_if_any(map, "labels", label_map(service.labels));
-  yaml::add_if_any(map, "placement", placement(each));
-  if (!service.job) {  // jobs are not updated
+  yaml::add_if_any(map, "placement", placement(service));
+  if (!service.is_job()) {  // jobs are not updated
     yaml::add(map, "update_config", policy(update_policy(service)));
     yaml::add(map, "rollback_config", policy(rollback_policy(service)));
   }
@@ -100,83 +101,20 @@ yaml::YamlValue deploy(const StackService& each) {
   if (service.limit) yaml::add_if_any(limits_and_reservations, "limits", resources(*service.limit));
   if (service.reserve) yaml::add_if_any(limits_and_reservations, "reservations", resources(*service.reserve));
   yaml::add_if_any(map, "resources", std::move(limits_and_reservations));
+  add_value(map, "endpoint_mode", service.endpoint_mode);
   return map;
 }
 
-/// How many ports from `first` on a range of the short form can hold. That form knows only the ingress mode.
-std::size_t run_of_ports(const std::vector<model::PortMapping>& ports, std::size_t first) {
-  const model::PortMapping& begin = ports[first];
-  std::size_t count = 1;
-  if (!begin.published || begin.mode != "ingress") return count;
-  for (int next = 1; first + count < ports.size(); ++next, ++count) {
-    const model::PortMapping& port = ports[first + count];
-    if (port.published != *begin.published + next || port.target != begin.target + next || port.mode != begin.mode ||
-        port.protocol != begin.protocol)
-      break;
-  }
-  return count;
-}
-
-void add_ports(yaml::YamlValue& map, const model::Service& service) {
-  constexpr std::size_t worth_a_range = 4;
-  yaml::YamlValue list = yaml::new_sequence();
-  const std::vector<model::PortMapping>& ports = service.ports;
-  for (std::size_t i = 0; i < ports.size(); ++i) {
-    const model::PortMapping& port = ports[i];
-    if (const std::size_t count = run_of_ports(ports, i); count >= worth_a_range) {
-      i += count - 1;
-      list.items.push_back(yaml::new_text(fmt::format("{}-{}:{}-{}/{}", *port.published, *ports[i].published,
-                                                      port.target, ports[i].target, port.protocol)));
-      continue;
-    }
-    yaml::YamlValue item = yaml::new_mapping_for(4);
-    yaml::add(item, "target", yaml::new_integer(port.target));
-    yaml::add_if_any(item, "published", port.published);
-    yaml::add(item, "protocol", yaml::new_text(port.protocol));
-    yaml::add(item, "mode", yaml::new_text(port.mode));
-    list.items.push_back(std::move(item));
-  }
-  yaml::add_if_any(map, "ports", std::move(list));
-}
-
-void add_networks(yaml::YamlValue& map, const StackService& each) {
-  const std::vector<std::string>& networks = each.service.networks;
-  if (each.aliases.empty() && each.service.rest.find("networks") == nullptr) {
-    yaml::add_if_any(map, "networks", texts(networks));
-    return;
-  }
-  yaml::YamlValue& joined = yaml::add(map, "networks", yaml::new_mapping());
-  for (const std::string& network : networks.empty() ? std::vector<std::string>{"default"} : networks)
-    yaml::add_if_any(yaml::add(joined, network, yaml::new_mapping()), "aliases", texts(each.aliases));
-}
-
-/// Writes the mode in decimal, because readers disagree on whether 0440 is octal.
-void add_grants(yaml::YamlValue& map, std::string_view key, const std::vector<model::FileGrant>& grants) {
-  yaml::YamlValue list = yaml::new_sequence();
-  for (const model::FileGrant& grant : grants) {
-    yaml::YamlValue item = yaml::new_mapping();
-    yaml::add(item, "source", yaml::new_text(grant.source));
-    yaml::add_if_any(item, "target", grant.target);
-    yaml::add_if_any(item, "uid", grant.uid);
-    yaml::add_if_any(item, "gid", grant.gid);
-    if (grant.mode)
-      yaml::add(item, "mode", yaml::new_integer(*grant.mode),
-                {fmt::format("0{:o} in octal", static_cast<unsigned>(*grant.mode))});
-    list.items.push_back(std::move(item));
-  }
-  yaml::add_if_any(map, key, std::move(list));
-}
-
-yaml::YamlValue service_map(const StackService& each) {
+yaml::YamlValue service_map(const model::Service& each) {
   yaml::YamlValue map = yaml::new_mapping_for(4);
-  add_process(map, each.service);
-  add_ports(map, each.service);
+  add_process(map, each);
+  add_ports(map, each);
   add_networks(map, each);
-  add_mounts(map, each.service);
-  add_grants(map, "secrets", each.service.secrets);
-  add_grants(map, "configs", each.service.configs);
+  add_mounts(map, each);
+  add_grants(map, "secrets", each.secrets);
+  add_grants(map, "configs", each.configs);
   yaml::add(map, "deploy", deploy(each));
-  finish_service(map, each.service);
+  finish_service(map, each);
   return map;
 }
 
@@ -188,7 +126,7 @@ const yaml::YamlValue* definition_of(const std::vector<yaml::YamlField>& definit
 yaml::YamlValue network_map(const Stack& stack) {
   std::vector<std::string> names = stack.networks;
   const bool uses_default = std::any_of(stack.services.begin(), stack.services.end(),
-                                        [](const StackService& each) { return each.service.networks.empty(); });
+                                        [](const model::Service& each) { return each.networks.empty(); });
   if (uses_default && std::find(names.begin(), names.end(), "default") == names.end())
     names.insert(names.begin(), "default");
   yaml::YamlValue map = yaml::new_mapping();
@@ -228,12 +166,20 @@ yaml::YamlValue grant_map(const std::vector<std::string>& names, const std::vect
   return map;
 }
 
+/// The item of `written` that `item` was read from, if its position tells; else the one with the same index.
+const yaml::YamlValue* same_item(const yaml::YamlValue& written, const yaml::YamlValue& item, std::size_t index) {
+  const yaml::YamlValue* at_index = index < written.items.size() ? &written.items[index] : nullptr;
+  if (item.where.file == 0 || (at_index != nullptr && at_index->where == item.where)) return at_index;
+  const auto found = std::ranges::find(written.items, item.where, &yaml::YamlValue::where);
+  return found == written.items.end() ? at_index : &*found;
+}
+
 /// Gives each value the position of the value with the same path in the compose files; where they lack it, that of the
 /// value around it.
 void locate(yaml::YamlValue& value, const yaml::YamlValue* written, const text::SourceRange& around) {
   value.where = written == nullptr ? around : written->where;
   for (std::size_t i = 0; i < value.items.size(); ++i)
-    locate(value.items[i], written != nullptr && i < written->items.size() ? &written->items[i] : nullptr, value.where);
+    locate(value.items[i], written == nullptr ? nullptr : same_item(*written, value.items[i], i), value.where);
   for (yaml::YamlField& entry : value.entries) {
     const yaml::YamlField* same = written == nullptr ? nullptr : written->find(entry.key);
     entry.where = same == nullptr ? value.where : same->where;
@@ -245,11 +191,10 @@ void locate(yaml::YamlValue& value, const yaml::YamlValue* written, const text::
 yaml::YamlValue service_section(const Stack& stack, const yaml::YamlValue& compose) {
   const yaml::YamlField* written = compose.find("services");
   yaml::YamlValue services = yaml::new_mapping_for(stack.services.size());
-  for (const StackService& each : stack.services) {
-    yaml::YamlValue& service =
-        yaml::add(services, each.name, with_deploy_env(service_map(each), each), placeholder_lines(each));
-    const yaml::YamlField* origin = written == nullptr ? nullptr : written->value.find(each.service.name);
-    services.entries.back().where = origin == nullptr ? each.service.where : origin->where;
+  for (const model::Service& each : stack.services) {
+    yaml::YamlValue& service = yaml::add(services, each.name, service_map(each), placeholder_lines(each));
+    const yaml::YamlField* origin = written == nullptr ? nullptr : written->value.find(each.declared_name());
+    services.entries.back().where = origin == nullptr ? each.where : origin->where;
     locate(service, origin == nullptr ? nullptr : &origin->value, services.entries.back().where);
   }
   return services;

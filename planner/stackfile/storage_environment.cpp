@@ -12,6 +12,7 @@
 #include <algorithm>
 
 #include "planner/catalogue/storage_drivers.hpp"
+#include "planner/docker/read_value.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -22,15 +23,16 @@ constexpr std::string_view kAppwrite = "_APP_STORAGE_";
 constexpr std::string_view kExecutor = "OPR_EXECUTOR_STORAGE_";
 
 bool holds_variable(const model::Service& service, std::string_view prefix) {
-  return std::ranges::any_of(service.env, [&](const Variable& each) { return each.first.starts_with(prefix); });
+  return std::ranges::any_of(
+      service.env, [&](const model::Pair& each) { return each.value.is_given() && each.name->starts_with(prefix); });
 }
 
 bool is_appwrite(const model::Service& service) {
-  return service.image.find("appwrite/appwrite") != std::string::npos || holds_variable(service, kAppwrite);
+  return service.image->find("appwrite/appwrite") != std::string::npos || holds_variable(service, kAppwrite);
 }
 
 bool is_executor(const model::Service& service) {
-  return service.image.find("openruntimes/executor") != std::string::npos || holds_variable(service, "OPR_EXECUTOR_");
+  return service.image->find("openruntimes/executor") != std::string::npos || holds_variable(service, "OPR_EXECUTOR_");
 }
 
 /// Returns `${NAME:-default}` if there is a default. Otherwise docker refuses to deploy while the variable is unset.
@@ -57,9 +59,10 @@ std::vector<Variable> variables_of(const model::Storage& storage, const catalogu
   return variables;
 }
 
-/// Returns whether the value is $NAME or ${NAME} in a service with expanded texts: such a value sets nothing.
-bool hands_on(const model::Service& service, std::string_view value) {
-  if (!service.interpolate || value.size() < 2 || value.front() != '$') return false;
+/// Returns whether the value is $NAME or ${NAME}: such a value sets nothing.
+bool hands_on(const model::Text& text) {
+  std::string_view value = text.written;
+  if (!text.has_variable() || value.size() < 2 || value.front() != '$') return false;
   value.remove_prefix(1);
   if (value.front() == '{' && value.back() == '}') value = value.substr(1, value.size() - 2);
   return !value.empty() && std::ranges::all_of(value, [](char c) {
@@ -68,18 +71,19 @@ bool hands_on(const model::Service& service, std::string_view value) {
 }
 
 /// Adds the variables that the service does not set. Returns the names of those that it sets to another value.
-std::vector<std::string> add_missing(StackService& service, const std::vector<Variable>& variables) {
+std::vector<std::string> add_missing(model::Service& service, const std::vector<Variable>& variables) {
   std::vector<std::string> kept;
-  std::vector<Variable>& own = service.service.env;
-  for (const Variable& variable : variables) {
-    std::erase_if(own, [&](const Variable& each) {
-      return each.first == variable.first && hands_on(service.service, each.second);
-    });
-    const auto set = std::ranges::find(own, variable.first, &Variable::first);
+  std::vector<model::Pair>& own = service.env;
+  for (const auto& [name, value] : variables) {
+    const auto sets_it = [&, &name = name](const model::Pair& each) {
+      return each.name == name && each.value.is_given();
+    };
+    std::erase_if(own, [&](const model::Pair& each) { return sets_it(each) && hands_on(each.value); });
+    const auto set = std::ranges::find_if(own, sets_it);
     if (set == own.end())
-      service.deploy_env.push_back(variable);
-    else if (set->second != variable.second)
-      kept.push_back(variable.first);
+      own.push_back({name, docker::read_text(value)});
+    else if (docker::written_text(set->value) != value)
+      kept.push_back(name);
   }
   return kept;
 }
@@ -89,11 +93,11 @@ std::vector<std::string> add_missing(StackService& service, const std::vector<Va
 void add_storage_environment(const model::Cluster& cluster, Stack& stack) {
   if (!cluster.storage) return;
   const catalogue::StorageDriver& driver = *catalogue::find_storage_driver(cluster.storage->driver);
-  for (StackService& service : stack.services) {
+  for (model::Service& service : stack.services) {
     std::vector<std::string> kept;
-    if (is_executor(service.service))
+    if (is_executor(service))
       kept = add_missing(service, variables_of(*cluster.storage, driver, kExecutor));
-    else if (is_appwrite(service.service))
+    else if (is_appwrite(service))
       kept = add_missing(service, variables_of(*cluster.storage, driver, kAppwrite));
     if (!kept.empty())
       stack.notes.push_back(

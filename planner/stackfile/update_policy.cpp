@@ -3,14 +3,12 @@
 namespace planner::stackfile {
 namespace {
 
-const model::UpdatePolicy kDefaults{1, "10s", "rollback", "30s", "stop-first", std::nullopt};
-
 model::UpdatePolicy filled(const std::optional<model::UpdatePolicy>& given, model::UpdatePolicy defaults) {
   if (!given) return defaults;
-  const auto take = [](std::string& to, const std::string& from) {
-    if (!from.empty()) to = from;
+  const auto take = [](model::Text& to, const model::Text& from) {
+    if (!model::is_blank(from)) to = from;
   };
-  if (given->parallelism) defaults.parallelism = given->parallelism;
+  if (given->parallelism.is_given()) defaults.parallelism = given->parallelism;
   take(defaults.delay, given->delay);
   take(defaults.failure_action, given->failure_action);
   take(defaults.monitor, given->monitor);
@@ -21,10 +19,12 @@ model::UpdatePolicy filled(const std::optional<model::UpdatePolicy>& given, mode
 
 }  // namespace
 
-model::UpdatePolicy update_policy(const model::Service& service) { return filled(service.update, kDefaults); }
+model::UpdatePolicy update_policy(const model::Service& service) {
+  return filled(service.update, {1, "10s", "rollback", "30s", "stop-first"});
+}
 
 model::UpdatePolicy rollback_policy(const model::Service& service) {
-  return filled(service.rollback, {1, "", "pause", "30s", update_policy(service).order, std::nullopt});
+  return filled(service.rollback, {1, {}, "pause", "30s", update_policy(service).order});
 }
 
 }  // namespace planner::stackfile

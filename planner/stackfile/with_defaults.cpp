@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "planner/docker/compose_keys.hpp"
 #include "planner/docker/docker_values.hpp"
@@ -58,12 +59,11 @@ StackTrouble not_cast(const yaml::YamlValue& value, const std::string& text, con
 
 }  // namespace
 
-std::optional<WithDefaults> with_defaults(const StackFile& file) {
-  std::set<int> lines;
+std::optional<StackFile> with_defaults(const StackFile& file) {
+  bool has_default = false;
   Path top;
-  each_default(file.root, nullptr, top,
-               [&](const yaml::YamlValue& value, const auto&...) { lines.insert(value.where.line); });
-  if (lines.empty()) return std::nullopt;
+  each_default(file.root, nullptr, top, [&](const auto&...) { has_default = true; });
+  if (!has_default) return std::nullopt;
   yaml::YamlValue root = file.root;
   std::vector<StackTrouble> refused;
   std::set<text::SourceRange> seen;  // an alias repeats its anchor
@@ -78,7 +78,7 @@ std::optional<WithDefaults> with_defaults(const StackFile& file) {
     return each.kind == StackTrouble::Kind::misshapen && !each.pattern.empty();
   });
   std::ranges::move(refused, std::back_inserter(stack.troubles));
-  return WithDefaults{std::move(stack), std::move(lines)};
+  return stack;
 }
 
 }  // namespace planner::stackfile

@@ -1,18 +1,12 @@
 #pragma once
 // A stack file as it is deployed from a shell that sets none of its variables.
 #include <optional>
-#include <set>
 
 #include "planner/stackfile/stack_file.hpp"
 
 namespace planner::stackfile {
 
-struct WithDefaults {
-  StackFile stack;
-  std::set<int> lines;  // of the values that became their default
-};
-
 /// Leaves `environment` and values with an empty default as they are. Returns nullopt if nothing else has a default.
-std::optional<WithDefaults> with_defaults(const StackFile& file);
+std::optional<StackFile> with_defaults(const StackFile& file);
 
 }  // namespace planner::stackfile

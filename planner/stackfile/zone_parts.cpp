@@ -42,7 +42,7 @@ std::string hashed_name(const std::string& plain, const std::string& exact, std:
 }  // namespace
 
 bool is_split(const model::Service& service) {
-  return service.scale == model::Scale::per_zone || (service.scale == model::Scale::replicas && service.strict_zone);
+  return service.per_zone || (!service.is_global() && service.strict_zone);
 }
 
 std::vector<model::PlaceIndex> zones_of(const model::Topology& topology, const model::Service& service,
@@ -60,10 +60,10 @@ std::vector<model::PlaceIndex> zones_of(const model::Topology& topology, const m
 }
 
 std::vector<int> shares_of(const model::Service& service, std::size_t zones) {
-  if (service.scale == model::Scale::per_zone) return std::vector<int>(zones, service.count);
+  if (service.per_zone) return std::vector<int>(zones, service.count());
   const int count = static_cast<int>(zones);
   std::vector<int> shares;
-  for (int i = 0; i < count; ++i) shares.push_back(service.count / count + (i < service.count % count ? 1 : 0));
+  for (int i = 0; i < count; ++i) shares.push_back(service.count() / count + (i < service.count() % count ? 1 : 0));
   return shares;
 }
 

@@ -38,12 +38,19 @@ struct YamlValue {
 
   /// Returns the entry of the key; null if there is none or this is not a mapping. Linear in the entries.
   const YamlField* find(std::string_view key) const;
+  /// Returns the value of the key; null if there is none.
+  const YamlValue* get(std::string_view key) const;
 };
 
 inline const YamlField* YamlValue::find(std::string_view key) const {
   for (const YamlField& entry : entries)
     if (entry.key == key) return &entry;
   return nullptr;
+}
+
+inline const YamlValue* YamlValue::get(std::string_view key) const {
+  const YamlField* entry = find(key);
+  return entry == nullptr ? nullptr : &entry->value;
 }
 
 }  // namespace planner::yaml

@@ -7,7 +7,7 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/stackfile/read_stack.hpp"
 #include "tests/random_spec.hpp"
 
@@ -92,7 +92,7 @@ TEST_CASE("random layouts and stacks: nodes, single points of failure, other ser
     const model::Topology& topology = spec.cluster.topology;
     const std::vector<Wish> wishes = random_wishes(random, topology);
     const bool one_name = draw(random, 2) == 0;
-    const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(topology, stack_of(wishes, one_name));
+    const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(topology, stack_of(wishes, one_name).services);
     const std::vector<std::set<model::NodeIndex>> losses = losses_of(topology);
     for (std::size_t i = 0; i < wishes.size(); ++i) {
       CAPTURE(spec.text);

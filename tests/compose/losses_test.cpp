@@ -3,6 +3,7 @@
 
 #include <string>
 
+#include "planner/stackfile/swarm_terms.hpp"
 #include "tests/compose/compose_case.hpp"
 
 namespace planner::test::losses_test {
@@ -149,18 +150,18 @@ TEST_CASE("numbers with a variable use its default and are reported") {
   CHECK(value_at(result, "services.a.deploy.resources.reservations") == "{cpus: ${C:-9}, memory: ${B}}");
   REQUIRE(result.services.size() == 1);
   const model::Service& judged = result.services[0];
-  CHECK(judged.count == 5);
+  CHECK(judged.count() == 5);
   CHECK(*judged.max_per_node == 2);
   CHECK(*judged.reserve->cpus == 9);
   CHECK(!judged.reserve->memory);
-  REQUIRE(judged.at_deploy.size() == 4);
+  REQUIRE(stackfile::deploy_time_values(judged).size() == 4);
   CHECK(says(reported(result, "services.a.deploy.resources.reservations.cpus"), "uses its default, 9"));
   CHECK(says(reported(result, "services.a.deploy.resources.reservations.memory"), "no default"));
 
   const ComposeResult said = run({service(deploy), "[services.a]\nreplicas = 3\nreserve = { cpus = 1 }\n"});
-  CHECK(said.services[0].at_deploy.size() == 1);  // max_replicas_per_node
+  CHECK(stackfile::deploy_time_values(said.services[0]).size() == 1);  // max_replicas_per_node
   const ComposeResult given = run({.compose = service(deploy), .variables = model::Variables{{"B", "64m"}}});
-  CHECK(given.services[0].at_deploy.empty());
+  CHECK(stackfile::deploy_time_values(given.services[0]).empty());
   CHECK(*given.services[0].reserve->memory == 64 << 20);
 }
 

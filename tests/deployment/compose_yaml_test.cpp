@@ -52,7 +52,7 @@ TEST_CASE("compose: limits, restarts, secrets and the MTU use compose's own keys
   service.restart = model::RestartPolicy{"on-failure", "", "", 4};
   service.secrets = {{"key", "/run/key", "", "", 0400}};
   service.volumes = {{"volume", "data", "/d", true}};
-  service.scale = model::Scale::per_zone;
+  service.per_zone = true;
   model::Service once = service_named("once");
   once.restart = model::RestartPolicy{"none", "", "", {}};
   model::Service outside = service_named("edge");
@@ -98,12 +98,12 @@ TEST_CASE("compose: an edge gets the services that run there, and what they use"
 TEST_CASE("compose: hostile values read back unchanged, with doubled dollar signs") {
   model::Cluster cluster = hosts();
   model::Service service = service_named("api");
-  service.command = test::hostile_strings();
+  for (const std::string& text : test::hostile_strings()) service.command.emplace_back(text);
   cluster.services = {service};
   const yaml::YamlValue compose = parsed(compose_of(cluster));
   for (std::size_t i = 0; i < service.command.size(); ++i) {
     std::string expected;
-    for (const char c : service.command[i]) expected += c == '$' ? std::string("$$") : std::string(1, c);
+    for (const char c : *service.command[i]) expected += c == '$' ? std::string("$$") : std::string(1, c);
     CHECK(yaml_at(compose, "services.api.command." + std::to_string(i)) == expected);
   }
 }

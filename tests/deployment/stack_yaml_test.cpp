@@ -35,7 +35,7 @@ model::Service plain_service() {
   service.name = "app";
   service.image = "app:1";
   service.on = {model::Role::worker};
-  service.spread = {"zone"};
+  service.preferences = {"node.labels.zone"};
   return service;
 }
 
@@ -74,8 +74,8 @@ model::Service full_service() {
   service.command = {"serve --port 80"};
   service.command_is_shell = true;
   service.entrypoint = {"/bin/run", "yes", "$HOME"};
-  service.ports = {{80, 8080, "tcp", "ingress"}, {53, 53, "udp", "host"}, {9, std::nullopt, "tcp", "ingress"}};
-  service.networks = {"back"};
+  service.ports = {{80, 8080, "tcp", "ingress"}, {53, 53, "udp", "host"}, {9, {}, "tcp", "ingress"}};
+  service.networks = {{"back"}};
   service.volumes = {{"volume", "data", "/d", false}, {"bind", "/srv/x", "/x", true}, {"tmpfs", "", "/t", false}};
   service.secrets = {{"key", "", "", "", {}}, {"cert", "/c", "1000", "1000", 0440}};
   service.configs = {{"site", "/etc/site", "", "", {}}};
@@ -147,7 +147,7 @@ TEST_CASE("the documents' stack: placeholder services with constraints, preferen
 
 TEST_CASE("the routes of the placeholder load balancer are one YAML map that leads to app") {
   const model::Service balancer = stackfile::placeholder_services(test::documents_layout().topology)[0];
-  const yaml::YamlValue routes = parsed(balancer.env.at(0).second);
+  const yaml::YamlValue routes = parsed(*balancer.env.at(0).value);
   CHECK(yaml_at(routes, "http.services.app.loadBalancer.servers.0.url") == "http://app:80");
   CHECK(yaml_at(routes, "http.routers.plain.service") == "app");
   CHECK(yaml_at(routes, "http.routers.secure.service") == "app");
@@ -191,11 +191,11 @@ TEST_CASE("update: the service's own values take precedence, field by field") {
 
 TEST_CASE("parts of a split service are reachable by its name on every network") {
   model::Service service = plain_service();
-  service.scale = model::Scale::per_zone;
+  service.per_zone = true;
   const yaml::YamlValue own = parsed(deployment::emit_stack_yaml(report_of(with(service))));
   CHECK(own.find("services")->value.entries.size() == 3);
   CHECK(yaml_at(own, "services.app-fra-b.networks.default.aliases.0") == "app");
-  service.networks = {"front", "back"};
+  service.networks = {{"front"}, {"back"}};
   const yaml::YamlValue two = parsed(deployment::emit_stack_yaml(report_of(with(service))));
   CHECK(yaml_at(two, "services.app-fra-c.networks.back.aliases.0") == "app");
 }
@@ -214,20 +214,20 @@ TEST_CASE("docker reads hostile values unchanged") {
   model::Service service = plain_service();
   for (const std::string& text : test::hostile_strings()) {
     if (!is_printed_right(text)) continue;
-    service.env.emplace_back("E" + std::to_string(service.env.size()), text);
+    service.env.push_back({"E" + std::to_string(service.env.size()), text});
     service.command.push_back(text);
   }
   for (std::size_t i = 0; i < service.env.size(); ++i)
-    service.labels.emplace_back("l" + std::to_string(i), service.env[i].second);
+    service.labels.push_back({"l" + std::to_string(i), service.env[i].value});
   const std::string text = deployment::emit_stack_yaml(report_of(with(service)));
   const std::optional<yaml::YamlValue> read = read_by_docker(text);
   if (!read) return;
   for (std::size_t i = 0; i < service.env.size(); ++i) {
-    const std::string& value = service.env[i].second;
+    const std::string& value = *service.env[i].value;
     INFO(value);
-    CHECK(yaml_at(*read, "services.app.environment." + service.env[i].first) == value);
+    CHECK(yaml_at(*read, "services.app.environment." + *service.env[i].name) == value);
     CHECK(yaml_at(*read, "services.app.command." + std::to_string(i)) == value);
-    CHECK(yaml_at(*read, "services.app.deploy.labels." + service.labels[i].first) == value);
+    CHECK(yaml_at(*read, "services.app.deploy.labels." + *service.labels[i].name) == value);
   }
 }
 
@@ -237,7 +237,7 @@ TEST_CASE("docker accepts the documents' stack and one with every part") {
   if (!documents) return;
   CHECK(yaml_at(*documents, "services.app.image") == "registry.example/app:2");
   CHECK(yaml_at(*documents, "services.loadbalancer.entrypoint.2") ==
-        stackfile::placeholder_services(test::documents_layout().topology)[0].entrypoint[2]);
+        *stackfile::placeholder_services(test::documents_layout().topology)[0].entrypoint[2]);
   model::Cluster cluster = with(full_service());
   cluster.network.mtu = 1420;
   const std::optional<yaml::YamlValue> full = read_by_docker(deployment::emit_stack_yaml(report_of(cluster)));
@@ -245,7 +245,7 @@ TEST_CASE("docker accepts the documents' stack and one with every part") {
   CHECK(yaml_at(*full, "services.app.deploy.placement.constraints.0") == "node.labels.role == worker");
   model::Service split = full_service();
   split.strict_zone = true;
-  split.count = 4;
+  split.replicas = 4;
   const std::optional<yaml::YamlValue> parts = read_by_docker(deployment::emit_stack_yaml(report_of(with(split))));
   CHECK(parts->find("services")->value.entries.size() == 3);
   CHECK(yaml_at(*parts, "services.app-fra-a.deploy.replicas") == "2");

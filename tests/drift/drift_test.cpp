@@ -7,7 +7,7 @@
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "planner/layout/node_labels.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/compare_swarm.hpp"
 #include "planner/stackfile/stack.hpp"
@@ -47,7 +47,7 @@ Json swarm_of(std::string_view text) {
   const auto add = [&](const std::string& name, model::PoolIndex index, const std::string& address) {
     const model::Pool& pool = topology.pools[index];
     Json labels = Json::object();
-    for (const auto& [key, value] : layout::labels_of_pool(topology, index)) labels[key] = value;
+    for (const auto& [key, value] : model::labels_of_pool(topology, index)) labels[key] = value;
     const bool manager = pool.role == model::Role::manager;
     dump.push_back({{"ID", "id-" + name},
                     {"Spec",
@@ -62,18 +62,19 @@ Json swarm_of(std::string_view text) {
     add(node.id, node.pool, node.address.empty() ? "10.2.0." + std::to_string(dump.size() + 1) : node.address);
   for (const model::PoolIndex pool : topology.pools.indices())
     if (topology.pools[pool].scaling) add("scaled-1", pool, "10.9.0.7");
-  for (const stackfile::StackService& service : stackfile::make_stack(*opened.cluster).services) {
+  for (const model::Service& service : stackfile::make_stack(*opened.cluster).services) {
     Json preferences = Json::array();
-    for (const std::string& each : service.preferences)
+    for (const std::string& each : values_of(service.preferences))
       preferences.push_back({{"Spread", {{"SpreadDescriptor", each}}}});
-    dump.push_back({{"ID", "s-" + service.name},
-                    {"Spec",
-                     {{"Name", "shop_" + service.name},
-                      {"Labels", {{"com.docker.stack.namespace", "shop"}}},
-                      {"TaskTemplate",
-                       {{"ContainerSpec", {{"Image", service.service.image + "@sha256:" + std::string(64, 'b')}}},
-                        {"Placement", {{"Constraints", service.constraints}, {"Preferences", preferences}}}}},
-                      {"Mode", {{"Replicated", {{"Replicas", service.replicas}}}}}}}});
+    dump.push_back(
+        {{"ID", "s-" + service.name},
+         {"Spec",
+          {{"Name", "shop_" + service.name},
+           {"Labels", {{"com.docker.stack.namespace", "shop"}}},
+           {"TaskTemplate",
+            {{"ContainerSpec", {{"Image", *service.image + "@sha256:" + std::string(64, 'b')}}},
+             {"Placement", {{"Constraints", values_of(service.constraints)}, {"Preferences", preferences}}}}},
+           {"Mode", {{"Replicated", {{"Replicas", service.count()}}}}}}}});
   }
   return dump;
 }

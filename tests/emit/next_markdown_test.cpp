@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/deployment/service_files.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/emit/emitter.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/report/report_formats.hpp"
@@ -18,8 +19,8 @@ namespace {
 model::Service placeholder() {
   model::Service app;
   app.name = "app";
-  app.image = "${APP_IMAGE:?}";
-  app.placeholder = app.interpolate = true;
+  app.image = docker::read_text("${APP_IMAGE:?}");
+  app.placeholder = true;
   return app;
 }
 
@@ -27,7 +28,7 @@ report::Report documents() {
   model::Cluster cluster = test::documents_layout();
   cluster.services = {placeholder()};
   report::Report report = report_of(std::move(cluster));
-  stackfile::StackService app;
+  model::Service app;
   app.name = "app";
   app.replicas = 3;
   report.facts.stack.services = {app};
@@ -254,8 +255,7 @@ TEST_CASE("hostile names are quoted in NEXT.md's commands") {
 
 TEST_CASE("variables without a default are requested before the deploy, each once") {
   report::Report report = documents();
-  report.facts.stack.services[0].service.image = "api:${TAG}";
-  report.facts.stack.services[0].service.interpolate = true;
+  report.facts.stack.services[0].image = docker::read_text("api:${TAG}");
   report.facts.stack.tree = stackfile::stack_tree(report.facts.stack, report.facts.cluster);
   report.facts.cluster.services.front().placeholder = false;
   CHECK(

@@ -135,7 +135,7 @@ std::string changed_dump(std::string_view bytes) {
 std::string broken_by_dump(std::string_view text, bool any_values) {
   constexpr int kMostReplicas = 1000;  // more take minutes with sanitizers
   pipeline::Opened opened = pipeline::open_dump(text, "dump.json", {});
-  const auto is_large = [](const model::Service& service) { return service.count > kMostReplicas; };
+  const auto is_large = [](const model::Service& service) { return service.count() > kMostReplicas; };
   if (opened.cluster && std::ranges::any_of(opened.cluster->services, is_large)) return "";
   const pipeline::Assessed assessed = pipeline::assess(std::move(opened), "dump.json", {}, {});
   if (!assessed.report) return assessed.errors.empty() ? "a dump was refused without a word" : "";

@@ -39,10 +39,10 @@ std::string broken_stack_property(std::string_view text) {
   const stackfile::StackReading reading = stackfile::read_stack_file(text, "file");
   if (reading.stack.has_value() != reading.findings.empty()) return "neither a stack nor a finding, or both";
   if (!reading.stack) return broken_findings(text, reading.findings);
-  for (const stackfile::StackFileService& service : reading.stack->services) {
+  for (const model::Service& service : reading.stack->services) {
     if (outside(text, service.where)) return "a service is outside the text";
     for (const auto* entries : {&service.constraints, &service.preferences})
-      for (const stackfile::WrittenText& entry : *entries)
+      for (const model::Text& entry : *entries)
         if (outside(text, entry.where)) return "an entry is outside the text";
   }
   const model::Cluster none;

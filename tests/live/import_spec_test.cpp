@@ -11,10 +11,10 @@
 #include "planner/docker/arch.hpp"
 #include "planner/docker/constraint.hpp"
 #include "planner/layout/format_spec.hpp"
-#include "planner/layout/node_labels.hpp"
 #include "planner/layout/read_cluster.hpp"
 #include "planner/live/live_cluster.hpp"
 #include "planner/live/read_dump.hpp"
+#include "planner/model/node_labels.hpp"
 #include "planner/pipeline/compare_swarm.hpp"
 #include "planner/stackfile/stack.hpp"
 #include "tests/cli/outcome.hpp"
@@ -50,7 +50,7 @@ std::string described(const model::Cluster& cluster, model::NodeIndex index) {
                                  pool.cpus.value_or(0), pool.memory.value_or(0) >> 20, docker::reported_arch(pool.arch),
                                  pool.engine, node.address);
   for (const auto& [kind, amount] : pool.generic) text += fmt::format(" {}={}", kind, amount);
-  for (const auto& [key, value] : layout::labels_of_pool(cluster.topology, node.pool))
+  for (const auto& [key, value] : model::labels_of_pool(cluster.topology, node.pool))
     text += fmt::format(" {}={}", key, value);
   return text;
 }
@@ -72,18 +72,18 @@ std::map<std::string, std::string> neighbours(const model::Cluster& cluster, mod
   return result;
 }
 
-std::string described(const stackfile::StackService& service) {
+std::string described(const model::Service& service) {
   std::vector<std::string> constraints;
-  for (const std::string& text : service.constraints) {
+  for (const std::string& text : values_of(service.constraints)) {
     const docker::Constraint constraint = *docker::parse_constraint(text);
     constraints.push_back(constraint.key + (constraint.equal ? "==" : "!=") + constraint.value);
   }
   std::ranges::sort(constraints);
-  const model::Resources reserve = service.service.reserve.value_or(model::Resources{});
-  const std::string image = service.service.image.substr(0, service.service.image.find('@'));
-  return fmt::format("{} {} {} [{}] [{}] {} {} {}", image, service.service.scale == model::Scale::global,
-                     service.replicas, fmt::join(constraints, ","), fmt::join(service.preferences, ","),
-                     service.service.max_per_node.value_or(0), reserve.cpus.value_or(0), reserve.memory.value_or(0));
+  const model::Resources reserve = service.reserve.value_or(model::Resources{});
+  const std::string image = service.image->substr(0, service.image->find('@'));
+  return fmt::format("{} {} {} [{}] [{}] {} {} {}", image, service.is_global(), service.count(),
+                     fmt::join(constraints, ","), fmt::join(values_of(service.preferences), ","),
+                     service.max_per_node.value_or(0), reserve.cpus.value_or(0), reserve.memory.value_or(0));
 }
 
 void check_same(const std::string& json) {
@@ -113,8 +113,8 @@ void check_same(const std::string& json) {
   CHECK_FALSE(drift.differs);
   std::map<std::string, std::string> services;
   const stackfile::Stack stack = stackfile::make_stack(after);
-  for (const stackfile::StackService& service : stack.services) services.emplace(service.name, described(service));
-  for (const stackfile::StackService& service : stackfile::make_stack(before).services) {
+  for (const model::Service& service : stack.services) services.emplace(service.name, described(service));
+  for (const model::Service& service : stackfile::make_stack(before).services) {
     const std::string name = service.name.starts_with("shop_") ? service.name.substr(5) : service.name;
     CAPTURE(name);
     REQUIRE(services.contains(name));

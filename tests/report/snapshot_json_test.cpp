@@ -81,16 +81,16 @@ TEST_CASE("a snapshot is read back") {
   const live::DumpedService& read = dump.services[0];
   CHECK(read.name == "shop_api");
   CHECK(read.replicas == 3);
-  CHECK(read.constraints == std::vector<std::string>{"node.role==worker"});
-  CHECK(read.preferences == std::vector<std::string>{"node.labels.zone"});
+  CHECK(values_of(read.constraints) == std::vector<std::string>{"node.role==worker"});
+  CHECK(values_of(read.preferences) == std::vector<std::string>{"node.labels.zone"});
   CHECK(read.max_per_node == 2);
-  CHECK(read.nano_cpus == 500'000'000);
-  CHECK(read.memory == 8'388'608);
-  CHECK(read.generic == live::GenericResources{{"SSD", 2}});
+  CHECK(read.reserved().nano_cpus() == 500'000'000);
+  CHECK(read.reserved().memory == 8'388'608);
+  CHECK(read.reserved().generic_amounts() == live::GenericResources{{"SSD", 2}});
   CHECK(read.ports.at(0).published == 8080);
   CHECK(read.ports.at(0).mode == "host");
-  CHECK(read.restart.max_attempts == 3);
-  CHECK(read.update.order == "start-first");
+  CHECK(read.restart->max_attempts == 3);
+  CHECK(read.update->order == "start-first");
   CHECK(read.update_state == "paused");
   REQUIRE(dump.tasks.size() == 1);
   CHECK(dump.tasks[0].node == "id-w");
@@ -106,8 +106,9 @@ TEST_CASE("services and tasks are part of the layout") {
   const live::Dump dump = *live::read_dump(taken().text, "swarm.json").dump;
   const model::Cluster made = live::make_cluster(dump, live::find_places(dump, {}));
   REQUIRE(made.services.size() == 1);
-  CHECK(made.services[0].networks == std::vector<std::string>{"shop_default"});
-  CHECK(made.services[0].spread == std::vector<std::string>{"zone"});
+  REQUIRE(made.services[0].networks.size() == 1);
+  CHECK(made.services[0].networks[0].name == "shop_default");
+  CHECK(made.services[0].spread() == std::vector<std::string>{"zone"});
   REQUIRE(made.live->tasks.size() == 1);
   CHECK(made.topology.nodes[made.live->tasks[0].node].id == "w");
 }

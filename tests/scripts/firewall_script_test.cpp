@@ -26,8 +26,8 @@ model::Cluster balanced() { return with_addresses(test::layout({{"north.a", 1, 1
 stackfile::Stack publishing(std::vector<model::PortMapping> ports, std::vector<model::Role> on) {
   stackfile::Stack stack;
   stack.services.emplace_back();
-  stack.services.front().service.ports = std::move(ports);
-  stack.services.front().service.on = std::move(on);
+  stack.services.front().ports = std::move(ports);
+  stack.services.front().on = std::move(on);
   return stack;
 }
 

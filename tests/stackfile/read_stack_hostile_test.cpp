@@ -60,25 +60,25 @@ TEST_CASE("stack file: placement, with merge keys and the position of each word"
   const stackfile::StackFile stack = read(whole);
   CHECK(stack.refused.empty());
   REQUIRE(stack.services.size() == 3);
-  const stackfile::StackFileService& web = stack.services[0];
+  const model::Service& web = stack.services[0];
   CHECK(web.name == "web");
   CHECK(web.where == text::SourceRange{10, 3, 3});
   CHECK(web.mode == "replicated");
   CHECK(web.replicas == 6);
-  CHECK(web.max_replicas_per_node == 2);
+  CHECK(web.max_per_node == 2);
   REQUIRE(web.constraints.size() == 2);
-  CHECK(web.constraints[0].text == "node.role==worker");
+  CHECK(web.constraints[0] == "node.role==worker");
   CHECK(web.constraints[0].where == text::SourceRange{5, 19, 19});
-  CHECK(web.constraints[1].text == "node.labels.Größe == \"x\"");
+  CHECK(web.constraints[1] == "node.labels.Größe == \"x\"");
   CHECK(web.constraints[1].where == text::SourceRange{5, 40, 26});
   REQUIRE(web.preferences.size() == 2);
   CHECK(web.preferences[0].where == text::SourceRange{7, 17, 16});
-  CHECK(web.preferences[1].text == "node.labels.rack");
-  const stackfile::StackFileService& api = stack.services[1];
+  CHECK(web.preferences[1] == "node.labels.rack");
+  const model::Service& api = stack.services[1];
   CHECK(api.mode == "global");
-  CHECK_FALSE(api.replicas.has_value());
+  CHECK_FALSE(api.replicas.is_given());
   REQUIRE(api.constraints.size() == 1);
-  CHECK(api.constraints[0].text == "node.labels.$$x != ${Y}");
+  CHECK(api.constraints[0] == "node.labels.$$x != ${Y}");
   CHECK(stack.services[2].constraints.empty());
 }
 
@@ -172,7 +172,9 @@ TEST_CASE("stack file: what deploy ignores, or only knows at deploy time, is not
     CAPTURE(yaml);
     CHECK(refusals(yaml).empty());
   }
-  CHECK_FALSE(read(service_with("replicas: ${N:-3}")).services[0].replicas.has_value());
+  const model::Count replicas = read(service_with("replicas: ${N:-3}")).services[0].replicas;
+  CHECK(replicas.is_assumed());
+  CHECK(replicas == 3);
 }
 
 TEST_CASE("stack file: invalid YAML") {

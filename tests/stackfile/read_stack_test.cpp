@@ -22,15 +22,15 @@ TEST_CASE("constraints and preferences with their positions") {
                                                                      "stack.yml");
   REQUIRE(reading.stack);
   REQUIRE(reading.stack->services.size() == 1);
-  const stackfile::StackFileService& api = reading.stack->services[0];
+  const model::Service& api = reading.stack->services[0];
   CHECK(api.name == "api");
   CHECK(api.where == text::SourceRange{3, 3, 3});
   REQUIRE(api.constraints.size() == 2);
-  CHECK(api.constraints[0].text == "node.labels.zone == a");
+  CHECK(api.constraints[0] == "node.labels.zone == a");
   CHECK(api.constraints[0].where == text::SourceRange{8, 13, 23});
   CHECK(api.constraints[1].where == text::SourceRange{9, 13, 20});
   REQUIRE(api.preferences.size() == 1);
-  CHECK(api.preferences[0].text == "node.labels.zone");
+  CHECK(api.preferences[0] == "node.labels.zone");
   CHECK(api.preferences[0].where == text::SourceRange{11, 21, 16});
 }
 

@@ -4,6 +4,8 @@
 
 #include <functional>
 
+#include "planner/docker/read_value.hpp"
+
 namespace planner::test::rehearsable_test {
 namespace {
 
@@ -31,14 +33,14 @@ TEST_CASE("variables that must be set, and the images that they name") {
         std::vector<std::string>{"A", "B"});
   model::Service service;
   service.image = "${REGISTRY:-shop.example}/api:${TAG:?set TAG}";
-  CHECK(stackfile::image_of(service, {{"TAG", "7"}}) == service.image);
-  service.interpolate = true;
+  CHECK(stackfile::image_of(service, {{"TAG", "7"}}) == *service.image);
+  service.image = docker::read_text(*service.image);
   CHECK(stackfile::image_of(service, {{"TAG", "7"}}) == "shop.example/api:7");
 }
 
 TEST_CASE("a command, a health check, a digest and a bind mount are reported") {
   CHECK(reason([](model::Service& s) { s.command = {"serve"}; }).find("command") != std::string::npos);
-  CHECK(reason([](model::Service& s) { s.job = true; }).find("job") != std::string::npos);
+  CHECK(reason([](model::Service& s) { s.mode = "replicated-job"; }).find("job") != std::string::npos);
   CHECK(reason([](model::Service& s) { s.entrypoint = {"/run"}; }).find("command") != std::string::npos);
   CHECK(reason([](model::Service& s) {
           s.reserve = model::Resources{};

@@ -7,6 +7,7 @@
 
 #include "planner/docker/constraint.hpp"
 #include "planner/stackfile/placeholder_services.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::stack_test {
@@ -20,13 +21,13 @@ model::Service service_on(std::vector<model::Role> on, std::string name = "app")
   service.name = std::move(name);
   service.image = "app:1";
   service.on = std::move(on);
-  service.spread = {"zone"};
+  service.preferences = {"node.labels.zone"};
   return service;
 }
 
 model::Service strict(int replicas) {
   model::Service service = service_on({model::Role::worker});
-  service.count = replicas;
+  service.replicas = replicas;
   service.strict_zone = true;
   return service;
 }
@@ -35,7 +36,7 @@ model::Cluster three_zones() {
   return test::layout({{"fra.a", 1, 1, 2, 0}, {"fra.b", 1, 1, 2, 0}, {"fra.c", 1, 1, 2, 0}});
 }
 
-stackfile::StackService only(const model::Cluster& cluster, const model::Service& service) {
+model::Service only(const model::Cluster& cluster, const model::Service& service) {
   model::Cluster copy = cluster;
   copy.services = {service};
   const stackfile::Stack stack = stackfile::make_stack(copy);
@@ -45,7 +46,7 @@ stackfile::StackService only(const model::Cluster& cluster, const model::Service
 
 Strings names_of(const stackfile::Stack& stack) {
   Strings names;
-  for (const stackfile::StackService& each : stack.services) names.push_back(each.name);
+  for (const model::Service& each : stack.services) names.push_back(each.name);
   return names;
 }
 
@@ -58,8 +59,9 @@ stackfile::Stack stack_of(model::Cluster cluster, std::vector<model::Service> se
 
 TEST_CASE("one role is a constraint, several are the exclusion of the others") {
   const model::Cluster cluster = three_zones();
-  CHECK(only(cluster, service_on({model::Role::worker})).constraints == Strings{"node.labels.role == worker"});
-  CHECK(only(cluster, service_on({model::Role::loadbalancer, model::Role::worker})).constraints ==
+  CHECK(values_of(only(cluster, service_on({model::Role::worker})).constraints) ==
+        Strings{"node.labels.role == worker"});
+  CHECK(values_of(only(cluster, service_on({model::Role::loadbalancer, model::Role::worker})).constraints) ==
         Strings{"node.labels.role != manager"});
   CHECK(only(cluster, service_on({model::Role::manager, model::Role::loadbalancer, model::Role::worker}))
             .constraints.empty());
@@ -73,27 +75,28 @@ TEST_CASE("architectures are compared with the kernel's names") {
   service.arch = {"arm64"};
   CHECK(only(cluster, service).constraints.back() == "node.platform.arch == aarch64");
   service.arch = {"amd64", "arm64"};
-  CHECK(only(cluster, service).constraints == Strings{"node.labels.role == worker"});
+  CHECK(values_of(only(cluster, service).constraints) == Strings{"node.labels.role == worker"});
   cluster.topology.pools[model::PoolIndex(0)].arch = "riscv64";
   cluster.topology.pools[model::PoolIndex(1)].arch = "amd64";
-  CHECK(only(cluster, service).constraints == Strings{"node.labels.role == worker", "node.platform.arch != riscv64"});
+  CHECK(values_of(only(cluster, service).constraints) ==
+        Strings{"node.labels.role == worker", "node.platform.arch != riscv64"});
 }
 
 TEST_CASE("the user's constraints come second, and all follow Swarm's syntax") {
   model::Service service = service_on({model::Role::worker});
   service.constraints = {"node.labels.disk == ssd"};
   service.arch = {"amd64"};
-  const stackfile::StackService placed = only(three_zones(), service);
-  CHECK(placed.constraints ==
+  const model::Service placed = only(three_zones(), service);
+  CHECK(values_of(placed.constraints) ==
         Strings{"node.labels.role == worker", "node.labels.disk == ssd", "node.platform.arch == x86_64"});
-  for (const std::string& constraint : placed.constraints) CHECK(docker::parse_constraint(constraint));
+  for (const std::string& constraint : values_of(placed.constraints)) CHECK(docker::parse_constraint(constraint));
 }
 
 TEST_CASE("spread becomes preferences, outermost first, except for global services") {
   model::Service service = service_on({model::Role::worker});
-  service.spread = {"region", "zone"};
-  CHECK(only(three_zones(), service).preferences == Strings{"node.labels.region", "node.labels.zone"});
-  service.scale = model::Scale::global;
+  service.preferences = {"node.labels.region", "node.labels.zone"};
+  CHECK(values_of(only(three_zones(), service).preferences) == Strings{"node.labels.region", "node.labels.zone"});
+  service.mode = "global";
   CHECK(only(three_zones(), service).preferences.empty());
 }
 
@@ -101,18 +104,19 @@ TEST_CASE("per_zone becomes one service in each zone with an eligible node") {
   model::Cluster cluster =
       test::layout({{"us.west.a", 1, 0, 2, 0}, {"us.west.b", 1, 0, 0, 0}, {"eu.north.a", 1, 0, 2, 0}});
   model::Service service = service_on({model::Role::worker});
-  service.scale = model::Scale::per_zone;
-  service.count = 3;
-  service.networks = {"back"};
+  service.per_zone = true;
+  service.replicas = 3;
+  service.networks = {{"back"}};
   const stackfile::Stack stack = stack_of(cluster, {service});
   CHECK(names_of(stack) == Strings{"app-us-west-a", "app-eu-north-a"});
-  for (const stackfile::StackService& part : stack.services) {
+  for (const model::Service& part : stack.services) {
     CHECK(part.replicas == 3);
-    CHECK(part.aliases == Strings{"app"});
+    CHECK(values_of(stackfile::attachments_of(part).at(0).aliases) == Strings{"app"});
     CHECK(part.preferences.empty());
-    CHECK(part.service.scale == model::Scale::replicas);
+    CHECK((part.mode == "replicated" && !part.per_zone));
   }
-  CHECK(stack.services[1].constraints == Strings{"node.labels.role == worker", "node.labels.zone == eu.north.a"});
+  CHECK(values_of(stack.services[1].constraints) ==
+        Strings{"node.labels.role == worker", "node.labels.zone == eu.north.a"});
 }
 
 TEST_CASE("eligible nodes are active and satisfy the user's constraints") {
@@ -139,7 +143,7 @@ TEST_CASE("strict_zone divides replicas evenly, with the remainder in the first 
   for (int replicas = 0; replicas <= 10; ++replicas) {
     const stackfile::Stack stack = stack_of(three_zones(), {strict(replicas)});
     REQUIRE(stack.services.size() == 3);
-    const int a = stack.services[0].replicas, b = stack.services[1].replicas, c = stack.services[2].replicas;
+    const int a = stack.services[0].count(), b = stack.services[1].count(), c = stack.services[2].count();
     CHECK(a + b + c == replicas);
     CHECK((a >= b && b >= c && a - c <= 1));
   }
@@ -147,17 +151,17 @@ TEST_CASE("strict_zone divides replicas evenly, with the remainder in the first 
 
 TEST_CASE("several parts cannot publish one ingress port, but other ports") {
   model::Service service = strict(3);
-  service.ports = {{80, 8080, "tcp", "ingress"}, {81, std::nullopt, "tcp", "ingress"}, {82, 8082, "udp", "host"}};
+  service.ports = {{80, 8080, "tcp", "ingress"}, {81, {}, "tcp", "ingress"}, {82, 8082, "udp", "host"}};
   const stackfile::Stack stack = stack_of(three_zones(), {service});
-  for (const stackfile::StackService& part : stack.services) {
-    REQUIRE(part.service.ports.size() == 2);
-    CHECK(part.service.ports[0].target == 81);
-    CHECK(part.service.ports[1].target == 82);
+  for (const model::Service& part : stack.services) {
+    REQUIRE(part.ports.size() == 2);
+    CHECK(part.ports[0].target == 81);
+    CHECK(part.ports[1].target == 82);
   }
   REQUIRE(stack.notes.size() == 1);
   CHECK(stack.notes[0].find("8080/tcp is not published") != std::string::npos);
   const stackfile::Stack alone = stack_of(test::layout({{"fra.a", 1, 0, 2, 0}}), {service});
-  CHECK(alone.services.at(0).service.ports.size() == 3);
+  CHECK(alone.services.at(0).ports.size() == 3);
   CHECK(alone.notes.empty());
 }
 
@@ -174,7 +178,7 @@ TEST_CASE("names of parts have at most 63 characters and are unique for any zone
   const stackfile::Stack stack = stack_of(cluster, services);
   CHECK(stack.services.size() == 6);
   std::set<std::string> seen;
-  for (const stackfile::StackService& each : stack.services) {
+  for (const model::Service& each : stack.services) {
     INFO(each.name);
     CHECK(cluster.name.size() + 1 + each.name.size() <= 63);
     CHECK(std::isalnum(static_cast<unsigned char>(each.name.back())));
@@ -206,7 +210,7 @@ TEST_CASE("the stack has the objects that services use, sorted, and the MTU of t
   model::Cluster cluster = three_zones();
   cluster.network.mtu = 1420;
   model::Service service = service_on({model::Role::worker});
-  service.networks = {"front", "back"};
+  service.networks = {{"front"}, {"back"}};
   service.volumes = {{"volume", "data", "/d", false}, {"bind", "/srv", "/s", false}, {"volume", "", "/anon", false}};
   service.secrets = {{"key", "", "", "", {}}};
   service.configs = {{"site", "", "", "", {}}};
@@ -223,22 +227,22 @@ TEST_CASE("placeholder services run where the layout has room for them") {
     const std::vector<model::Service> services = stackfile::placeholder_services(cluster.topology);
     REQUIRE(services.size() == 2);
     CHECK(services[0].placeholder);
-    CHECK(services[1].interpolate);
+    CHECK(services[1].image.has_variable());
     return std::pair(services[0].on.at(0), services[1].on.at(0));
   };
   CHECK(roles(test::documents_layout()) == std::pair(model::Role::loadbalancer, model::Role::worker));
   CHECK(roles(test::layout({{"fra.a", 1, 0, 2, 0}})) == std::pair(model::Role::worker, model::Role::worker));
   CHECK(roles(test::layout({{"fra.a", 1, 0, 0, 0}})) == std::pair(model::Role::manager, model::Role::manager));
   CHECK(roles(test::layout({{"fra.a", 0, 1, 0, 4}})) == std::pair(model::Role::service, model::Role::service));
-  CHECK(stackfile::placeholder_services(test::documents_layout().topology)[1].count == 8);
-  CHECK(stackfile::placeholder_services(test::layout({{"fra.a", 1, 0, 2, 0}}).topology)[1].count == 2);
+  CHECK(stackfile::placeholder_services(test::documents_layout().topology)[1].count() == 8);
+  CHECK(stackfile::placeholder_services(test::layout({{"fra.a", 1, 0, 2, 0}}).topology)[1].count() == 2);
 }
 
 TEST_CASE("outside a Swarm there is no placement") {
   model::Cluster cluster = test::layout({{"fra.a", 0, 1, 0, 4}, {"fra.b", 0, 1, 0, 4}});
   model::Service service = service_on({model::Role::service});
-  service.scale = model::Scale::per_zone;
-  service.count = 3;
+  service.per_zone = true;
+  service.replicas = 3;
   service.constraints = {"node.labels.disk == ssd"};
   const stackfile::Stack stack = stack_of(cluster, {service});
   REQUIRE(stack.services.size() == 1);
@@ -258,7 +262,7 @@ TEST_CASE("architectures with a variant are converted to the kernel's names too"
 TEST_CASE("a zone gets a part only if its nodes satisfy the constraints as Swarm reads them") {
   const auto parts = [](const std::string& constraint) {
     model::Service service = service_on({model::Role::worker});
-    service.scale = model::Scale::per_zone;
+    service.per_zone = true;
     service.constraints = {constraint};
     return names_of(stack_of(three_zones(), {service}));
   };
@@ -275,10 +279,11 @@ TEST_CASE("a zone gets a part only if its nodes satisfy the constraints as Swarm
 
 TEST_CASE("a part does not spread over labels with one value in its zone") {
   model::Service service = service_on({model::Role::worker});
-  service.scale = model::Scale::per_zone;
-  service.spread = {"group", "region", "zone", "rack", "disk"};
-  for (const stackfile::StackService& part : stack_of(three_zones(), {service}).services)
-    CHECK(part.preferences == Strings{"node.labels.rack", "node.labels.disk"});
+  service.per_zone = true;
+  service.preferences = {"node.labels.group", "node.labels.region", "node.labels.zone", "node.labels.rack",
+                         "node.labels.disk"};
+  for (const model::Service& part : stack_of(three_zones(), {service}).services)
+    CHECK(values_of(part.preferences) == Strings{"node.labels.rack", "node.labels.disk"});
 }
 
 }  // namespace planner::test::stack_test

@@ -6,6 +6,7 @@
 #include <map>
 
 #include "planner/catalogue/storage_drivers.hpp"
+#include "planner/docker/read_value.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::storage_environment_test {
@@ -31,7 +32,10 @@ stackfile::Stack stack_of(const model::Storage& storage, const model::Service& s
 Variables added(const model::Storage& storage, const model::Service& service) {
   const stackfile::Stack stack = stack_of(storage, service);
   REQUIRE(stack.services.size() == 1);
-  return {stack.services[0].deploy_env.begin(), stack.services[0].deploy_env.end()};
+  Variables variables;
+  for (const auto& [name, value] : stack.services[0].env) variables[*name] = docker::written_text(value);
+  for (const model::Pair& own : service.env) variables.erase(*own.name);
+  return variables;
 }
 
 model::Storage of(const std::string& driver, const std::string& bucket = {}, const std::string& endpoint = {}) {
@@ -87,30 +91,29 @@ TEST_CASE("services other than Appwrite's stay unchanged, and so do plans withou
   CHECK_FALSE(added(of("s3"), own).empty());
   model::Cluster cluster = layout({{"fra.a", 3, 0, 1}});
   cluster.services = {service_of("appwrite/appwrite:1")};
-  CHECK(stackfile::make_stack(cluster).services[0].deploy_env.empty());
+  CHECK(stackfile::make_stack(cluster).services[0].env.empty());
 }
 
 TEST_CASE("a service's own settings take precedence and are noted") {
   model::Service service = service_of("appwrite/appwrite:1");
-  service.env = {{"_APP_STORAGE_DEVICE", "local"}, {"_APP_STORAGE_S3_SECRET", "${_APP_STORAGE_S3_SECRET}"}};
-  service.interpolate = true;
+  service.env = {{"_APP_STORAGE_DEVICE", "local"},
+                 {"_APP_STORAGE_S3_SECRET", docker::read_text("${_APP_STORAGE_S3_SECRET}")}};
   const stackfile::Stack stack = stack_of(of("s3", "b"), service);
   REQUIRE(stack.notes.size() == 1);
   CHECK(stack.notes[0].find("s sets _APP_STORAGE_DEVICE itself") == 0);
-  const auto& given = stack.services[0].deploy_env;
-  CHECK(given.size() == 4);  // a variable that is only passed on is not a setting
-  for (const auto& variable : given) CHECK(variable.first != "_APP_STORAGE_DEVICE");
-  CHECK(stack.services[0].service.env.size() == 1);
+  const auto& env = stack.services[0].env;
+  REQUIRE(env.size() == 5);  // a variable that is only passed on is not a setting
+  CHECK(env[0].value == "local");
+  for (const model::Pair& added : std::span(env).subspan(1)) CHECK(added.name != "_APP_STORAGE_DEVICE");
 }
 
 TEST_CASE("a variable with a default is a setting, and so is a literal dollar sign") {
   model::Service service = service_of("appwrite/appwrite:1");
-  service.env = {{"_APP_STORAGE_S3_BUCKET", "${B:-mine}"}};
-  service.interpolate = true;
+  service.env = {{"_APP_STORAGE_S3_BUCKET", docker::read_text("${B:-mine}")}};
   CHECK(stack_of(of("s3", "b"), service).notes.size() == 1);
-  service.env = {{"_APP_STORAGE_S3_BUCKET", "${B}"}};
+  service.env = {{"_APP_STORAGE_S3_BUCKET", docker::read_text("${B}")}};
   CHECK(stack_of(of("s3", "b"), service).notes.empty());
-  service.interpolate = false;
+  service.env = {{"_APP_STORAGE_S3_BUCKET", "${B}"}};
   CHECK(stack_of(of("s3", "b"), service).notes.size() == 1);
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/shell_word.hpp"
 
@@ -11,19 +12,20 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  for (const stackfile::StackMount& mount : in.service.mounts) {
-    const auto volume = std::ranges::find(in.stack.volumes, mount.source, &stackfile::StackObject::key);
+  for (const model::Mount& mount : in.service.volumes) {
+    const auto volume = std::ranges::find(in.stack.volumes, *mount.source, &stackfile::StackObject::key);
     if (mount.type != "cluster" || volume == in.stack.volumes.end() || volume->external) continue;
-    const std::string driver = volume->driver.empty() ? "PLUGIN" : volume->driver;
-    findings.push_back(
+    const std::string driver = volume->driver->empty() ? "PLUGIN" : *volume->driver;
+    findings.push_back(unless_set(
+        mount.type.is_assumed() || mount.source.is_assumed() || volume->assumed_own,
         {.message =
              fmt::format("services.{} mounts the cluster volume {}, which docker stack deploy does not create: its "
                          "tasks stay pending for ever",
-                         in.service.name, mount.source),
+                         in.service.name, *mount.source),
          .where = mount.where,
          .help = fmt::format("docker volume create --driver {} --type mount --sharing all --scope multi {}, then "
                              "external: true and name: {} on the volume",
-                             text::shell_word(driver), text::shell_word(mount.source), mount.source)});
+                             text::shell_word(driver), text::shell_word(*mount.source), *mount.source)}));
   }
   return findings;
 }

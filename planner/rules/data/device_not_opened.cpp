@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 #include "planner/text/ascii.hpp"
@@ -15,7 +16,7 @@ namespace {
 bool may_make_tunnels(const yaml::YamlValue& service) {
   const yaml::YamlField* added = service.find("cap_add");
   return added != nullptr && std::ranges::any_of(added->value.items, [](const yaml::YamlValue& item) {
-           const std::string name = text::lower_case(item.text);
+           const std::string name = text::lower_case(*docker::read_text(&item));
            return name == "net_admin" || name == "cap_net_admin" || name == "all";
          });
 }
@@ -34,15 +35,15 @@ bool is_open(std::string_view path) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  for (const stackfile::StackMount& mount : service.mounts)
-    if (mount.type == "bind" && !is_open(mount.source) &&
+  const model::Service& service = in.service;
+  for (const model::Mount& mount : service.volumes)
+    if (mount.type == "bind" && !is_open(*mount.source) &&
         !(mount.source == "/dev/net/tun" && may_make_tunnels(in.written.value)))
       findings.push_back(
           {.severity = text::Severity::warning,
            .message = fmt::format("services.{} mounts the device {}: its process sees the file but cannot open it "
                                   "(operation not permitted)",
-                                  service.name, text::shortened(mount.source)),
+                                  service.name, text::shortened(*mount.source)),
            .where = mount.where,
            .help =
                "run this container outside the Swarm, with docker run --device on its node; or access the device over "

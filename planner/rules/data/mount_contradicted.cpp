@@ -4,7 +4,10 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/short_syntax.hpp"
+#include "planner/docker/variables.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 
@@ -32,70 +35,73 @@ constexpr std::array<MountKind, 5> kKinds{{
 struct Mistake {
   std::string words, help;
   text::SourceRange where;
+  bool assumed = false;
 };
 
 std::vector<Mistake> mistakes_of(const yaml::YamlValue& mount) {
   const yaml::YamlField* type = mount.find("type");
-  const auto kind =
-      std::ranges::find(kKinds, type == nullptr ? std::string_view() : type->value.text, &MountKind::type);
+  const model::Text word = docker::read_text(mount.get("type"));
+  const auto kind = std::ranges::find(kKinds, *word, &MountKind::type);
   if (kind == kKinds.end()) return {};
   std::vector<Mistake> mistakes;
   const yaml::YamlField* source = mount.find("source");
-  const bool has_source = source != nullptr && !source->value.text.empty();
+  const model::Text path = docker::read_text(mount.get("source"));
+  const bool has_source = !path->empty();
   if (kind->source == Source::wanted && !has_source)
-    mistakes.push_back({"and no source", std::string(kind->cure), type->where});
+    mistakes.push_back({"and no source", std::string(kind->cure), type->where, path.is_assumed()});
   if (kind->source == Source::none && has_source)
     mistakes.push_back({fmt::format("and the source {}", text::shortened(source->value.text)), std::string(kind->cure),
-                        source->where});
+                        source->where, path.is_assumed()});
   for (const std::string_view options : {"bind", "tmpfs", "volume"})
     if (const yaml::YamlField* field = mount.find(options); field != nullptr && kind->options != options)
       mistakes.push_back({fmt::format("and options of {}", options),
                           fmt::format("leave {0} out, or type: {0}", options), field->where});
+  for (Mistake& mistake : mistakes) mistake.assumed = mistake.assumed || word.is_assumed();
   return mistakes;
 }
 
 /// For "vol:/data:rshared" or "/srv:/data:nocopy", which the client reads as such mounts.
-std::vector<Mistake> mistakes_of(const stackfile::StackMount& mount) {
+std::vector<Mistake> mistakes_of(const model::Mount& mount) {
   std::vector<Mistake> mistakes;
   for (const std::string& option : mount.options)
-    if (mount.type == "bind" ? option == "nocopy" : docker::is_propagation(option))
+    if (mount.type && (mount.type == "bind" ? option == "nocopy" : docker::is_propagation(option)))
       mistakes.push_back(
           {fmt::format("and the option {}", option),
            fmt::format("leave {} out: it is for mounts of type {}", option, mount.type == "bind" ? "volume" : "bind"),
-           mount.where});
+           mount.where, docker::holds_variable(mount.short_form)});
   return mistakes;
 }
 
 void add_finding(std::string_view service, std::string_view target, std::string_view type,
                  std::vector<Mistake> mistakes, std::vector<text::Finding>& findings) {
   for (Mistake& mistake : mistakes)
-    findings.push_back(
+    findings.push_back(unless_set(
+        mistake.assumed,
         {.message = fmt::format("services.{}: the mount at {} has the type {} {}: docker stack deploy refuses it",
                                 text::shortened(service), target.empty() ? "no target" : text::shortened(target), type,
                                 mistake.words),
          .where = mistake.where,
          .place = text::shortened(service),
-         .help = std::move(mistake.help)});
+         .help = std::move(mistake.help)}));
 }
 
 void check_long_forms(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
   const yaml::YamlField* volumes = service.value.find("volumes");
   if (volumes == nullptr) return;
   for (const yaml::YamlValue& mount : volumes->value.items) {
-    const yaml::YamlField* target = mount.find("target");
     const yaml::YamlField* type = mount.find("type");
     if (type != nullptr)
-      add_finding(service.key, target == nullptr ? "" : target->value.text, type->value.text, mistakes_of(mount),
-                  findings);
+      add_finding(service.key, *docker::read_text(mount.get("target")), *docker::read_text(&type->value),
+                  mistakes_of(mount), findings);
   }
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const yaml::YamlField& service : stackfile::written_services(stack)) check_long_forms(service, findings);
-  for (const stackfile::StackFileService& service : stack.services)
-    for (const stackfile::StackMount& mount : service.mounts)
-      add_finding(service.name, mount.target, mount.type, mistakes_of(mount), findings);
+  for (const model::Service& service : stack.services)
+    for (const model::Mount& mount : service.volumes)
+      add_finding(service.name, *mount.target, *mount.type, mistakes_of(mount), findings);
   return findings;
 }
 

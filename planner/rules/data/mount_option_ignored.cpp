@@ -37,15 +37,15 @@ bool is_for_desktop(std::string_view option) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  for (const stackfile::StackMount& mount : service.mounts)
+  const model::Service& service = in.service;
+  for (const model::Mount& mount : service.volumes)
     for (const std::string& option : mount.options)
       if (!is_heard(option) && !is_for_desktop(option))
         findings.push_back({.severity = text::Severity::warning,
                             .message = fmt::format("services.{}: the option {} of the mount at {} is ignored by "
                                                    "docker stack deploy: {}",
-                                                   service.name, text::shortened(option), text::shortened(mount.target),
-                                                   consequence(option)),
+                                                   service.name, text::shortened(option),
+                                                   text::shortened(*mount.target), consequence(option)),
                             .where = mount.where,
                             .help = cure(option)});
   return findings;

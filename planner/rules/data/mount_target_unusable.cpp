@@ -5,7 +5,7 @@
 #include <array>
 
 #include "planner/docker/constraint.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 
@@ -17,10 +17,10 @@ bool names_drive(std::string_view path) {
   return path.size() > 1 && path[1] == ':' && ((path[0] | 0x20) >= 'a' && (path[0] | 0x20) <= 'z');
 }
 
-bool on_windows(const stackfile::StackFileService& service) {
-  return std::ranges::any_of(service.constraints, [](const stackfile::WrittenText& entry) {
-    const std::optional<docker::Constraint> asked = docker::parse_constraint(entry.text);
-    return docker::holds_variable(entry.text) || (asked && asked->key == "node.platform.os" && asked->equal);
+bool on_windows(const model::Service& service) {
+  return std::ranges::any_of(service.constraints, [](const model::Text& entry) {
+    const std::optional<docker::Constraint> asked = docker::parse_constraint(*entry);
+    return !entry || (asked && asked->key == "node.platform.os" && asked->equal);
   });
 }
 
@@ -37,7 +37,7 @@ bool is_root(std::string_view path) {
 
 /// The container's own /proc, but for files that runc lets others replace: github.com/opencontainers/runc
 /// libcontainer/rootfs_linux.go checkProcMount.
-bool is_in_proc(const stackfile::StackMount& mount) {
+bool is_in_proc(const model::Mount& mount) {
   constexpr std::array<std::string_view, 11> replaceable{"cpuinfo",
                                                          "diskstats",
                                                          "loadavg",
@@ -51,13 +51,13 @@ bool is_in_proc(const stackfile::StackMount& mount) {
                                                          "uptime"};
   constexpr std::string_view proc = "/proc/";
   if (mount.target == "/proc") return mount.source != "/proc";
-  return mount.target.starts_with(proc) && mount.target.size() > proc.size() &&
-         std::ranges::find(replaceable, mount.target.substr(proc.size())) == replaceable.end();
+  return mount.target->starts_with(proc) && mount.target->size() > proc.size() &&
+         std::ranges::find(replaceable, mount.target->substr(proc.size())) == replaceable.end();
 }
 
 /// Why the target is invalid for every task; empty if it may be valid.
-std::string reason(const stackfile::StackMount& mount) {
-  const std::string& target = mount.target;
+std::string reason(const model::Mount& mount) {
+  const std::string& target = *mount.target;
   if (target.empty()) return "without a target";
   if (target.find('\\') != std::string::npos) return {};
   if (is_in_proc(mount)) return fmt::format("at {}, among the files of the kernel", text::shortened(target));
@@ -70,18 +70,19 @@ std::string reason(const stackfile::StackMount& mount) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  for (const stackfile::StackMount& mount : service.mounts) {
-    if (docker::holds_variable(mount.target) || mount.type == "npipe") continue;
-    const bool drive = names_drive(mount.target);
+  const model::Service& service = in.service;
+  for (const model::Mount& mount : service.volumes) {
+    if (mount.target.how() == model::Given::at_deploy || mount.type == "npipe") continue;
+    const bool drive = names_drive(*mount.target);
     const std::string why = reason(mount);
     if (why.empty() || (drive && on_windows(service))) continue;
-    findings.push_back(
+    findings.push_back(unless_set(
+        mount.target.is_assumed(),
         {.message = fmt::format("services.{} has a mount {}: engines reject every one of its tasks, and try again "
                                 "forever",
                                 service.name, why),
          .where = mount.where,
-         .help = drive ? "a name of two letters or more" : "a target that begins with / and names a folder"});
+         .help = drive ? "a name of two letters or more" : "a target that begins with / and names a folder"}));
   }
   return findings;
 }

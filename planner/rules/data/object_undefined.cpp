@@ -4,15 +4,12 @@
 #include <set>
 #include <string_view>
 
-#include "planner/docker/variables.hpp"
+#include "planner/docker/read_value.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::object_undefined {
 namespace {
-
-bool has(const std::set<std::string_view>& keys, std::string_view key) {
-  return keys.contains(key) || docker::holds_variable(key);
-}
 
 using Objects = std::vector<stackfile::StackObject> stackfile::StackFile::*;
 
@@ -23,28 +20,42 @@ std::set<std::string_view> keys_of(std::span<const stackfile::StackFile> files, 
   return keys;
 }
 
-void check_references(const stackfile::StackFileService& service, const std::vector<stackfile::WrittenText>& entries,
+void check_references(const model::Service& service, const std::vector<model::Text>& entries,
                       const std::set<std::string_view>& keys, std::string_view kind,
                       std::vector<text::Finding>& findings) {
-  for (const stackfile::WrittenText& entry : entries) {
-    if (has(keys, entry.text) || (kind == "network" && entry.text == "default")) continue;
+  for (const model::Text& entry : entries) {
+    if (!entry || keys.contains(*entry) || (kind == "network" && entry == "default")) continue;
     findings.push_back(
-        {.message = fmt::format("services.{} names the {} {}, which the file does not have: the service is "
-                                "refused",
-                                service.name, kind, entry.text),
-         .where = entry.where,
-         .place = service.name,
-         .help = fmt::format("declare it below {}s at the top of the file, with external: true if it is "
-                             "made elsewhere",
-                             kind)});
+        unless_set(entry.is_assumed(),
+                   {.message = fmt::format("services.{} names the {} {}, which the file does not have: the service is "
+                                           "refused",
+                                           service.name, kind, *entry),
+                    .where = entry.where,
+                    .place = service.name,
+                    .help = fmt::format("declare it below {}s at the top of the file, with external: true if it is "
+                                        "made elsewhere",
+                                        kind)}));
   }
 }
 
-std::vector<stackfile::WrittenText> volumes_of(const stackfile::StackFileService& service) {
-  std::vector<stackfile::WrittenText> entries;
-  for (const stackfile::StackMount& mount : service.mounts)
-    if ((mount.type == "volume" || mount.type == "cluster") && !mount.source.empty())
-      entries.push_back({mount.source, mount.where});
+std::vector<model::Text> volumes_of(const model::Service& service) {
+  std::vector<model::Text> entries;
+  for (const model::Mount& mount : service.volumes)
+    if ((mount.type == "volume" || mount.type == "cluster") && !mount.source->empty())
+      entries.emplace_back(*mount.source, mount.where,
+                           mount.type.is_assumed() && mount.source ? mount.type.how() : mount.source.how());
+  return entries;
+}
+
+std::vector<model::Text> networks_of(const model::Service& service) {
+  std::vector<model::Text> entries;
+  for (const model::Attachment& network : service.networks) entries.push_back(network.name);
+  return entries;
+}
+
+std::vector<model::Text> sources_of(const std::vector<model::FileGrant>& grants) {
+  std::vector<model::Text> entries;
+  for (const model::FileGrant& grant : grants) entries.push_back(grant.source);
   return entries;
 }
 
@@ -55,11 +66,14 @@ std::vector<text::Finding> undefined_in(const stackfile::StackFile& stack,
   const auto volumes = keys_of(files, &stackfile::StackFile::volumes);
   const auto secrets = keys_of(files, &stackfile::StackFile::secrets);
   const auto configs = keys_of(files, &stackfile::StackFile::configs);
-  for (const stackfile::StackFileService& service : stack.services) {
-    check_references(service, service.networks, networks, "network", findings);
+  for (std::size_t i = 0; i < stack.services.size(); ++i) {
+    const model::Service& service = stack.services[i];
+    check_references(service, networks_of(service), networks, "network", findings);
     check_references(service, volumes_of(service), volumes, "volume", findings);
-    check_references(service, service.secrets, secrets, "secret", findings);
-    check_references(service, service.configs, configs, "config", findings);
+    check_references(service, sources_of(service.secrets), secrets, "secret", findings);
+    check_references(service, sources_of(service.configs), configs, "config", findings);
+    if (const yaml::YamlValue* account = stackfile::written_services(stack)[i].value.get("credential_spec"))
+      check_references(service, {docker::read_text(account->get("config"))}, configs, "config", findings);
   }
   return findings;
 }

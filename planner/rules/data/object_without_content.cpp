@@ -1,6 +1,7 @@
 // Secrets and configs that have no content and are not external.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::object_without_content {
@@ -18,13 +19,15 @@ bool has_refused_content(const stackfile::StackFile& stack, std::string_view sec
 void check_objects(const stackfile::StackFile& stack, std::string_view section,
                    const std::vector<stackfile::StackObject>& objects, std::vector<text::Finding>& findings) {
   for (const stackfile::StackObject& object : objects) {
-    if (object.external || object.from_file || !object.driver.empty()) continue;
+    if (object.external || object.from_file || !object.driver->empty()) continue;
     if (has_refused_content(stack, section, object)) continue;
-    findings.push_back({.message = fmt::format("{}.{} has neither file nor external: true: docker stack deploy finds "
-                                               "no content for it and stops after it has created the networks",
-                                               section, object.key),
-                        .where = object.where,
-                        .help = "external: true for one that exists, file for one that the stack makes"});
+    findings.push_back(
+        unless_set(object.assumed_own,
+                   {.message = fmt::format("{}.{} has neither file nor external: true: docker stack deploy finds "
+                                           "no content for it and stops after it has created the networks",
+                                           section, object.key),
+                    .where = object.where,
+                    .help = "external: true for one that exists, file for one that the stack makes"}));
   }
 }
 

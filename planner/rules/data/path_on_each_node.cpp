@@ -6,7 +6,6 @@
 #include <map>
 
 #include "planner/docker/docker_values.hpp"
-#include "planner/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 #include "planner/stackfile/key_shapes.hpp"
@@ -69,20 +68,17 @@ bool names_network_storage(std::string_view path) {
                              [&](std::string_view name) { return is_shared(path) && path.find(name) != path.npos; });
 }
 
-bool is_read_only(const stackfile::StackMount& mount) {
-  return std::ranges::find(mount.options, "ro") != mount.options.end();
-}
-
 /// A volume of the local driver with o: bind is a mount of the folder that `device` names.
-stackfile::StackMount without_volume(const stackfile::StackFile& stack, stackfile::StackMount mount) {
-  const auto volume = std::ranges::find(stack.volumes, mount.source, &stackfile::StackObject::key);
+model::Mount without_volume(const stackfile::StackFile& stack, model::Mount mount) {
+  const auto volume = std::ranges::find(stack.volumes, *mount.source, &stackfile::StackObject::key);
   if (mount.type != "volume" || volume == stack.volumes.end() || volume->external) return mount;
-  if (!volume->driver.empty() && volume->driver != "local") return mount;
+  if (!volume->driver->empty() && volume->driver != "local") return mount;
   const auto option = [&](std::string_view name) {
-    const auto found = std::ranges::find(volume->driver_opts, name, &stackfile::StackLabel::key);
-    return found == volume->driver_opts.end() ? std::string() : found->value;
+    const auto found =
+        std::ranges::find_if(volume->driver_opts, [&](const model::Pair& each) { return *each.name == name; });
+    return found == volume->driver_opts.end() ? model::Text() : found->value;
   };
-  const std::vector<std::string> options = docker::split_options(option("o"));
+  const std::vector<std::string> options = docker::split_options(*option("o"));
   if (std::ranges::find(options, "bind") == options.end() && std::ranges::find(options, "rbind") == options.end())
     return mount;
   mount.type = "device";
@@ -93,14 +89,13 @@ stackfile::StackMount without_volume(const stackfile::StackFile& stack, stackfil
 enum class Kind { relative_device, relative, with_data, needed };
 
 /// A path that begins with a variable without a default may be anywhere, also where network storage is mounted.
-std::optional<Kind> kind_of(const stackfile::StackFileService& service, const stackfile::StackMount& mount,
-                            const std::string& source) {
+std::optional<Kind> kind_of(const model::Service& service, const model::Mount& mount, const std::string& source) {
   const bool of_windows = source.find('\\') != std::string::npos || source.find(":/") == 1;
   if ((mount.type != "bind" && mount.type != "device") || source.empty() || of_windows) return std::nullopt;
   const bool anywhere = source.starts_with('$');
   if (!source.starts_with('/') && !anywhere) return mount.type == "bind" ? Kind::relative : Kind::relative_device;
   if (is_everywhere(source) || names_network_storage(source)) return std::nullopt;
-  const bool stays = service.mode == "replicated" && !is_read_only(mount) && !is_shared(source) && !anywhere;
+  const bool stays = service.mode == "replicated" && !*mount.read_only && !is_shared(source) && !anywhere;
   return stays ? Kind::with_data : Kind::needed;
 }
 
@@ -136,14 +131,14 @@ text::Finding word(const std::string& service, Kind kind, const std::vector<std:
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
-    const stackfile::StackFileService& service = in.stack.services[i];
+    const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
     std::map<Kind, std::vector<std::string>> paths;
     std::map<Kind, text::SourceRange> first;
-    for (const stackfile::StackMount& written : service.mounts) {
-      const stackfile::StackMount mount = without_volume(in.stack, written);
-      const std::string source = docker::default_of(mount.source).value_or(mount.source);
+    for (const model::Mount& written : service.volumes) {
+      const model::Mount mount = without_volume(in.stack, written);
+      const std::string& source = *mount.source;
       const std::optional<Kind> kind = kind_of(service, mount, source);
       if (!kind || (stays && kind != Kind::relative_device)) continue;
       paths[*kind].push_back(text::shortened(source));

@@ -9,9 +9,7 @@ namespace {
 
 /// Returns whether the name contains a variable or a digit: "settings-${HASH}", "settings-3".
 bool changes(const stackfile::StackObject& object) {
-  if (!object.name) return false;
-  const std::string& name = object.name->text;
-  return name.find('$') != std::string::npos || name.find_last_of("0123456789") != std::string::npos;
+  return object.name.has_variable() || object.name->find_last_of("0123456789") != std::string::npos;
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -3,7 +3,7 @@
 
 #include <set>
 
-#include "planner/docker/variables.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 #include "planner/text/path.hpp"
@@ -11,34 +11,43 @@
 namespace planner::rules::target_twice {
 namespace {
 
-std::vector<stackfile::WrittenText> targets_of(const std::vector<stackfile::StackMount>& mounts) {
-  std::vector<stackfile::WrittenText> targets;
-  for (const stackfile::StackMount& mount : mounts) targets.push_back({mount.target, mount.where});
+std::vector<model::Text> targets_of(const std::vector<model::Mount>& mounts) {
+  std::vector<model::Text> targets;
+  for (const model::Mount& mount : mounts) targets.emplace_back(*mount.target, mount.where, mount.target.how());
   return targets;
 }
 
-void check_targets(const stackfile::StackFileService& service, std::string_view kind,
-                   const std::vector<stackfile::WrittenText>& targets, std::vector<text::Finding>& findings) {
-  std::set<std::string> written, taken;  // /data and /data/ are one path, which only the nodes see
-  for (const stackfile::WrittenText& target : targets) {
-    if (target.text.empty() || docker::holds_variable(target.text)) continue;
-    const bool again = !written.insert(target.text).second;
-    if (taken.insert(text::path_from("", target.text)).second) continue;
-    findings.push_back(
-        {.message = fmt::format("services.{} has two {} at {}: {}", service.name, kind, text::shortened(target.text),
+std::vector<model::Text> targets_of(const std::vector<model::FileGrant>& grants) {
+  std::vector<model::Text> targets;
+  for (const model::FileGrant& grant : grants) targets.push_back(grant.target.is_given() ? grant.target : grant.source);
+  return targets;
+}
+
+void check_targets(const model::Service& service, std::string_view kind, const std::vector<model::Text>& targets,
+                   std::vector<text::Finding>& findings) {
+  std::set<std::string> written, taken, fixed;  // /data and /data/ are one path, which only the nodes see
+  for (const model::Text& target : targets) {
+    if (!target || target->empty()) continue;
+    const bool again = !written.insert(*target).second;
+    const std::string path = text::path_from("", *target);
+    const bool assumed = target.is_assumed() || fixed.insert(path).second;
+    if (taken.insert(path).second) continue;
+    findings.push_back(unless_set(
+        assumed,
+        {.message = fmt::format("services.{} has two {} at {}: {}", service.name, kind, text::shortened(*target),
                                 again ? "the engine refuses the service" : "every node rejects its tasks"),
          .where = target.where,
          .place = service.name,
-         .help = "give one of the two another target, or remove it"});
+         .help = "give one of the two another target, or remove it"}));
   }
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  check_targets(service, "mounts", targets_of(service.mounts), findings);
-  check_targets(service, "secrets", service.secret_targets, findings);
-  check_targets(service, "configs", service.config_targets, findings);
+  const model::Service& service = in.service;
+  check_targets(service, "mounts", targets_of(service.volumes), findings);
+  check_targets(service, "secrets", targets_of(service.secrets), findings);
+  check_targets(service, "configs", targets_of(service.configs), findings);
   return findings;
 }
 

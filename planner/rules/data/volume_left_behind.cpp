@@ -15,21 +15,21 @@ namespace {
 std::set<std::string_view> local_volumes(const stackfile::StackFile& stack) {
   std::set<std::string_view> keys;
   for (const stackfile::StackObject& volume : stack.volumes)
-    if (!volume.external && (volume.driver.empty() || volume.driver == "local") && volume.driver_opts.empty())
+    if (!volume.external && (volume.driver->empty() || volume.driver == "local") && volume.driver_opts.empty())
       keys.insert(volume.key);
   return keys;
 }
 
-void check_service(const stackfile::StackFileService& service, const std::set<std::string_view>& local,
+void check_service(const model::Service& service, const std::set<std::string_view>& local,
                    std::vector<text::Finding>& findings) {
   // Managers are few, and often one.
   const bool on_managers = held_to_role(service, "manager") != nullptr;
   std::vector<std::string> volumes;
   text::SourceRange first;
-  for (const stackfile::StackMount& mount : service.mounts) {
-    if (mount.type != "volume" || !local.contains(mount.source)) continue;
+  for (const model::Mount& mount : service.volumes) {
+    if (mount.type != "volume" || !local.contains(*mount.source)) continue;
     if (volumes.empty()) first = mount.where;
-    volumes.push_back(mount.source);
+    volumes.push_back(*mount.source);
   }
   if (volumes.empty()) return;
   const bool one = volumes.size() == 1;
@@ -48,7 +48,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const std::set<std::string_view> local = local_volumes(in.stack);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
-    const stackfile::StackFileService& service = in.stack.services[i];
+    const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
     if (service.mode == "replicated" && !stays) check_service(service, local, findings);

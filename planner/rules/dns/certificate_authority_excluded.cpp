@@ -22,7 +22,7 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kAuthorit
 }};
 
 /// Empty if the service requests no certificates, or those of an unknown authority. Traefik's default is Let's Encrypt.
-std::string_view authority_of(const yaml::YamlValue& service) {
+std::string_view authority_of(const model::Service& service) {
   bool requests = false;
   for (const std::string& word : words_of(service)) {
     if (word.find("certificatesresolvers") == std::string::npos) continue;
@@ -40,7 +40,7 @@ std::string_view authority_of(const yaml::YamlValue& service) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (!in.layout.dns || in.layout.dns->caa.empty()) return {};
   const std::vector<std::string>& allowed = in.layout.dns->caa;
-  const std::string_view authority = authority_of(in.written.value);
+  const std::string_view authority = authority_of(in.service);
   if (authority.empty() || std::ranges::find(allowed, authority) != allowed.end()) return {};
   return {{.severity = text::Severity::error,
            .message = fmt::format("services.{} requests certificates from {}, and the CAA records of {} allow only {}",

@@ -11,7 +11,7 @@ namespace {
 
 /// "HTTP-01" or "TLS-ALPN-01", which the task that requests the certificate must answer; else empty. Ignores options
 /// with "=false".
-std::string_view challenge_of(const yaml::YamlValue& service) {
+std::string_view challenge_of(const model::Service& service) {
   for (const std::string& word : words_of(service)) {
     if (word.ends_with("=false")) continue;
     for (const std::string_view http : {"acme.httpchallenge", "acme_httpchallenge"})
@@ -25,14 +25,15 @@ std::string_view challenge_of(const yaml::YamlValue& service) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const bool global = in.service.mode == "global";
   const bool one_node = in.room != nullptr && in.room->known && !in.room->may_grow && in.room->nodes <= 1;
-  if (global ? one_node : in.service.wanted < 2) return {};
-  const std::string_view challenge = challenge_of(in.written.value);
+  if (global ? one_node : in.service.replicas.value_or(1) < 2) return {};
+  const std::string_view challenge = challenge_of(in.service);
   if (challenge.empty()) return {};
   return {{.severity = text::Severity::error,
            .message = fmt::format("services.{} runs {}, and each task requests certificates by {}: the certificate "
                                   "authority then reaches another task, which does not know the answer",
                                   in.service.name,
-                                  global ? "on every node" : fmt::format("{} times", in.service.wanted), challenge),
+                                  global ? "on every node" : fmt::format("{} times", in.service.replicas.value_or(1)),
+                                  challenge),
            .where = in.service.where,
            .help = "use --certificatesresolvers.NAME.acme.dnschallenge.provider=…, or one replica that gets "
                    "all certificates"}};

@@ -6,7 +6,6 @@
 
 #include "planner/docker/api_clients.hpp"
 #include "planner/docker/engine_facts.hpp"
-#include "planner/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 #include "planner/rules/stack_pins.hpp"
@@ -44,8 +43,8 @@ Refused refused(int speaks, bool on_managers, std::span<const model::EngineGroup
   return result;
 }
 
-bool uses_engine(const stackfile::StackFileService& service, const std::vector<std::string>& words) {
-  return std::ranges::any_of(service.mounts, [](const auto& m) { return m.source.ends_with("/docker.sock"); }) ||
+bool uses_engine(const model::Service& service, const std::vector<std::string>& words) {
+  return std::ranges::any_of(service.volumes, [](const auto& m) { return m.source->ends_with("/docker.sock"); }) ||
          std::ranges::any_of(words, [](const std::string& word) {
            return word.starts_with("docker_host=") || word.starts_with("--providers.swarm") ||
                   word.starts_with("--providers.docker");
@@ -72,11 +71,11 @@ std::string engine_of(const Refused& refused) {
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const stackfile::StackFileService& service = in.service;
-  if (!service.image) return {};
-  const std::vector<std::string> words = words_of(in.written.value);
+  const model::Service& service = in.service;
+  if (!service.image.is_given()) return {};
+  const std::vector<std::string> words = words_of(service);
   const std::optional<int> stated = stated_version(words);
-  const docker::ApiClient* client = docker::api_client(docker::default_of(service.image->text).value_or(""));
+  const docker::ApiClient* client = docker::api_client(service.image.value_or(""));
   if ((client == nullptr && !stated) || !uses_engine(service, words)) return {};
   const int speaks = client != nullptr ? client->speaks : *stated;
   const Refused by = refused(speaks, held_to_role(service, "manager") != nullptr, in.layout.engines);
@@ -86,9 +85,9 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                                                     : fmt::format("use {} or later", client->mended);
   return {{.severity = by.holds == docker::Holds::yes ? text::Severity::error : text::Severity::warning,
            .message = fmt::format("services.{}: {} speaks version 1.{} of Docker's API, and {} 1.{} or later: {}",
-                                  service.name, text::shortened(service.image->text), speaks, engine_of(by), by.oldest,
+                                  service.name, text::shortened(*service.image), speaks, engine_of(by), by.oldest,
                                   client != nullptr ? client->effect : "each of its requests is refused"),
-           .where = service.image->where,
+           .where = service.image.where,
            .help = cure}};
 }
 

@@ -56,9 +56,9 @@ std::optional<Reason> find_reason(const model::Cluster& layout) {
 
 /// Engines on Windows do not encrypt.
 std::optional<Reason> reason_on_windows(const stackfile::StackFile& stack, const std::string& network) {
-  for (const stackfile::StackFileService& service : stack.services)
+  for (const model::Service& service : stack.services)
     if (held_to_windows(service) &&
-        std::ranges::find(service.networks, network, &stackfile::WrittenText::text) != service.networks.end())
+        std::ranges::any_of(service.networks, [&](const model::Attachment& each) { return each.name == network; }))
       return Reason{.text = fmt::format("Windows nodes cannot join it: the tasks of {} never start", service.name),
                     .cure = "remove encrypted, or put this service on a network of its own"};
   return std::nullopt;
@@ -68,14 +68,15 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const std::optional<Reason> everywhere = find_reason(in.layout);
   for (const stackfile::StackObject& network : in.stack.networks) {
-    const auto option = std::ranges::find(network.driver_opts, "encrypted", &stackfile::StackLabel::key);
+    const auto option =
+        std::ranges::find_if(network.driver_opts, [](const model::Pair& each) { return each.name == "encrypted"; });
     if (option == network.driver_opts.end()) continue;
     const std::optional<Reason> windows = reason_on_windows(in.stack, network.key);
     const std::optional<Reason>& reason = windows ? windows : everywhere;
     if (!reason) continue;
     findings.push_back({.severity = reason->severity,
                         .message = fmt::format("networks.{} is encrypted, and {}", network.key, reason->text),
-                        .where = option->where,
+                        .where = option->value.is_given() ? option->value.where : option->name.where,
                         .help = reason->cure});
   }
   return findings;

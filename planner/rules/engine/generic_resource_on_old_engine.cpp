@@ -10,13 +10,13 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   constexpr const docker::EngineFact& fact = docker::engine_fact("generic-resources-rejected");
-  const stackfile::StackFileService& service = in.service;
-  if (service.reserve.generic.empty() || docker::holds_on_manager(fact, in.layout.engines) != docker::Holds::yes)
-    return {};
+  const model::Service& service = in.service;
+  const auto generic = service.reserved().generic_amounts();
+  if (generic.empty() || docker::holds_on_manager(fact, in.layout.engines) != docker::Holds::yes) return {};
   return {
       {.message = fmt::format("services.{} reserves {}: a manager with engine {} rejects its tasks as soon as "
                               "anything changes on their node, such as a label or a network",
-                              service.name, text::shortened(service.reserve.generic.front().first),
+                              service.name, text::shortened(generic.front().first),
                               docker::worst_manager(fact, in.layout.engines)->version),
        .where = service.where,
        .help = fmt::format("upgrade the managers to {} or later; or hold the service to these nodes by a label, with "

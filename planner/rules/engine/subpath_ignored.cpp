@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/docker/engine_facts.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/wording.hpp"
 
@@ -19,7 +20,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   for (const yaml::YamlValue& mount : volumes->value.items) {
     const yaml::YamlField* options = mount.find("volume");
     const yaml::YamlField* path = options == nullptr ? nullptr : options->value.find("subpath");
-    if (path == nullptr || path->value.text.empty()) continue;
+    if (path == nullptr || docker::read_text(&path->value)->empty()) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
          .message = fmt::format("services.{} mounts the folder {} of a volume: a docker client {} leaves "

@@ -42,7 +42,7 @@ text::SourceRange position_of(const JudgedStack& judged, const capacity::Capacit
                               text::SourceRange in_spec) {
   if (judged.of_spec) return in_spec;
   if (!goal.met) return where_of(judged.stack, goal.worst->bottlenecks.front().services.front());
-  return judged.stack.services.front().service.where;
+  return judged.stack.services.front().where;
 }
 
 std::vector<text::Finding> check(const JudgedStack& judged) {

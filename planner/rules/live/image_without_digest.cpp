@@ -17,12 +17,12 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   std::vector<text::Finding> findings;
   for (const live::DumpedService& service : dump.services) {
     const auto count = static_cast<int>(nodes[service.id].size());
-    if (count < 2 || service.image.empty() || service.image.find('@') != std::string::npos) continue;
+    if (count < 2 || service.image->empty() || service.image->find('@') != std::string::npos) continue;
     findings.push_back(
         {.severity = text::Severity::info,
          .message = fmt::format("{}: {} has no digest, and its tasks run on {}: each node has what it found "
                                 "under this name, and they may differ",
-                                service.name, text::shortened(service.image), text::counted(count, "node")),
+                                service.name, text::shortened(*service.image), text::counted(count, "node")),
          .where = service.where,
          .place = service.name,
          .help = "docker service update --image IMAGE SERVICE looks the digest up, if a registry has it"});

@@ -17,7 +17,7 @@ constexpr std::int64_t kPercent = 80;  // our threshold; Docker states none
 capacity::AddressCount taken_in(const capacity::OverlayNetwork& network, const Facts& facts) {
   capacity::AddressCount taken;
   std::set<model::NodeIndex> nodes;
-  for (const stackfile::StackService* service : network.services) {
+  for (const model::Service* service : network.services) {
     taken.virtual_ips += capacity::has_virtual_ip(*service) ? 1 : 0;
     const auto number = static_cast<std::size_t>(service - facts.stack.services.data());
     for (const model::RunningTask& task : facts.cluster.live->tasks) {
@@ -43,7 +43,7 @@ std::vector<text::Finding> check(const Facts& facts) {
              fmt::format("the network {} has {} addresses, and {} are taken: {} by tasks, {} by services, {} by nodes; "
                          "without one a task stays pending",
                          network.name, network.addresses, taken.sum(), taken.tasks, taken.virtual_ips, taken.nodes),
-         .where = network.services.front()->service.where,
+         .where = network.services.front()->where,
          .place = network.services.front()->name,
          .help = "make a network with a larger subnet and move some services to it"});
   }

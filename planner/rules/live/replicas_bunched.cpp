@@ -17,8 +17,8 @@ constexpr std::string_view kNodeLabels = "node.labels.";
 
 /// The label that the service spreads over first; empty: Swarm spreads it over nodes.
 std::string_view spread_label(const live::DumpedService& service) {
-  if (service.preferences.empty() || !service.preferences.front().starts_with(kNodeLabels)) return {};
-  return std::string_view(service.preferences.front()).substr(kNodeLabels.size());
+  if (service.preferences.empty() || !service.preferences.front()->starts_with(kNodeLabels)) return {};
+  return std::string_view(*service.preferences.front()).substr(kNodeLabels.size());
 }
 
 std::string_view place_of(const live::DumpedNode& node, std::string_view label) {
@@ -38,7 +38,7 @@ std::optional<text::Finding> judge(const live::DumpedService& service, const Nod
   const bool all = tasks.size() == 1;
   if (fullest.second < 2 || (label.empty() && !all)) return {};
   const auto takes_one = [&](const live::DumpedNode* node) {
-    return (service.max_per_node == 0 || std::ranges::count(on, node) < service.max_per_node) &&
+    return (service.max_per_node == 0 || std::ranges::count(on, node) < *service.max_per_node) &&
            may_run(service, *node);
   };
   for (const auto& [place, nodes] : places) {
@@ -72,7 +72,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   std::vector<text::Finding> findings;
   for (const live::DumpedService& service : dump.services) {
     const std::vector<const live::DumpedNode*>& on = tasks[service.id];
-    if (service.global || service.job || on.size() < 2) continue;
+    if (service.is_global() || service.is_job() || on.size() < 2) continue;
     NodesByPlace& places = by_label[spread_label(service)];
     if (places.empty())
       for (const live::DumpedNode& node : dump.nodes) places[place_of(node, spread_label(service))].push_back(&node);

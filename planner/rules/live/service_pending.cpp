@@ -48,7 +48,7 @@ text::Finding waiting_finding(const live::DumpedService& service, const Tasks& t
 
 /// Swarm does not start a task again that ended well.
 bool ends(const live::DumpedService& service) {
-  return service.restart.condition == "none" || service.restart.condition == "on-failure";
+  return service.restart_condition() == "none" || service.restart_condition() == "on-failure";
 }
 
 /// A snapshot has no failed tasks, so a service with fewer running tasks than replicas is the only sign of them.
@@ -56,7 +56,7 @@ text::Finding short_finding(const live::DumpedService& service, const Tasks& tas
   return {.severity = text::Severity::warning,
           .message =
               fmt::format("{}: {} of {} run; the others {}are starting, or keep failing{}", service.name, tasks.running,
-                          text::counted(service.replicas, "replica"), ends(service) ? "have ended, " : "",
+                          text::counted(service.count(), "replica"), ends(service) ? "have ended, " : "",
                           tasks.failure.empty() ? "" : ": " + text::shortened(tasks.failure)),
           .where = service.where,
           .place = service.name,
@@ -85,9 +85,9 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     const Tasks& tasks = by_service[service.id];
     if (tasks.waiting > 0)
       findings.push_back(waiting_finding(service, tasks));
-    else if (service.global && !service.job)
+    else if (service.is_global() && !service.is_job())
       std::ranges::move(missing_findings(dump, service, tasks), std::back_inserter(findings));
-    else if (!service.job && tasks.running + (ends(service) ? tasks.complete : 0) < service.replicas)
+    else if (!service.is_job() && tasks.running + (ends(service) ? tasks.complete : 0) < service.count())
       findings.push_back(short_finding(service, tasks));
   }
   return findings;

@@ -15,7 +15,7 @@ namespace {
 std::string excluded_by(const live::DumpedNode& node, const live::DumpedService& service) {
   if (service.constraints.empty()) return {};
   const docker::NodeAttributes attributes = live::attributes_of(node);
-  for (const std::string& text : service.constraints)
+  for (const std::string& text : model::values_of(service.constraints))
     if (const auto constraint = docker::parse_constraint(text); constraint && !docker::matches(attributes, *constraint))
       return text;
   return {};

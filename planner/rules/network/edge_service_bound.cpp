@@ -12,7 +12,7 @@ namespace {
 
 /// The constraint that holds the service in one place; empty if none does.
 std::string holding_constraint(const model::Service& service) {
-  for (const std::string& text : service.constraints) {
+  for (const std::string& text : model::values_of(service.constraints)) {
     const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
     if (!constraint || !constraint->equal) continue;
     for (const std::string_view key : {"node.labels.group", "node.labels.region", "node.labels.zone",

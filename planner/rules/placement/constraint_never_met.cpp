@@ -1,6 +1,7 @@
 // Constraints that no node of any Swarm can satisfy.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/unsatisfiable_constraints.hpp"
 
@@ -9,12 +10,13 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   for (UnsatisfiableConstraint& never : unsatisfiable_constraints(service))
-    findings.push_back({.message = fmt::format("services.{}: no node meets {}: {}. Its tasks stay pending forever",
-                                               service.name, never.entry->text, never.why),
+    findings.push_back(unless_set(
+        never.assumed, {.message = fmt::format("services.{}: no node meets {}: {}. Its tasks stay pending forever",
+                                               service.name, **never.entry, never.why),
                         .where = never.entry->where,
-                        .help = std::move(never.help)});
+                        .help = std::move(never.help)}));
   return findings;
 }
 

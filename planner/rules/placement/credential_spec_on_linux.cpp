@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "planner/docker/constraint.hpp"
-#include "planner/docker/variables.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 
@@ -12,9 +11,9 @@ namespace planner::rules::credential_spec_on_linux {
 namespace {
 
 /// Constraints to specific nodes may mean Windows nodes.
-bool may_stay_off_linux(const stackfile::WrittenText& entry) {
-  const std::optional<docker::Constraint> asked = docker::parse_constraint(entry.text);
-  return docker::holds_variable(entry.text) || (asked && asked->equal && !asked->key.ends_with("role"));
+bool may_stay_off_linux(const model::Text& entry) {
+  const std::optional<docker::Constraint> asked = docker::parse_constraint(*entry);
+  return !entry || (asked && asked->equal && !asked->key.ends_with("role"));
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -12,8 +12,8 @@ namespace {
 
 /// A plan holds a service to workers unless its user says otherwise, so that is no choice.
 bool asks_for_role(const ServiceInFile& in) {
-  return std::ranges::any_of(in.service.constraints, [&](const stackfile::WrittenText& entry) {
-    const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
+  return std::ranges::any_of(in.service.constraints, [&](const model::Text& entry) {
+    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry);
     if (!constraint || !constraint->key.ends_with("role")) return false;
     return !in.stack.planned || constraint->key != "node.labels.role" || constraint->value != "worker";
   });
@@ -21,11 +21,11 @@ bool asks_for_role(const ServiceInFile& in) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   if (service.mode != "replicated" || is_pinned(service) || asks_for_role(in)) return findings;
-  const auto socket = std::ranges::find_if(
-      service.mounts, [](const stackfile::StackMount& m) { return m.source.ends_with("/docker.sock"); });
-  if (socket == service.mounts.end()) return findings;
+  const auto socket =
+      std::ranges::find_if(service.volumes, [](const model::Mount& m) { return m.source->ends_with("/docker.sock"); });
+  if (socket == service.volumes.end()) return findings;
   findings.push_back({.severity = text::Severity::warning,
                       .message = fmt::format("services.{} uses the Docker socket and may run on any {}: it sees only "
                                              "the containers of that node, and on a worker nothing of the Swarm",

@@ -8,8 +8,8 @@
 namespace planner::rules::hostname_pinned {
 namespace {
 
-text::Finding finding_of(const stackfile::StackFileService& service, const stackfile::WrittenText& entry) {
-  const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
+text::Finding finding_of(const model::Service& service, const model::Text& entry) {
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry);
   return {.severity = text::Severity::warning,
           .message = fmt::format("services.{} runs only on {}: the service is lost with that node, and a machine that "
                                  "replaces it needs the same {}",
@@ -25,7 +25,7 @@ text::Finding finding_of(const stackfile::StackFileService& service, const stack
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (in.room != nullptr && in.room->known && in.room->nodes == 0) return {};  // stack-unplaceable reports it
   std::vector<text::Finding> findings;
-  for (const stackfile::WrittenText& entry : in.service.constraints)
+  for (const model::Text& entry : in.service.constraints)
     if (names_one_node(entry)) findings.push_back(finding_of(in.service, entry));
   return findings;
 }

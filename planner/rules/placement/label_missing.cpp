@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/docker/variables.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
 #include "planner/text/nearest.hpp"
@@ -45,9 +45,12 @@ std::string known_words(const std::vector<LabelledPool>& pools, std::string_view
                      text::enumerate({candidates.begin(), candidates.end()}));
 }
 
-void check_constraint(const model::Topology& topology, const docker::Constraint& constraint,
-                      const model::Service& service, const std::vector<LabelledPool>& pools,
+void check_constraint(const model::Topology& topology, const model::Text& entry, const model::Service& service,
+                      text::SourceRange where, const std::vector<LabelledPool>& pools,
                       std::vector<text::Finding>& findings) {
+  const std::optional<docker::Constraint> parsed = entry ? docker::parse_constraint(*entry) : std::nullopt;
+  if (!parsed) return;
+  const docker::Constraint& constraint = *parsed;
   const std::string_view key = node_label_key(constraint.key);
   if (!constraint.equal || key.empty()) return;
   const bool found = std::ranges::any_of(
@@ -58,17 +61,21 @@ void check_constraint(const model::Topology& topology, const docker::Constraint&
                                          text::shell_word(fmt::format("{}={}", key, constraint.value)))
       : is_ours(key)       ? ""
                      : fmt::format("labels = {{ {} = \"{}\" }} on a place, pool or node; ", key, constraint.value);
-  findings.push_back(
+  findings.push_back(unless_set(
+      entry.is_assumed(),
       {.message = fmt::format(
            "services.{} asks for {} == {}, a label that no node of the Swarm has: its tasks stay pending forever",
            service.name, constraint.key, constraint.value),
-       .where = service.where,
+       .where = where,
        .place = service.name,
-       .help = cure + known_words(pools, key, constraint.value)});
+       .help = cure + known_words(pools, key, constraint.value)}));
 }
 
-void check_spread(const model::Topology& topology, std::string_view key, const model::Service& service,
-                  const std::vector<LabelledPool>& pools, std::vector<text::Finding>& findings) {
+void check_spread(const model::Topology& topology, const model::Text& entry, const model::Service& service,
+                  text::SourceRange where, const std::vector<LabelledPool>& pools,
+                  std::vector<text::Finding>& findings) {
+  const std::string_view key = node_label_key(*entry);
+  if (!entry || key.empty()) return;
   int all = 0;
   int lacking = 0;
   std::vector<std::string> names;
@@ -84,15 +91,16 @@ void check_spread(const model::Topology& topology, std::string_view key, const m
                         : fmt::format("{}:{}", topology.places[pool.place].id, model::name_of(pool.role)));
   }
   if (lacking == 0) return;
-  findings.push_back(
+  findings.push_back(unless_set(
+      entry.is_assumed(),
       {.message = fmt::format("services.{} spreads over node.labels.{}, which {} of {} nodes of the Swarm lack ({}{}): "
                               "Swarm treats these as one more value and gives them a full share",
                               service.name, key, lacking, all, text::enumerate(names),
                               lacking > static_cast<int>(names.size()) ? ", …" : ""),
-       .where = service.where,
+       .where = where,
        .place = service.name,
        .help =
-           fmt::format("give every node the label, managers and drained nodes too; {}", known_words(pools, key, ""))});
+           fmt::format("give every node the label, managers and drained nodes too; {}", known_words(pools, key, ""))}));
 }
 
 /// `on` with one role becomes a constraint on the role's label, which exists exactly if the Swarm has such a node.
@@ -114,30 +122,20 @@ void check_role(const model::Topology& topology, const model::Service& service, 
                        role == model::Role::loadbalancer ? "loadbalancer" : fmt::format("{}s", model::name_of(role)))});
 }
 
-void check_written(const model::Topology& topology, const stackfile::StackFileService& written,
+void check_written(const model::Topology& topology, const model::Service& written,
                    const std::vector<LabelledPool>& pools, std::vector<text::Finding>& findings) {
-  model::Service service;
-  service.name = written.name;
-  for (const stackfile::WrittenText& entry : written.constraints) {
-    service.where = entry.where;
-    const std::optional<std::string> text = docker::without_escapes(entry.text);
-    if (const auto constraint = text ? docker::parse_constraint(*text) : std::nullopt)
-      check_constraint(topology, *constraint, service, pools, findings);
-  }
-  if (written.mode.starts_with("global")) return;  // Swarm ignores all its preferences
-  for (const stackfile::WrittenText& entry : written.preferences) {
-    const std::string_view key = node_label_key(entry.text);
-    service.where = entry.where;
-    if (!key.empty() && !docker::holds_variable(key)) check_spread(topology, key, service, pools, findings);
-  }
+  for (const model::Text& entry : written.constraints)
+    check_constraint(topology, entry, written, entry.where, pools, findings);
+  if (written.is_global()) return;  // Swarm ignores all its preferences
+  for (const model::Text& entry : written.preferences)
+    check_spread(topology, entry, written, entry.where, pools, findings);
 }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.judged == nullptr) return findings;
   const std::vector<LabelledPool> pools = labelled_pools(in.layout.topology);
-  for (const stackfile::StackFileService& written : in.stack.services)
-    check_written(in.layout.topology, written, pools, findings);
+  for (const model::Service& written : in.stack.services) check_written(in.layout.topology, written, pools, findings);
   return findings;
 }
 
@@ -150,10 +148,11 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
   for (const model::Service& service : cluster.services) {
     if (!asks(service)) continue;
     if (facts.quorum) check_role(cluster.topology, service, findings);
-    for (const docker::Constraint& constraint : written_constraints(service))
-      check_constraint(cluster.topology, constraint, service, pools, findings);
+    for (const model::Text& entry : service.constraints)
+      check_constraint(cluster.topology, entry, service, service.where, pools, findings);
     if (!service.spread_written) continue;
-    for (const std::string& key : service.spread) check_spread(cluster.topology, key, service, pools, findings);
+    for (const model::Text& entry : service.preferences)
+      check_spread(cluster.topology, entry, service, service.where, pools, findings);
   }
   return findings;
 }

@@ -1,6 +1,7 @@
 // Labels in stack files and node dumps that no constraint of Swarm can name.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
 
@@ -16,44 +17,31 @@ bool usable_key(std::string_view key) {
   return docker::parse_constraint("node.labels." + std::string(key) + "==x").has_value();
 }
 
-/// The constraint after interpolation; nullopt if it contains anything but `$$`.
-std::optional<std::string> interpolated(std::string_view text) {
-  std::string result;
-  for (std::size_t i = 0; i < text.size(); ++i) {
-    result += text[i];
-    if (text[i] != '$') continue;
-    if (i + 1 == text.size() || text[i + 1] != '$') return std::nullopt;
-    ++i;
-  }
-  return result;
-}
-
-void check_constraint(const stackfile::StackFileService& service, const stackfile::WrittenText& entry,
-                      std::vector<text::Finding>& findings) {
-  const std::optional<std::string> text = interpolated(entry.text);  // a variable is only known at deploy time
-  if (!text || docker::parse_constraint(*text)) return;
-  const bool has_operator = text->find("==") != std::string::npos || text->find("!=") != std::string::npos;
-  findings.push_back(
+void check_constraint(const model::Service& service, const model::Text& entry, std::vector<text::Finding>& findings) {
+  if (!entry || docker::parse_constraint(*entry)) return;
+  const bool has_operator = entry->find("==") != std::string::npos || entry->find("!=") != std::string::npos;
+  findings.push_back(unless_set(
+      entry.is_assumed(),
       {.message = fmt::format("services.{}: \"{}\" is not a constraint that Swarm can read: it refuses the service",
-                              service.name, entry.text),
+                              service.name, *entry),
        .where = entry.where,
        .place = service.name,
        .help = has_operator ? fmt::format("{}; {}", kKeyWords, kValueWords)
-                            : "write KEY == VALUE or KEY != VALUE; a single = is no operator"});
+                            : "write KEY == VALUE or KEY != VALUE; a single = is no operator"}));
 }
 
-void check_preference(const stackfile::StackFileService& service, const stackfile::WrittenText& entry,
-                      std::vector<text::Finding>& findings) {
-  const std::optional<std::string> text = interpolated(entry.text);
-  if (!text) return;
-  const std::string_view key = node_label_key(*text);
+void check_preference(const model::Service& service, const model::Text& entry, std::vector<text::Finding>& findings) {
+  if (!entry) return;
+  const std::string_view key = node_label_key(*entry);
   if (key.empty() || usable_key(key)) return;
-  findings.push_back({.message = fmt::format("services.{}: spreads over the label {}, which no constraint can name: "
-                                             "you cannot use the label to fix or limit where its tasks run",
-                                             service.name, key),
-                      .where = entry.where,
-                      .place = service.name,
-                      .help = std::string(kKeyWords)});
+  findings.push_back(
+      unless_set(entry.is_assumed(),
+                 {.message = fmt::format("services.{}: spreads over the label {}, which no constraint can name: "
+                                         "you cannot use the label to fix or limit where its tasks run",
+                                         service.name, key),
+                  .where = entry.where,
+                  .place = service.name,
+                  .help = std::string(kKeyWords)}));
 }
 
 void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, std::vector<text::Finding>& findings) {
@@ -74,8 +62,8 @@ void check_label(const live::DumpedNode& node, const live::DumpedLabel& label, s
 
 std::vector<text::Finding> check_service(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  for (const stackfile::WrittenText& entry : in.service.constraints) check_constraint(in.service, entry, findings);
-  for (const stackfile::WrittenText& entry : in.service.preferences) check_preference(in.service, entry, findings);
+  for (const model::Text& entry : in.service.constraints) check_constraint(in.service, entry, findings);
+  for (const model::Text& entry : in.service.preferences) check_preference(in.service, entry, findings);
   return findings;
 }
 

@@ -1,6 +1,7 @@
 // Keys of deploy that contradict its mode.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::mode_contradicted {
@@ -8,20 +9,21 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  const auto add_finding = [&](text::SourceRange where, std::string message, std::string help) {
-    findings.push_back({.message = std::move(message), .where = where, .help = std::move(help)});
+  const model::Service& service = in.service;
+  const auto add_finding = [&](bool assumed, text::SourceRange where, std::string message, std::string help) {
+    findings.push_back(unless_set(assumed || service.mode.is_assumed(),
+                                  {.message = std::move(message), .where = where, .help = std::move(help)}));
   };
-  const bool job = service.mode.ends_with("-job");
-  if (service.mode.starts_with("global") && service.replicas.value_or(0) > 0)
-    add_finding(*service.replicas_where,
+  const bool job = service.is_job();
+  if (service.is_global() && service.replicas.value_or(0) > 0)
+    add_finding(service.replicas.is_assumed(), service.replicas.where,
                 fmt::format("services.{} is {} and asks for {} replicas: docker stack deploy refuses it", service.name,
-                            service.mode, *service.replicas),
+                            *service.mode, *service.replicas),
                 "remove replicas: a global service has one task on each node that meets its constraints");
-  if (job && service.update_config)
+  if (job && service.update)
     add_finding(
-        *service.update_config,
-        fmt::format("services.{} is a {} and has an update_config: the engine refuses it", service.name, service.mode),
+        false, service.update->where,
+        fmt::format("services.{} is a {} and has an update_config: the engine refuses it", service.name, *service.mode),
         "remove update_config: Swarm runs a job again, it does not update it");
   return findings;
 }

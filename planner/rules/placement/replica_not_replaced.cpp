@@ -3,18 +3,19 @@
 
 #include <algorithm>
 
+#include "planner/docker/duration.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::replica_not_replaced {
 namespace {
 
-std::optional<text::Finding> never_replaced(const stackfile::StackFileService& service) {
-  if (service.mode != "replicated" || service.replicas.value_or(1) < 2 || !service.restart_condition) return {};
-  if (service.restart_condition->text != "none") return {};
+std::optional<text::Finding> never_replaced(const model::Service& service) {
+  if (service.mode != "replicated" || service.replicas.value_or(1) < 2) return {};
+  if (service.restart_condition() != "none") return {};
   return text::Finding{.message = fmt::format("services.{} has {} replicas and condition none: Swarm does not replace "
                                               "a replica whose node is lost or drained, and its slot stays empty",
                                               service.name, *service.replicas),
-                       .where = service.restart_condition->where,
+                       .where = service.restart_condition().where,
                        .help = "use condition: any, or mode: replicated-job for a service that runs once"};
 }
 
@@ -28,27 +29,30 @@ bool is_named_as_job(std::string name) {
 }
 
 /// Most processes exit with code 0 on SIGTERM, which is no failure.
-std::optional<text::Finding> lost_at_reboot(const stackfile::StackFileService& service) {
-  if ((service.mode != "replicated" && service.mode != "global") || !service.restart_condition) return {};
-  if (service.restart_condition->text != "on-failure" || is_named_as_job(service.name)) return {};
+std::optional<text::Finding> lost_at_reboot(const model::Service& service) {
+  if ((service.mode != "replicated" && service.mode != "global")) return {};
+  if (service.restart_condition() != "on-failure" || is_named_as_job(service.name)) return {};
   return text::Finding{
       .message = fmt::format("services.{} has condition on-failure: when its process exits with code 0, as on a "
                              "reboot of its node, the task is complete, and Swarm starts no other",
                              service.name),
-      .where = service.restart_condition->where,
+      .where = service.restart_condition().where,
       .help = "use condition: any, the default; or mode: replicated-job for a service that runs once"};
 }
 
-std::optional<text::Finding> given_up(const stackfile::StackFileService& service) {
-  if (service.mode != "replicated" || service.max_attempts.value_or(0) == 0 || service.restart_window) return {};
-  if (service.restart_condition && service.restart_condition->text == "none") return {};
+std::optional<text::Finding> given_up(const model::Service& service) {
+  if (service.mode != "replicated" || !service.restart || service.restart->max_attempts == 0) return {};
+  const model::Text& window = service.restart->window;
+  if (window.is_given() && docker::parse_docker_duration(*window) != 0.0) return {};
+  if (service.restart_condition() == "none") return {};
   return text::Finding{
       .message = fmt::format(
           "services.{}: Swarm replaces each replica {} at most until the service is updated: a drained or lost node "
           "counts like a crash, and after that the slot stays empty",
           service.name,
-          *service.max_attempts == 1 ? std::string("once") : fmt::format("{} times", *service.max_attempts)),
-      .where = *service.max_attempts_where,
+          *service.restart->max_attempts == 1 ? std::string("once")
+                                              : fmt::format("{} times", *service.restart->max_attempts)),
+      .where = service.restart->max_attempts.where,
       .help =
           "add a window to deploy.restart_policy, such as window: 10m, so that only attempts within it count; or "
           "remove the limit"};
@@ -56,8 +60,8 @@ std::optional<text::Finding> given_up(const stackfile::StackFileService& service
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  if (service.wanted == 0) return {};
+  const model::Service& service = in.service;
+  if (service.replicas.value_or(1) == 0) return {};
   for (std::optional<text::Finding> finding : {never_replaced(service), lost_at_reboot(service), given_up(service)}) {
     if (!finding) continue;
     finding->severity = text::Severity::warning;

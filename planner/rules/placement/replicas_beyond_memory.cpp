@@ -4,9 +4,12 @@
 #include <algorithm>
 
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/value_forms.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
+#include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::rules::replicas_beyond_memory {
 namespace {
@@ -17,18 +20,23 @@ constexpr double kBytesOfTask = 23'000;  // of a manager's memory, measured with
 void check_service(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
   const yaml::YamlField* deploy = service.value.find("deploy");
   const yaml::YamlField* replicas = deploy == nullptr ? nullptr : deploy->value.find("replicas");
-  if (replicas == nullptr || !docker::is_whole_number(replicas->value)) return;
-  const double number = docker::number_of(replicas->value);
-  const auto fits = [&](const docker::FormCheck& check) { return check.fits(replicas->value); };
+  if (replicas == nullptr) return;
+  const model::Text written = docker::read_text(&replicas->value);
+  const yaml::YamlValue count = written.is_assumed() ? yaml::new_plain(*written, replicas->value) : replicas->value;
+  if (!docker::is_whole_number(count)) return;
+  const double number = docker::number_of(count);
+  const auto fits = [&](const docker::FormCheck& check) { return check.fits(count); };
   if (number <= kMost || !std::ranges::all_of(docker::checks_of(docker::Form::replicas), fits))
     return;  // stack-value-refused reports what the engine refuses
-  findings.push_back({.message = fmt::format("services.{} asks for {} replicas: a manager keeps about {:.0f} kB for "
-                                             "each task, {:.0f} GB in all, and crashes when its memory is full",
-                                             text::shortened(service.key), text::shortened(replicas->value.text),
-                                             kBytesOfTask / 1e3, number * kBytesOfTask / 1e9),
-                      .where = replicas->value.where,
-                      .place = text::shortened(service.key),
-                      .help = "write a number that the nodes can hold"});
+  findings.push_back(
+      unless_set(written.is_assumed(),
+                 {.message = fmt::format("services.{} asks for {} replicas: a manager keeps about {:.0f} kB for "
+                                         "each task, {:.0f} GB in all, and crashes when its memory is full",
+                                         text::shortened(service.key), text::shortened(count.text), kBytesOfTask / 1e3,
+                                         number * kBytesOfTask / 1e9),
+                  .where = replicas->value.where,
+                  .place = text::shortened(service.key),
+                  .help = "write a number that the nodes can hold"}));
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

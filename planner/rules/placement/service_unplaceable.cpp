@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/capacity/stack_room.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
 #include "planner/rules/unsatisfiable_constraints.hpp"
@@ -15,34 +16,31 @@ namespace {
 
 /// One service for each distinct list of constraints, which alone decides where a service may run.
 struct Lists {
-  stackfile::StackFile file;
+  std::vector<model::Service> services;
   std::vector<std::size_t> of;  // by service of the stack
 };
 
 Lists different_lists(const stackfile::Stack& stack) {
   Lists lists;
   std::map<std::vector<std::string>, std::size_t> known;
-  for (const stackfile::StackService& each : stack.services) {
-    const auto [found, fresh] = known.emplace(each.constraints, lists.file.services.size());
+  for (const model::Service& each : stack.services) {
+    const auto [found, fresh] = known.emplace(model::values_of(each.constraints), lists.services.size());
     lists.of.push_back(found->second);
-    if (!fresh) continue;
-    stackfile::StackFileService& service = lists.file.services.emplace_back();
-    service.name = each.name;
-    for (const std::string& text : each.constraints) service.constraints.push_back({text, each.service.where});
+    if (fresh) lists.services.push_back({.name = each.name, .constraints = each.constraints});
   }
   return lists;
 }
 
 /// label-missing or constraint-never-met reports it.
-bool is_reported(const stackfile::StackFileService& service, const capacity::StackRoom& room) {
+bool is_reported(const model::Service& service, const capacity::StackRoom& room) {
   if (!unsatisfiable_constraints(service).empty()) return true;
   if (!room.unmet) return false;
-  const std::optional<docker::Constraint> constraint = docker::parse_constraint(service.constraints[*room.unmet].text);
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(*service.constraints[*room.unmet]);
   return constraint && constraint->equal && !node_label_key(constraint->key).empty();
 }
 
-text::Finding finding_of(const std::string& name, const stackfile::StackFileService& service,
-                         const capacity::StackRoom& room, bool runs) {
+text::Finding finding_of(const std::string& name, const model::Service& service, const capacity::StackRoom& room,
+                         bool runs) {
   if (room.drained > 0 && runs)
     return {.severity = text::Severity::warning,
             .message = fmt::format("services.{}: {}: what runs there goes on, and is not replaced if it ends", name,
@@ -56,7 +54,7 @@ text::Finding finding_of(const std::string& name, const stackfile::StackFileServ
                 "where a spec has workers"};
   if (room.unmet)
     return {.message = fmt::format("services.{}: no node of the Swarm meets {}: its tasks stay pending forever", name,
-                                   service.constraints[*room.unmet].text),
+                                   *service.constraints[*room.unmet]),
             .help = "ask for what a node of the layout has: swarmplan labels prints all labels"};
   return {.message = fmt::format("services.{}: no node of the Swarm meets all of its constraints, though each is met "
                                  "by some: its tasks stay pending forever",
@@ -82,20 +80,21 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.control != model::Control::centralized || facts.cluster.topology.nodes.empty()) return findings;
   const Lists lists = different_lists(facts.stack);
-  const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(facts.cluster.topology, lists.file);
+  const std::vector<capacity::StackRoom> rooms = capacity::rooms_of(facts.cluster.topology, lists.services);
   for (std::size_t i = 0; i < facts.stack.services.size(); ++i) {
-    const stackfile::StackService& each = facts.stack.services[i];
+    const model::Service& each = facts.stack.services[i];
     const capacity::StackRoom& room = rooms[lists.of[i]];
-    const stackfile::StackFileService& asked = lists.file.services[lists.of[i]];
-    if (each.service.placeholder || !room.known) continue;
-    const double limit = each.service.limit ? each.service.limit->cpus.value_or(0) : 0;
+    const model::Service& asked = lists.services[lists.of[i]];
+    if (each.placeholder || !room.known) continue;
+    const double limit = each.limit ? each.limit->cpus.value_or(0) : 0;
     const bool limited = room.nodes > 0 && limit > room.most_cpus;
     if (!limited && (room.nodes > 0 || room.may_grow || is_reported(asked, room))) continue;
     text::Finding finding =
         limited ? above_nodes(each.name, limit, room) : finding_of(each.name, asked, room, has_task(facts.cluster, i));
-    finding.where = each.service.where;
+    finding.where = each.where;
     finding.place = each.name;
-    findings.push_back(std::move(finding));
+    findings.push_back(
+        unless_set(any_assumed(each.constraints) || (limited && each.limit->cpus.is_assumed()), std::move(finding)));
   }
   return findings;
 }

@@ -19,18 +19,18 @@ bool is_label(std::string_view descriptor) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
-  for (const stackfile::WrittenText& entry : service.preferences) {
-    if (entry.text.find('$') != std::string::npos) continue;
-    const bool global = service.mode.starts_with("global");
-    if (!global && is_label(entry.text)) continue;
+  const model::Service& service = in.service;
+  for (const model::Text& entry : service.preferences) {
+    if (!entry) continue;
+    const bool global = service.is_global();
+    if (!global && is_label(*entry)) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
          .message = global ? fmt::format("services.{} is {} and spreads over {}: Swarm does not spread a service that "
                                          "has a task on every node, so the preference has no effect",
-                                         service.name, service.mode, entry.text)
+                                         service.name, *service.mode, *entry)
                            : fmt::format("services.{} spreads over {}, which is no label: Swarm silently ignores it",
-                                         service.name, entry.text),
+                                         service.name, *entry),
          .where = entry.where,
          .help = global ? "remove it"
                         : "spread over node.labels.NAME or engine.labels.NAME; Swarm balances tasks over single nodes "

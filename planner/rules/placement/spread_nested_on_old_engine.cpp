@@ -24,9 +24,9 @@ text::Severity severity_of(docker::Holds holds) {
 /// In stack files; the engines are those of the spec given with them, if any.
 std::vector<text::Finding> check_service(const ServiceInFile& in) {
   const docker::Holds hangs = docker::holds_on_manager(kHang, in.layout.engines);
-  const stackfile::StackFileService& service = in.service;
-  const auto levels = std::ranges::count_if(service.preferences, [](const auto& p) { return is_label(p.text); });
-  if (levels < 2 || service.mode.starts_with("global") || hangs == docker::Holds::no) return {};
+  const model::Service& service = in.service;
+  const auto levels = std::ranges::count_if(service.preferences, [](const auto& p) { return is_label(*p); });
+  if (levels < 2 || service.is_global() || hangs == docker::Holds::no) return {};
   return {{.severity = severity_of(hangs),
            .message = fmt::format("services.{} spreads over {} levels: on an engine before {} the loss and return of "
                                   "nodes can hang the scheduler, and then Swarm schedules no task of any service",
@@ -48,12 +48,12 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
                                   : fmt::format("an engine before {} (cluster.engine is not set)", since);
   for (const model::Service& service : facts.cluster.services) {
     // Swarm ignores the preferences of a global service.
-    if (service.placeholder || service.spread.size() < 2 || service.scale == model::Scale::global) continue;
+    if (service.placeholder || service.preferences.size() < 2 || service.is_global()) continue;
     findings.push_back(
         {.severity = severity_of(hangs),
          .message = fmt::format("services.{} spreads over {} levels, {}: on {} the loss and return of nodes can hang "
                                 "the scheduler, and then Swarm schedules no task of any service",
-                                service.name, service.spread.size(), text::enumerate(service.spread), version),
+                                service.name, service.preferences.size(), text::enumerate(service.spread()), version),
          .where = service.where,
          .place = service.name,
          .help = fmt::format("use spread = [\"zone\"] alone: zone labels are unique across regions; or run {0} and "

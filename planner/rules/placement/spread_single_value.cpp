@@ -41,7 +41,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     std::vector<const LabelledPool*> usable;
     for (const LabelledPool& pool : pools)
       if (stackfile::is_eligible(cluster.topology, pool.pool, service, nodes)) usable.push_back(&pool);
-    for (const std::string& key : service.spread) check_key(key, service, usable, findings);
+    for (const std::string& key : service.spread()) check_key(key, service, usable, findings);
   }
   return findings;
 }

@@ -16,7 +16,7 @@ namespace {
 
 /// The outermost label of a spread, and its values.
 struct Branches {
-  const stackfile::StackService* service = nullptr;
+  const model::Service* service = nullptr;
   std::string key;
   std::size_t all = 0, usable = 0;
 };
@@ -27,16 +27,15 @@ std::vector<Branches> with_closed_branch(const Facts& facts) {
   const std::vector<LabelledPool> pools = labelled_pools(topology);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(topology);
   std::vector<Branches> found;
-  for (const stackfile::StackService& service : facts.stack.services) {
-    if (service.service.scale != model::Scale::replicas || service.service.placeholder || service.service.job ||
-        service.preferences.empty())
-      continue;
-    const std::string key(node_label_key(service.preferences.front()));
+  for (const model::Service& service : facts.stack.services) {
+    if (service.is_global() || service.placeholder || service.is_job() || service.preferences.empty()) continue;
+    const std::string key(node_label_key(*service.preferences.front()));
+    const model::Service& declared = stackfile::declared_service(facts.cluster, service);
     std::set<std::string_view> all, usable;  // case-sensitive, like the spread; "" for nodes without the label
     for (const LabelledPool& pool : pools) {
       const std::string_view value = docker::label_of(pool.labels, key);
       all.insert(value);
-      if (stackfile::is_eligible(topology, pool.pool, service.service, nodes)) usable.insert(value);
+      if (stackfile::is_eligible(topology, pool.pool, declared, nodes)) usable.insert(value);
     }
     if (!key.empty() && usable.size() > 1 && usable.size() < all.size())
       found.push_back({&service, key, all.size(), usable.size()});
@@ -53,7 +52,7 @@ std::vector<text::Finding> check(const Facts& facts) {
       failure::forecast_briefly(facts.cluster, facts.stack, none, failure::simulate_failure(facts.cluster, {}, none));
   std::vector<text::Finding> findings;
   for (const Branches& each : closed) {
-    const model::Service& service = each.service->service;
+    const model::Service& service = stackfile::declared_service(facts.cluster, *each.service);
     if (!forecast || std::ranges::none_of(forecast->services, [&](const failure::ServiceForecast& one) {
           return one.name == service.name && one.before.uneven > 0;
         }))
@@ -63,7 +62,7 @@ std::vector<text::Finding> check(const Facts& facts) {
          .message = fmt::format("services.{} may run under {} of the {} values of node.labels.{}, and Swarm gives each "
                                 "value a share: a deploy may spread its {} unevenly",
                                 service.name, each.usable, each.all, each.key,
-                                text::counted(each.service->replicas, "replica")),
+                                text::counted(each.service->count(), "replica")),
          .where = service.where,
          .place = service.name,
          .help =

@@ -3,8 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 #include "planner/rules/swarm_labels.hpp"
@@ -15,30 +14,30 @@
 namespace planner::rules::stack_unplaceable {
 namespace {
 
-text::SourceRange first_constraint(const stackfile::StackFileService& service) {
+text::SourceRange first_constraint(const model::Service& service) {
   return service.constraints.empty() ? service.where : service.constraints.front().where;
 }
 
 /// label-missing or constraint-never-met reports it.
-bool is_reported(const stackfile::StackFileService& service, const capacity::StackRoom& room) {
+bool is_reported(const model::Service& service, const capacity::StackRoom& room) {
   if (!unsatisfiable_constraints(service).empty()) return true;
   if (!room.unmet) return false;
-  const std::optional<std::string> text = docker::without_escapes(service.constraints[*room.unmet].text);
+  const model::Text& text = service.constraints[*room.unmet];
   const std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
   return constraint && constraint->equal && !node_label_key(constraint->key).empty();
 }
 
-text::Finding nowhere(const stackfile::StackFileService& service, const capacity::StackRoom& room) {
+text::Finding nowhere(const model::Service& service, const capacity::StackRoom& room) {
   text::Finding finding{.where = first_constraint(service)};
   if (room.drained > 0) {
     finding.message =
         fmt::format("services.{}: {}: its tasks stay pending forever", service.name, capacity::only_idle_nodes(room));
     finding.help = "let active nodes run it too, or make these active: availability = \"active\" in the spec";
   } else if (room.unmet) {
-    const stackfile::WrittenText& entry = service.constraints[*room.unmet];
+    const model::Text& entry = service.constraints[*room.unmet];
     finding.where = entry.where;
     finding.message = fmt::format("services.{}: no node of the layout meets {}: its tasks stay pending forever",
-                                  service.name, text::shortened(entry.text));
+                                  service.name, text::shortened(*entry));
     finding.help = "ask for what a node of the layout has: its host name, address or architecture, or a label";
   } else {
     finding.message = fmt::format(
@@ -50,7 +49,7 @@ text::Finding nowhere(const stackfile::StackFileService& service, const capacity
   return finding;
 }
 
-text::Finding on_dead_nodes(const stackfile::StackFileService& service, const capacity::StackRoom& room) {
+text::Finding on_dead_nodes(const model::Service& service, const capacity::StackRoom& room) {
   const bool one = room.nodes == 1;
   return {.message = fmt::format("services.{}: {} down: its tasks stay pending until {} up", service.name,
                                  one ? fmt::format("only {} may run it, and it is", room.sole)
@@ -60,14 +59,13 @@ text::Finding on_dead_nodes(const stackfile::StackFileService& service, const ca
           .help = "start a node that may run it, or let it run on others too"};
 }
 
-std::optional<text::Finding> in_one_place(const stackfile::StackFileService& service, const capacity::StackRoom& room) {
+std::optional<text::Finding> in_one_place(const model::Service& service, const capacity::StackRoom& room) {
   // Without constraints it runs wherever the layout has workers: elsewhere are only witnesses.
   if (service.constraints.empty() || room.sole.empty() || room.answered_elsewhere || service.mode != "replicated")
     return std::nullopt;
   const bool node = room.sole_level == "node";
   // Its data is on that node, as volume-left-behind asks for.
-  if (node &&
-      std::ranges::any_of(service.mounts, [](const stackfile::StackMount& mount) { return mount.type == "volume"; }))
+  if (node && std::ranges::any_of(service.volumes, [](const model::Mount& mount) { return mount.type == "volume"; }))
     return std::nullopt;
   if (node && std::ranges::any_of(service.constraints, names_one_node)) return std::nullopt;  // hostname-pinned
   const int nodes = static_cast<int>(std::min<std::int64_t>(room.nodes, 1'000'000'000));
@@ -82,33 +80,29 @@ std::optional<text::Finding> in_one_place(const stackfile::StackFileService& ser
 }
 
 std::optional<text::Finding> limited_above_nodes(const ServiceInFile& in) {
-  const yaml::YamlValue* value = &in.written.value;
-  for (const std::string_view key : {"deploy", "resources", "limits", "cpus"}) {
-    const yaml::YamlField* field = value->find(key);
-    if (field == nullptr) return std::nullopt;
-    value = &field->value;
-  }
-  const std::optional<double> limit = docker::docker_processors(docker::default_of(value->text).value_or(""));
+  if (!in.service.limit) return std::nullopt;
+  const model::Value<double>& limit = in.service.limit->cpus;
   if (!limit || in.room->nodes == 0 || *limit <= in.room->most_cpus) return std::nullopt;
   return text::Finding{
       .message = fmt::format("services.{} has a limit of {} CPUs, and the nodes that may run it have {} "
                              "at most: each rejects its tasks",
                              in.service.name, *limit, in.room->most_cpus),
-      .where = value->where,
+      .where = limit.where,
       .help = "a limit of at most the CPUs of a node"};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (in.room == nullptr || !in.room->known) return {};
   std::optional<text::Finding> finding = limited_above_nodes(in);
-  if (finding) return {std::move(*finding)};
+  if (finding) return {unless_set(any_assumed(in.service.constraints), std::move(*finding))};
   if (in.room->nodes > 0 && in.room->up == 0 && !in.room->may_grow)
     finding = on_dead_nodes(in.service, *in.room);
   else if (in.room->nodes > 0 || in.room->may_grow)
     finding = in_one_place(in.service, *in.room);
   else if (!is_reported(in.service, *in.room))
     finding = nowhere(in.service, *in.room);
-  return finding ? std::vector{std::move(*finding)} : std::vector<text::Finding>();
+  return finding ? std::vector{unless_set(any_assumed(in.service.constraints), std::move(*finding))}
+                 : std::vector<text::Finding>();
 }
 
 }  // namespace

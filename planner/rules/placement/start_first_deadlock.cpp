@@ -17,12 +17,12 @@ std::string reason(const capacity::Bottleneck& bottleneck) {
 std::vector<text::Finding> check(const JudgedStack& judged) {
   std::vector<text::Finding> findings;
   for (const capacity::UpdateStuck& stuck : judged.capacity.stuck) {
-    const stackfile::StackService& service = judged.stack.services[stuck.service];
+    const model::Service& service = judged.stack.services[stuck.service];
     const std::string when = stuck.lost.empty() ? "" : fmt::format("after the loss of {} ", stuck.lost);
     findings.push_back(
         {.severity = stuck.lost.empty() ? text::Severity::error : text::Severity::warning,
          .message = fmt::format("{}an update of {} never ends: {}", when, service.name, reason(stuck.bottleneck)),
-         .where = service.service.where,
+         .where = service.where,
          .place = service.name,
          .help = fmt::format("{}{}", judged.of_spec ? "update.order = \"stop-first\"" : "order: stop-first",
                              stuck.bottleneck.global ? "" : ", or make room for one more task")});

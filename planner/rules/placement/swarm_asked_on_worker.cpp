@@ -9,7 +9,7 @@
 #include "planner/docker/docker_values.hpp"
 #include "planner/docker/image_name.hpp"
 #include "planner/docker/short_syntax.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 #include "planner/rules/stack_pins.hpp"
@@ -35,21 +35,20 @@ bool asks_elsewhere(const std::string& word) {
 }
 
 /// These images only query the Swarm API; their installation guides constrain them to managers.
-bool is_asker(std::string_view image) {
+bool is_asker(const model::Text& image) {
   constexpr std::array<std::string_view, 5> images{"containrrr/shepherd", "crazymax/swarm-cronjob",
                                                    "dockersamples/visualizer", "mazzolino/shepherd",
                                                    "swarmpit/swarmpit"};
-  const std::optional<docker::ImageName> name = docker::parse_image_name(docker::default_of(image).value_or(""));
+  const std::optional<docker::ImageName> name = docker::parse_image_name(image.value_or(""));
   return name && std::ranges::find(images, docker::hub_path(*name)) != images.end();
 }
 
-bool asks(const stackfile::StackFileService& service, const yaml::YamlValue& tree) {
-  if (std::ranges::none_of(service.mounts,
-                           [](const stackfile::StackMount& m) { return m.source.ends_with("/docker.sock"); }))
+bool asks(const model::Service& service) {
+  if (std::ranges::none_of(service.volumes, [](const model::Mount& m) { return m.source->ends_with("/docker.sock"); }))
     return false;
-  const std::vector<std::string> words = words_of(tree);
+  const std::vector<std::string> words = words_of(service);
   if (std::ranges::any_of(words, asks_elsewhere)) return false;
-  return std::ranges::any_of(words, asks_swarm) || (service.image && is_asker(service.image->text));
+  return std::ranges::any_of(words, asks_swarm) || is_asker(service.image);
 }
 
 /// Whatever its constraints are about, no manager of the layout meets them.
@@ -58,24 +57,26 @@ bool has_only_workers(const ServiceInFile& in) {
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const stackfile::StackFileService& service = in.service;
-  const stackfile::WrittenText* worker = held_to_role(service, "worker");
+  const model::Service& service = in.service;
+  const model::Text* worker = held_to_role(service, "worker");
   const bool always = worker != nullptr || has_only_workers(in);
   const bool anywhere = service.mode == "global" && !is_pinned(service) && held_to_role(service, "manager") == nullptr;
-  if ((!always && !anywhere) || !asks(service, in.written.value)) return {};
-  const std::string runs = worker != nullptr ? "is constrained to workers by " + text::shortened(worker->text)
+  if ((!always && !anywhere) || !asks(service)) return {};
+  const std::string runs = worker != nullptr ? "is constrained to workers by " + text::shortened(**worker)
                            : always          ? "may run only on workers of this layout"
                                              : "runs on every node, workers too";
-  return {{.severity = always ? text::Severity::error : text::Severity::warning,
-           .message = fmt::format("services.{0} lists the Swarm's services through the Docker socket and {1}: a worker "
-                                  "answers that it is no manager, and {0} finds no service",
-                                  service.name, runs),
-           .where = worker != nullptr ? worker->where
-                    : always          ? service.where
-                                      : service.mode_where,
-           .help = fmt::format("{}, or a socket proxy on managers and its address as endpoint",
-                               in.stack.planned ? "on = \"manager\" in the spec, with managers that are not drained"
-                                                : "constraints: [node.role == manager]")}};
+  return {unless_set(
+      always && any_assumed(service.constraints),
+      {.severity = always ? text::Severity::error : text::Severity::warning,
+       .message = fmt::format("services.{0} lists the Swarm's services through the Docker socket and {1}: a worker "
+                              "answers that it is no manager, and {0} finds no service",
+                              service.name, runs),
+       .where = worker != nullptr ? worker->where
+                : always          ? service.where
+                                  : service.mode.where,
+       .help = fmt::format("{}, or a socket proxy on managers and its address as endpoint",
+                           in.stack.planned ? "on = \"manager\" in the spec, with managers that are not drained"
+                                            : "constraints: [node.role == manager]")})};
 }
 
 }  // namespace

@@ -9,7 +9,7 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Service& service : facts.cluster.services) {
-    if (!service.job || (!service.update && !service.rollback)) continue;
+    if (!service.is_job() || (!service.update && !service.rollback)) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
          .message = fmt::format(

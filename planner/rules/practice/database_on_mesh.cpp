@@ -5,34 +5,32 @@
 #include <array>
 
 #include "planner/docker/image_name.hpp"
-#include "planner/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::database_on_mesh {
 namespace {
 
-bool is_database(const stackfile::StackFileService& service) {
+bool is_database(const model::Service& service) {
   constexpr std::array<std::string_view, 20> databases{
       "cassandra", "clickhouse-server", "couchdb",    "elasticsearch", "influxdb",    "mariadb", "memcached",
       "mongo",     "mongodb",           "mysql",      "neo4j",         "opensearch",  "percona", "pgvector",
       "postgis",   "postgres",          "postgresql", "redis",         "timescaledb", "valkey"};
-  if (!service.image) return false;
-  const auto image = docker::parse_image_name(docker::default_of(service.image->text).value_or(""));
+  const auto image = docker::parse_image_name(service.image.value_or(""));
   return image && std::ranges::find(databases, image->path.substr(image->path.rfind('/') + 1)) != databases.end();
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   const auto port = std::ranges::find_if(
-      service.ports, [](const stackfile::StackPort& each) { return !each.host && each.published != 0; });
+      service.ports, [](const model::PortMapping& each) { return !each.is_host() && each.published; });
   if (port == service.ports.end() || !is_database(service)) return {};
   return {
       {.severity = text::Severity::info,
        .message = fmt::format("services.{} is a database, and every node answers on port {}: whoever reaches 1 node "
                               "reaches it",
-                              service.name, port->published),
+                              service.name, *port->published),
        .where = port->where,
-       .help = fmt::format("leave the port out: services on one network reach {}:{}", service.name, port->target)}};
+       .help = fmt::format("leave the port out: services on one network reach {}:{}", service.name, *port->target)}};
 }
 
 }  // namespace

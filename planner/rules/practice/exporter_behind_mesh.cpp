@@ -11,18 +11,18 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   constexpr std::array<std::string_view, 5> names{"cadvisor", "exporter", "glances", "netdata", "telegraf"};
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   const auto port = std::ranges::find_if(
-      service.ports, [](const stackfile::StackPort& each) { return !each.host && each.published != 0; });
-  if (service.mode != "global" || port == service.ports.end() || !service.image) return {};
+      service.ports, [](const model::PortMapping& each) { return !each.is_host() && each.published; });
+  if (service.mode != "global" || port == service.ports.end()) return {};
   if (std::ranges::none_of(names,
-                           [&](std::string_view name) { return service.image->text.find(name) != std::string::npos; }))
+                           [&](std::string_view name) { return service.image->find(name) != std::string::npos; }))
     return {};
   return {
       {.severity = text::Severity::info,
        .message = fmt::format("services.{} measures its own node, and port {} of each node leads to the task of any: "
                               "every scrape shows another node",
-                              service.name, port->published),
+                              service.name, *port->published),
        .where = port->where,
        .help = fmt::format("mode: host for the port; or no port, and Prometheus asks tasks.{}", service.name)}};
 }

@@ -1,6 +1,7 @@
 // Log files that grow until the disk is full.
 #include <fmt/format.h>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::log_without_limit {
@@ -9,7 +10,7 @@ namespace {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const yaml::YamlField* logging = in.written.value.find("logging");
   const yaml::YamlField* driver = logging == nullptr ? nullptr : logging->value.find("driver");
-  if (driver == nullptr || driver->value.text != "json-file") return {};
+  if (driver == nullptr || docker::read_text(&driver->value) != "json-file") return {};
   const yaml::YamlField* options = logging->value.find("options");
   if (options != nullptr && options->value.find("max-size") != nullptr) return {};
   return {{.severity = text::Severity::info,

@@ -11,24 +11,18 @@ namespace {
 
 /// A socket of Docker, or the address of one.
 bool asks_docker(const ServiceInFile& in) {
-  const auto is_socket = [](const stackfile::StackMount& mount) { return mount.source.ends_with("/docker.sock"); };
-  if (std::ranges::any_of(in.service.mounts, is_socket)) return true;
-  const yaml::YamlField* environment = in.written.value.find("environment");
-  const yaml::YamlField* command = in.written.value.find("command");
-  const auto speaks = [](const yaml::YamlValue& value) {
-    return value.text.find("docker") != std::string::npos || value.text.find("tcp://") != std::string::npos;
+  const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("/docker.sock"); };
+  if (std::ranges::any_of(in.service.volumes, is_socket)) return true;
+  const auto speaks = [](const model::Text& word) {
+    return word->find("docker") != std::string::npos || word->find("tcp://") != std::string::npos;
   };
-  if (environment != nullptr && (environment->value.find("DOCKER_HOST") != nullptr ||
-                                 std::ranges::any_of(environment->value.items, [](const yaml::YamlValue& item) {
-                                   return item.text.starts_with("DOCKER_HOST=");
-                                 })))
-    return true;
-  return command != nullptr && (speaks(command->value) || std::ranges::any_of(command->value.items, speaks));
+  return std::ranges::any_of(in.service.env, [](const model::Pair& each) { return each.name == "DOCKER_HOST"; }) ||
+         std::ranges::any_of(in.service.command, speaks);
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const auto on_managers = std::ranges::find_if(in.service.constraints, [](const stackfile::WrittenText& entry) {
-    const std::optional<docker::Constraint> constraint = docker::parse_constraint(entry.text);
+  const auto on_managers = std::ranges::find_if(in.service.constraints, [](const model::Text& entry) {
+    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*entry);
     return constraint && constraint->key == "node.role" && constraint->equal && constraint->value == "manager";
   });
   if (on_managers == in.service.constraints.end() || asks_docker(in)) return {};

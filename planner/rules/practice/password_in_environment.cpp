@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "planner/docker/password_name.hpp"
+#include "planner/docker/template.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/wording.hpp"
 
@@ -12,8 +14,6 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const yaml::YamlField* environment = in.written.value.find("environment");
-  if (environment == nullptr) return findings;
   const auto look = [&](std::string_view name, std::string_view value, const text::SourceRange& where) {
     if (docker::holds_password(name, value))
       findings.push_back(
@@ -26,12 +26,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                                "a variable of the deploy",
                                text::shortened(name))});
   };
-  for (const yaml::YamlField& entry : environment->value.entries) look(entry.key, entry.value.text, entry.where);
-  for (const yaml::YamlValue& item : environment->value.items) {
-    const std::size_t equals = std::min(item.text.find('='), item.text.size());
-    look(std::string_view(item.text).substr(0, equals),
-         std::string_view(item.text).substr(std::min(equals + 1, item.text.size())), item.where);
-  }
+  for (const auto& [name, value] : split_defaults(in.service.env))
+    if (value) look(*name, docker::escape_dollars(*value), name.where);
   return findings;
 }
 

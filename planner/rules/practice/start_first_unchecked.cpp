@@ -7,15 +7,15 @@ namespace planner::rules::start_first_unchecked {
 namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const stackfile::StackFileService& service = in.service;
-  if (!service.update_order || service.update_order->text != "start-first") return {};
-  if (in.written.value.find("healthcheck") != nullptr) return {};
+  const model::Service& service = in.service;
+  if (service.update_order() != "start-first") return {};
+  if (service.healthcheck) return {};
   return {
       {.severity = text::Severity::info,
        .message = fmt::format("services.{} updates start-first without a health check: the old task ends as soon as "
                               "the new process exists, not when it answers",
                               service.name),
-       .where = service.update_order->where,
+       .where = service.update_order().where,
        .help = "add a healthcheck, unless the image has one"}};
 }
 

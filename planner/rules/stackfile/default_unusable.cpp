@@ -1,6 +1,7 @@
 // Defaults of variables that Docker refuses.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/run_rules.hpp"
 #include "planner/stackfile/with_defaults.hpp"
 
@@ -17,19 +18,14 @@ std::vector<text::Finding> errors_in(const stackfile::StackFile& stack) {
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
-  const std::optional<stackfile::WithDefaults> unset = stackfile::with_defaults(stack);
+  const std::optional<stackfile::StackFile> unset = stackfile::with_defaults(stack);
   if (!unset) return {};
-  std::vector<text::Finding> findings = errors_in(unset->stack);
+  std::vector<text::Finding> findings = errors_in(*unset);
   if (findings.empty()) return {};
   std::set<text::SourceRange> reported;
   for (const text::Finding& finding : errors_in(stack)) reported.insert(finding.where);
-  std::erase_if(findings, [&](const text::Finding& finding) {
-    return reported.contains(finding.where) || !unset->lines.contains(finding.where.line);
-  });
-  for (text::Finding& finding : findings) {
-    finding.severity = text::Severity::warning;
-    finding.message.insert(0, "unless its variable is set, ");
-  }
+  std::erase_if(findings, [&](const text::Finding& finding) { return reported.contains(finding.where); });
+  for (text::Finding& finding : findings) finding = unless_set(true, std::move(finding));
   return findings;
 }
 

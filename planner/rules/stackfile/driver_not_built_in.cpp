@@ -6,7 +6,7 @@
 #include <span>
 
 #include "planner/docker/container_values.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/nearest.hpp"
 #include "planner/text/wording.hpp"
@@ -37,20 +37,20 @@ text::Finding finding(const std::string& path, const std::string& driver, const 
 
 /// Not made by the deploy: see cluster-volume-missing.
 bool is_cluster_volume(const stackfile::StackFile& stack, const std::string& key) {
-  return std::ranges::any_of(stack.services, [&](const stackfile::StackFileService& service) {
-    return std::ranges::any_of(service.mounts, [&](const stackfile::StackMount& mount) {
-      return mount.type == "cluster" && mount.source == key;
-    });
+  return std::ranges::any_of(stack.services, [&](const model::Service& service) {
+    return std::ranges::any_of(
+        service.volumes, [&](const model::Mount& mount) { return mount.type == "cluster" && mount.source == key; });
   });
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   std::set<std::string> seen;  // one line for each driver
-  const auto judge = [&](const std::string& path, const std::string& driver, const text::SourceRange& where,
+  const auto judge = [&](const std::string& path, const model::Text& name, const text::SourceRange& where,
                          std::span<const std::string_view> built_in) {
+    const std::string& driver = *name;
     const bool known = std::ranges::find(built_in, driver) != built_in.end();
-    if (driver.empty() || known || docker::holds_variable(driver) || !seen.insert(driver).second) return;
+    if (driver.empty() || known || !name || !seen.insert(driver).second) return;
     if (text::nearest(driver, built_in).empty()) return;  // the name of a plugin
     findings.push_back(finding(path, driver, where, built_in));
   };
@@ -58,8 +58,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const yaml::YamlField* logging = service.value.find("logging");
     const yaml::YamlField* driver = logging == nullptr ? nullptr : logging->value.find("driver");
     if (driver != nullptr)
-      judge(fmt::format("services.{}.logging.driver", service.key), driver->value.text, driver->value.where,
-            docker::log_drivers());
+      judge(fmt::format("services.{}.logging.driver", service.key), docker::read_text(&driver->value),
+            driver->value.where, docker::log_drivers());
   }
   for (const stackfile::StackObject& network : stack.networks)
     if (!network.external)

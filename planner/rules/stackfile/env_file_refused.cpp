@@ -1,6 +1,7 @@
 // Env files with a line that docker stack deploy refuses.
 #include <fmt/format.h>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
 
@@ -12,12 +13,13 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const stackfile::StackEnvFile& file : stack.env_files)
     if (file.refused_line > 0)
       findings.push_back(
-          {.message = fmt::format("services.{}.env_file: line {} of {} {}, and docker stack deploy "
-                                  "stops there: nothing is deployed",
-                                  file.service, file.refused_line, text::shortened(file.path), file.refused),
-           .where = file.where,
-           .place = file.service,
-           .help = "NAME=value on a line, without blanks before the = and without export"});
+          unless_set(file.assumed,
+                     {.message = fmt::format("services.{}.env_file: line {} of {} {}, and docker stack deploy "
+                                             "stops there: nothing is deployed",
+                                             file.service, file.refused_line, text::shortened(file.path), file.refused),
+                      .where = file.where,
+                      .place = file.service,
+                      .help = "NAME=value on a line, without blanks before the = and without export"}));
   return findings;
 }
 

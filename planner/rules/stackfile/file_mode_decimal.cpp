@@ -5,6 +5,7 @@
 #include <array>
 #include <charconv>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/wording.hpp"
@@ -47,8 +48,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
     for (const yaml::YamlValue& grant : grants->value.items) {
       const yaml::YamlField* source = grant.find("source");
       const yaml::YamlField* mode = grant.find("mode");
-      if (source == nullptr || mode == nullptr || mode->value.is_text) continue;
-      const std::string& written = mode->value.text;
+      if (source == nullptr || mode == nullptr) continue;
+      const model::Text digits = docker::read_text(&mode->value);
+      if (mode->value.is_text && !digits.is_assumed()) continue;
+      const std::string& written = *digits;
       if (std::ranges::find(kUsual, written) == kUsual.end()) continue;
       const unsigned meant = number(written, 8), given = number(written, 10);
       findings.push_back({.severity = text::Severity::warning,

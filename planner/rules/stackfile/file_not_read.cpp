@@ -7,10 +7,10 @@
 namespace planner::rules::file_not_read {
 namespace {
 
-text::Finding not_read(std::string_view key, const stackfile::WrittenText& path, const std::string& why) {
+text::Finding not_read(std::string_view key, const model::Text& path, const std::string& why) {
   return {.severity = text::Severity::info,
           .message = fmt::format("{}: {} was not read, so docker stack deploy may miss or refuse it", key,
-                                 text::shortened(path.text)),
+                                 text::shortened(*path)),
           .where = path.where,
           .help = why};
 }
@@ -20,7 +20,7 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
   for (const stackfile::StackObject& object : objects)
     if (!object.barred.empty())
       findings.push_back(
-          not_read(fmt::format("{}.{}", section, text::shortened(object.key)), *object.file, object.barred));
+          not_read(fmt::format("{}.{}", section, text::shortened(object.key)), object.file, object.barred));
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

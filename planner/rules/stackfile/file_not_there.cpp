@@ -11,14 +11,13 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
                    std::vector<text::Finding>& findings) {
   for (const stackfile::StackObject& object : objects)
     if (object.absent)
-      findings.push_back(
-          {.severity = text::Severity::info,
-           .message = fmt::format("{}.{}: there is no plain file {}: docker stack deploy stops there, "
-                                  "after it has created the networks",
-                                  section, text::shortened(object.key), text::shortened(object.file->text)),
-           .where = object.file->where,
-           .help = "put it there before you deploy; or create the object by hand and write external: "
-                   "true"});
+      findings.push_back({.severity = text::Severity::info,
+                          .message = fmt::format("{}.{}: there is no plain file {}: docker stack deploy stops there, "
+                                                 "after it has created the networks",
+                                                 section, text::shortened(object.key), text::shortened(*object.file)),
+                          .where = object.file.where,
+                          .help = "put it there before you deploy; or create the object by hand and write external: "
+                                  "true"});
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {

@@ -10,14 +10,14 @@ namespace {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   const auto names_image = [&](const stackfile::StackFile& stack) {
     if (&stack == &in.stack) return false;
-    return std::ranges::any_of(stack.services, [&](const stackfile::StackFileService& other) {
-      return other.name == service.name && other.image;
+    return std::ranges::any_of(stack.services, [&](const model::Service& other) {
+      return other.name == service.name && other.image.is_given();
     });
   };
-  if (service.image || std::ranges::any_of(in.files, names_image)) return findings;
+  if (service.image.is_given() || std::ranges::any_of(in.files, names_image)) return findings;
   findings.push_back({.message = fmt::format("services.{} has no image, and Swarm builds none: the service is refused "
                                              "unless another file of the same deployment names one",
                                              service.name),

@@ -6,8 +6,8 @@
 #include <string_view>
 
 #include "planner/docker/names.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/template.hpp"
-#include "planner/docker/variables.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::name_refused {
@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t kLongest = docker::kLongestServiceName;
 constexpr std::size_t kShortStackName = 8;
 
-void check_service(const stackfile::StackFileService& service, std::vector<text::Finding>& findings) {
+void check_service(const model::Service& service, std::vector<text::Finding>& findings) {
   const auto add_finding = [&](text::Severity severity, std::string message, std::string help) {
     findings.push_back({.severity = severity,
                         .message = std::move(message),
@@ -44,53 +44,55 @@ void check_service(const stackfile::StackFileService& service, std::vector<text:
 
 /// Of a network that the stack makes: its own name, or STACK_KEY.
 void check_network(const stackfile::StackObject& network, std::vector<text::Finding>& findings) {
-  const std::string name = network.name ? network.name->text : "s_" + network.key;
-  if (network.external) return;
+  const std::string name = network.name.is_given() ? docker::written_text(network.name) : "s_" + network.key;
+  if (network.external || network.assumed_own) return;
   if (name == "host" || name == "bridge" || name == "none" || name == "ingress")
     findings.push_back(
         {.message = fmt::format(
              "networks.{} would be made with the name {}, which a network of Docker has already: the engine refuses it",
              network.key, name),
-         .where = network.name->where,
+         .where = network.name.where,
          .help = name == "ingress" ? "choose another name" : "add external: true to use that network"});
   if (docker::is_service_name(docker::with_variables_as(name, "x"))) return;
   findings.push_back(
       {.message = fmt::format("{} is not a valid name for a network, which has a DNS name: the engine refuses "
                               "it",
-                              network.name ? name : network.key),
-       .where = network.name ? network.name->where : network.where,
+                              network.name.is_given() ? name : network.key),
+       .where = network.name.is_given() ? network.name.where : network.where,
        .help = "letters and digits, with - and _ between them, at most 63 with the stack's name; no dots"});
 }
 
 /// Of a volume on the nodes' own disks. The engine takes it from the service, and each node then refuses to make it.
 void check_volume(const stackfile::StackObject& volume, std::vector<text::Finding>& findings) {
-  if (volume.external || !volume.name || (!volume.driver.empty() && volume.driver != "local")) return;
-  const std::string& name = volume.name->text;
-  if (docker::holds_variable(name) || name.find("{{") != std::string::npos || docker::is_volume_name(name)) return;
+  if (volume.external || volume.assumed_own || volume.name.how() != model::Given::fixed ||
+      (!volume.driver->empty() && (volume.driver != "local" || volume.driver.has_variable())))
+    return;
+  const std::string& name = *volume.name;
+  if (name.find("{{") != std::string::npos || docker::is_volume_name(name)) return;
   findings.push_back(
       {.message = fmt::format("{} is not a valid name for a volume: every node rejects the tasks that mount it", name),
-       .where = volume.name->where,
+       .where = volume.name.where,
        .help = "2 or more letters, digits, _ . and -, the first a letter or digit"});
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
-  for (const stackfile::StackFileService& service : stack.services) check_service(service, findings);
+  for (const model::Service& service : stack.services) check_service(service, findings);
   std::set<std::string_view> used;  // the client makes no other network
-  for (const stackfile::StackFileService& service : stack.services) {
+  for (const model::Service& service : stack.services) {
     if (service.networks.empty()) used.insert("default");
-    for (const stackfile::WrittenText& network : service.networks) used.insert(network.text);
+    for (const model::Attachment& network : service.networks) used.insert(*network.name);
   }
   for (const stackfile::StackObject& network : stack.networks)
     if (used.contains(network.key)) check_network(network, findings);
   for (const stackfile::StackObject& volume : stack.volumes) check_volume(volume, findings);
   for (const auto* objects : {&stack.secrets, &stack.configs})
     for (const stackfile::StackObject& object : *objects) {
-      if (object.external || !object.name || docker::holds_variable(object.name->text)) continue;
-      if (docker::is_object_name(object.name->text)) continue;
+      if (object.external || object.assumed_own || object.name.how() != model::Given::fixed) continue;
+      if (docker::is_object_name(*object.name)) continue;
       findings.push_back(
-          {.message = fmt::format("{} is no name for a secret or config: the engine refuses it", object.name->text),
-           .where = object.name->where,
+          {.message = fmt::format("{} is no name for a secret or config: the engine refuses it", *object.name),
+           .where = object.name.where,
            .help = "1 to 64 letters, digits, - _ and ., the first and last a letter or digit"});
     }
   return findings;

@@ -14,17 +14,16 @@ namespace {
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   std::set<std::string> seen;  // one line for each registry
-  for (const stackfile::StackFileService& service : stack.services) {
-    if (!service.image) continue;
+  for (const model::Service& service : stack.services) {
     const std::optional<docker::ImageName> image =
-        docker::parse_image_name(docker::with_variables_as(service.image->text, "x"));
+        docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
     if (!image || !docker::asks_for_login(image->registry) || !seen.insert(image->registry).second) continue;
     findings.push_back(
         {.severity = text::Severity::info,
          .message = fmt::format("{} asks for a login, and the nodes have none: without --with-registry-auth only nodes "
                                 "that have the image already start tasks of {}",
                                 image->registry, service.name),
-         .where = service.image->where,
+         .where = service.image.where,
          .place = service.name,
          .help = docker::has_short_login(image->registry)
                      ? "the login ends after 12 hours, and a task that moves later finds no image: give each node the "

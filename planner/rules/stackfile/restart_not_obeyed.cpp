@@ -36,7 +36,7 @@ std::string cure_of(const LostRestart& lost, const std::string& mode) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::optional<LostRestart> lost = lost_restart(in.service, in.written);
-  if (!lost || in.service.wanted == 0) return {};
+  if (!lost || in.service.replicas.value_or(1) == 0) return {};
   std::string message = message_of(*lost, in.service.name);
   if (lost->unquoted_no)
     message += fmt::format("; clients before {} refuse the file, for no without quotes is a boolean to them",
@@ -44,7 +44,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   return {{.severity = text::Severity::warning,
            .message = std::move(message),
            .where = lost->where,
-           .help = cure_of(*lost, in.service.mode)}};
+           .help = cure_of(*lost, *in.service.mode)}};
 }
 
 }  // namespace

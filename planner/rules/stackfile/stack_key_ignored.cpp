@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/docker/read_value.hpp"
 #include "planner/rules/built_image.hpp"
 #include "planner/rules/lost_restart.hpp"
 #include "planner/rules/mend.hpp"
@@ -37,7 +38,7 @@ bool needs_no_word(const stackfile::StackFile& stack, const stackfile::StackTrou
   if (trouble.pattern == "services.*.build") return written(stack, trouble.service, "image") == nullptr;
   if (trouble.pattern != "services.*.container_name") return false;
   const yaml::YamlValue* name = written(stack, trouble.service, "container_name");
-  return name != nullptr && name->text == trouble.service;
+  return name != nullptr && docker::read_text(name) == trouble.service;
 }
 
 bool is_harmless(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
@@ -46,9 +47,10 @@ bool is_harmless(const stackfile::StackFile& stack, const stackfile::StackTroubl
   const yaml::YamlValue* value =
       key == "links" || key == "network_mode" ? written(stack, trouble.service, key) : nullptr;
   if (value == nullptr) return false;
-  if (key == "network_mode") return value->text == "bridge" || value->text == "default";
-  return std::ranges::none_of(value->items,
-                              [](const yaml::YamlValue& link) { return link.text.find(':') != std::string::npos; });
+  if (key == "network_mode") return docker::read_text(value) == "bridge" || docker::read_text(value) == "default";
+  return std::ranges::none_of(value->items, [](const yaml::YamlValue& link) {
+    return docker::read_text(&link)->find(':') != std::string::npos;
+  });
 }
 
 /// Without a message for what tell_order reports.
@@ -61,9 +63,9 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
                                    trouble.path),
             .help = instead_of(trouble)};
   if (trouble.pattern == "services.*.build")
-    for (const stackfile::StackFileService& service : stack.services)
+    for (const model::Service& service : stack.services)
       if (text::shortened(service.name) == trouble.service && service.image && !is_pinned(service))
-        if (const auto finding = built_without_registry(trouble.path, service.image->text)) return *finding;
+        if (const auto finding = built_without_registry(trouble.path, service.image)) return *finding;
   return {.severity = is_harmless(stack, trouble) ? text::Severity::info : text::Severity::warning,
           .message = fmt::format("{} has no effect: docker stack deploy {}", trouble.path,
                                  trouble.kind == Kind::ignored ? "silently ignores it" : "warns and leaves it out"),

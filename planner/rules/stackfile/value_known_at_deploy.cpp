@@ -2,11 +2,12 @@
 #include <fmt/format.h>
 
 #include "planner/rules/rule.hpp"
+#include "planner/stackfile/swarm_terms.hpp"
 
 namespace planner::rules::value_known_at_deploy {
 namespace {
 
-std::string taken_for(const model::DeployTimeValue& value) {
+std::string taken_for(const stackfile::DeployTimeValue& value) {
   if (!value.assumed.empty()) return fmt::format("all is judged for its default, {}", value.assumed);
   if (value.key == "deploy.replicas") return "all is judged for 1";
   return "all is judged as if it were not there";
@@ -15,11 +16,13 @@ std::string taken_for(const model::DeployTimeValue& value) {
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const model::Service& service : facts.cluster.services)
-    for (const model::DeployTimeValue& value : service.at_deploy)
+    for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
       findings.push_back(
           {.severity = value.assumed.empty() ? text::Severity::warning : text::Severity::info,
            .message = fmt::format("{}: {} is {} ({}:{}), known at deploy time only: {}", service.name, value.key,
-                                  value.written, value.file, value.where.line, taken_for(value)),
+                                  value.written,
+                                  facts.cluster.compose_source.files.at(static_cast<std::size_t>(value.where.file)),
+                                  value.where.line, taken_for(value)),
            .where = service.where,
            .place = service.name,
            .help = "--env-file FILE or --interpolate gives the value now; or write the number, here or in the spec"});

@@ -10,14 +10,15 @@ namespace {
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackObject& network : stack.networks)
-    for (const stackfile::StackLabel& option : network.driver_opts) {
-      if (option.key != "encrypted" || (docker::docker_boolean(option.value) != false && option.value != "0")) continue;
+    for (const model::Pair& option : network.driver_opts) {
+      if (option.name != "encrypted" || (docker::docker_boolean(*option.value) != false && option.value != "0"))
+        continue;
       findings.push_back(
           {.severity = text::Severity::warning,
            .message = fmt::format("networks.{} says encrypted: \"{}\" and is encrypted: the driver checks only that "
                                   "the option exists, not its value",
-                                  network.key, option.value),
-           .where = option.where,
+                                  network.key, *option.value),
+           .where = option.value.where,
            .help = "remove the option"});
     }
   return findings;

@@ -5,6 +5,7 @@
 #include <charconv>
 
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/swarm_defaults.hpp"
 #include "planner/docker/variables.hpp"
 #include "planner/rules/rule.hpp"
@@ -18,10 +19,11 @@ constexpr int kUsual = docker::kDefaultMtu;  // where the option is not given
 
 /// None: known at deploy time, or no number.
 std::optional<int> mtu_of(const stackfile::StackObject& network) {
-  const auto given = std::ranges::find(network.driver_opts, kOption, &stackfile::StackLabel::key);
+  const auto given =
+      std::ranges::find_if(network.driver_opts, [](const model::Pair& each) { return *each.name == kOption; });
   if (given == network.driver_opts.end()) return kUsual;
   int mtu = 0;
-  const std::string& text = given->value;
+  const std::string& text = *given->value;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), mtu);
   return error == std::errc() && end == text.data() + text.size() ? std::optional(mtu) : std::nullopt;
 }
@@ -61,12 +63,12 @@ void check_stack(const stackfile::StackFile& stack, int carried, const model::Cl
     findings.back().where = where;
   };
   for (const stackfile::StackObject& network : stack.networks) {
-    const std::string& name = network.name ? network.name->text : network.key;
+    const std::string& name = network.name.is_given() ? *network.name : network.key;
     if (network.external && kUsual > carried && !is_of_node(name)) {
       findings.push_back(external_finding(network.key, name, carried, layout));
       findings.back().where = network.where;
     }
-    if (network.external || (!network.driver.empty() && network.driver != "overlay")) continue;
+    if (network.external || (!network.driver->empty() && network.driver != "overlay")) continue;
     if (const std::optional<int> mtu = mtu_of(network); mtu && *mtu > carried)
       add_finding(network.key, *mtu, network.where);
   }
@@ -89,7 +91,7 @@ std::vector<text::Finding> check_compose(const Facts& facts) {
   for (const yaml::YamlField& network : facts.cluster.objects.networks) {
     const yaml::YamlField* external = network.value.find("external");
     const yaml::YamlField* given = network.value.find("name");
-    const std::string& name = given == nullptr ? network.key : given->value.text;
+    const std::string name = given == nullptr ? network.key : *docker::read_text(&given->value);
     if (external == nullptr || docker::docker_boolean(external->value.text) == false || is_of_node(name)) continue;
     findings.push_back(external_finding(network.key, name, *carried, facts.cluster));
     findings.back().file = facts.cluster.compose_source.files.at(static_cast<std::size_t>(network.where.file));

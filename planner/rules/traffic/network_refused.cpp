@@ -5,6 +5,7 @@
 #include <array>
 #include <span>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::network_refused {
@@ -28,18 +29,18 @@ constexpr std::array<Refused, 3> kExternals{{
 }};
 
 const Refused* refused(const stackfile::StackObject& network) {
-  const std::string_view external = network.name ? network.name->text : network.key;
+  const std::string_view external = network.name.is_given() ? *network.name : network.key;
   const std::span<const Refused> table = network.external ? std::span<const Refused>(kExternals) : kDrivers;
-  const auto found = std::ranges::find(table, network.external ? external : network.driver, &Refused::name);
+  const auto found = std::ranges::find(table, network.external ? external : *network.driver, &Refused::name);
   return found == table.end() ? nullptr : &*found;
 }
 
 /// The first service that uses it; null if there is none, since docker then does not create it.
-const stackfile::StackFileService* user_of(const stackfile::StackFile& stack, const stackfile::StackObject& network) {
-  const auto found = std::ranges::find_if(stack.services, [&](const stackfile::StackFileService& service) {
+const model::Service* user_of(const stackfile::StackFile& stack, const stackfile::StackObject& network) {
+  const auto found = std::ranges::find_if(stack.services, [&](const model::Service& service) {
     if (service.networks.empty()) return network.key == "default";
     return std::ranges::any_of(service.networks,
-                               [&](const stackfile::WrittenText& each) { return each.text == network.key; });
+                               [&](const model::Attachment& each) { return each.name == network.key; });
   });
   return found == stack.services.end() ? nullptr : &*found;
 }
@@ -48,13 +49,14 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
   for (const stackfile::StackObject& network : stack.networks) {
     const Refused* why = refused(network);
-    const stackfile::StackFileService* user = why == nullptr ? nullptr : user_of(stack, network);
+    const model::Service* user = why == nullptr ? nullptr : user_of(stack, network);
     if (user == nullptr) continue;
-    findings.push_back(
+    findings.push_back(unless_set(
+        (network.external ? network.name : network.driver).is_assumed() || network.assumed_own,
         {.message = fmt::format("networks.{} {} {}, {}: services.{}, which is on it, is refused", network.key,
                                 network.external ? "is" : "has the driver", why->name, why->why, user->name),
          .where = network.where,
-         .help = std::string(why->help)});
+         .help = std::string(why->help)}));
   }
   return findings;
 }

@@ -14,9 +14,9 @@ constexpr std::int64_t kReportedAsTooMany = 10'000'000;  // by replicas-beyond-m
 constexpr std::string_view kConsequence = "tasks without an address never start, and that may be all of them";
 
 /// Too small wherever the stack runs. Of an external network only its usual size is known.
-void check_least(const stackfile::Stack& stack, const model::Network& network, bool external_only,
+void check_least(const std::vector<capacity::OverlayNetwork>& networks, bool external_only, bool of_file,
                  std::vector<text::Finding>& findings) {
-  for (const capacity::OverlayNetwork& each : capacity::overlay_networks(stack, network)) {
+  for (const capacity::OverlayNetwork& each : networks) {
     const capacity::AddressCount wanted = capacity::least_addresses(each);
     if (wanted.sum() <= each.addresses || (external_only && !each.external)) continue;
     if (wanted.tasks >= kReportedAsTooMany) continue;
@@ -25,7 +25,7 @@ void check_least(const stackfile::Stack& stack, const model::Network& network, b
         {.severity = each.external ? text::Severity::warning : text::Severity::error,
          .message = fmt::format("{}{}; {}", each.external ? "unless it was made with a larger subnet, " : "", words,
                                 kConsequence),
-         .where = each.services.front()->service.where,
+         .where = of_file ? each.services.front()->replicas.where : each.services.front()->where,
          .place = each.services.front()->name,
          .help = capacity::addresses_cure(each.addresses, wanted)});
   }
@@ -34,8 +34,9 @@ void check_least(const stackfile::Stack& stack, const model::Network& network, b
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   if (in.judged != nullptr) return findings;  // then the nodes are known too
-  const std::vector<capacity::StackRoom> anywhere(in.stack.services.size());
-  check_least(capacity::scheduled_stack(in.stack, anywhere), {}, false, findings);
+  const yaml::YamlValue* networks = in.stack.root.get("networks");
+  const auto definitions = networks == nullptr ? std::span<const yaml::YamlField>() : networks->entries;
+  check_least(capacity::overlay_networks(in.stack.services, definitions, {}), false, true, findings);
   return findings;
 }
 
@@ -60,7 +61,7 @@ void check_after(const capacity::CapacityAfter& after, const stackfile::Stack& s
 std::vector<text::Finding> check_judged(const JudgedStack& judged) {
   std::vector<text::Finding> findings;
   check_after(judged.capacity.now, judged.stack, findings);
-  check_least(judged.stack, judged.layout.network, true, findings);
+  check_least(capacity::overlay_networks(judged.stack, judged.layout.network), true, false, findings);
   const std::vector<model::CapacityGoal>& stated = judged.layout.goals.capacity;
   const auto zones = std::ranges::find(judged.capacity.levels, "zone", &capacity::LevelCapacity::level);
   if (judged.capacity.now.fits == capacity::Fits::no || zones == judged.capacity.levels.end() || !zones->most_crowded ||

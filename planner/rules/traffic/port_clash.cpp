@@ -5,6 +5,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/ports_taken.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -12,61 +13,66 @@ namespace planner::rules::port_clash {
 namespace {
 
 struct Published {
-  const stackfile::StackFileService* service = nullptr;
-  const stackfile::StackPort* port = nullptr;
+  const model::Service* service = nullptr;
+  const model::PortMapping* port = nullptr;
 };
 
 /// Sorted by content, so that the order in the file does not decide which of two services gets the finding.
 std::vector<Published> published_ports(const stackfile::StackFile& stack) {
   std::vector<Published> ports;
-  for (const stackfile::StackFileService& service : stack.services)
-    for (const stackfile::StackPort& port : service.ports)
-      if (port.published != 0) ports.push_back({&service, &port});
+  for (const model::Service& service : stack.services)
+    for (const model::PortMapping& port : service.ports)
+      if (port.published) ports.push_back({&service, &port});
   std::ranges::stable_sort(ports, {}, [](const Published& p) {
-    return std::tie(p.port->protocol, p.port->published, p.service->name, p.port->published_last, p.port->host,
-                    p.port->target);
+    return std::tie(*p.port->protocol, *p.port->published, p.service->name, p.port->count, *p.port->mode,
+                    *p.port->target);
   });
   return ports;
 }
 
 /// The scheduler places two services with the same host port on different nodes.
 bool clash(const Published& a, const Published& b) {
-  const bool overlap = a.port->protocol == b.port->protocol && b.port->published <= a.port->published_last;
-  return overlap && (a.service == b.service ? a.port->host == b.port->host : !a.port->host || !b.port->host);
+  const bool overlap = a.port->protocol == *b.port->protocol && *b.port->published <= a.port->last_published();
+  return overlap &&
+         (a.service == b.service ? a.port->is_host() == b.port->is_host() : !a.port->is_host() || !b.port->is_host());
 }
 
 void check_clashes(const stackfile::StackFile& stack, std::vector<text::Finding>& findings) {
   const std::vector<Published> ports = published_ports(stack);
+  const Published* fixed = nullptr;  // the last one without a variable: a default between two must not hide their clash
   for (std::size_t i = 1; i < ports.size(); ++i) {
-    const Published& a = ports[i - 1];
+    if (!ports[i - 1].port->is_assumed()) fixed = &ports[i - 1];
     const Published& b = ports[i];
+    const Published& a = fixed != nullptr && clash(*fixed, b) ? *fixed : ports[i - 1];
     if (!clash(a, b)) continue;
     const bool first = a.service->name < b.service->name;
     const Published& at = first ? a : b;
     const Published& other = first ? b : a;
-    findings.push_back(
+    findings.push_back(unless_set(
+        a.port->is_assumed() || b.port->is_assumed(),
         {.message = fmt::format(
              "services.{} publishes port {}/{}, which services.{} publishes too: the engine refuses the one created "
              "second",
-             at.service->name, b.port->published, b.port->protocol, other.service->name),
+             at.service->name, *b.port->published, *b.port->protocol, other.service->name),
          .where = at.port->where,
          .place = at.service->name,
-         .help = "publish one of them on another port, or put a proxy in front of both"});
+         .help = "publish one of them on another port, or put a proxy in front of both"}));
   }
 }
 
 void check_dnsrr(const stackfile::StackFile& stack, std::vector<text::Finding>& findings) {
-  for (const stackfile::StackFileService& service : stack.services) {
-    if (!service.endpoint_mode || service.endpoint_mode->text != "dnsrr") continue;
-    for (const stackfile::StackPort& port : service.ports) {
-      if (port.host) continue;
-      findings.push_back(
+  for (const model::Service& service : stack.services) {
+    if (service.endpoint_mode != "dnsrr") continue;
+    for (const model::PortMapping& port : service.ports) {
+      if (port.is_host() || port.mode.how() == model::Given::at_deploy) continue;
+      findings.push_back(unless_set(
+          service.endpoint_mode.is_assumed() || port.mode.is_assumed(),
           {.message = fmt::format("services.{} has endpoint_mode dnsrr and publishes a port through the routing "
                                   "mesh: the engine refuses it",
                                   service.name),
            .where = port.where,
            .place = service.name,
-           .help = "mode: host for the port, or endpoint_mode: vip"});
+           .help = "mode: host for the port, or endpoint_mode: vip"}));
     }
   }
 }
@@ -80,29 +86,23 @@ std::vector<Published> first_ports(const stackfile::StackFile& stack) {
 }
 
 /// Of different files. The scheduler places two services with the same host port on different nodes.
-bool overlap(const stackfile::StackPort& a, const stackfile::StackPort& b) {
-  return a.protocol == b.protocol && a.published <= b.published_last && b.published <= a.published_last &&
-         (!a.host || !b.host);
+bool overlap(const model::PortMapping& a, const model::PortMapping& b) {
+  return a.protocol == *b.protocol && *a.published <= b.last_published() && *b.published <= a.last_published() &&
+         (!a.is_host() || !b.is_host());
 }
 
 /// A service without an image in one of the files is one service in both.
-bool is_same(const stackfile::StackFileService& a, const stackfile::StackFileService& b) {
-  return a.name == b.name && !(a.image && b.image);
+bool is_same(const model::Service& a, const model::Service& b) {
+  return a.name == b.name && !(a.image.is_given() && b.image.is_given());
 }
 
 /// The ports of a running Swarm, without those of services that the file may replace: STACK_NAME for NAME.
 stackfile::StackFile running_ports(const FileAndLayout& in) {
   stackfile::StackFile running{.file = "the running Swarm"};
   for (const model::Service& service : in.layout.services) {
-    const auto replaces = [&](const stackfile::StackFileService& own) {
-      return service.name.ends_with("_" + own.name);
-    };
+    const auto replaces = [&](const model::Service& own) { return service.name.ends_with("_" + own.name); };
     if (service.placeholder || std::ranges::any_of(in.stack.services, replaces)) continue;
-    running.services.push_back({.name = service.name, .image = stackfile::WrittenText{service.image}});
-    for (const model::PortMapping& port : service.ports)
-      if (port.published)
-        running.services.back().ports.push_back(
-            {port.target, *port.published, *port.published, port.protocol, port.mode == "host"});
+    running.services.push_back({.name = service.name, .image = service.image, .ports = service.ports});
   }
   return running;
 }
@@ -151,15 +151,16 @@ std::vector<text::Finding> ports_taken(const stackfile::StackFile& stack, const 
   for (const port_clash::Published& theirs : port_clash::first_ports(other))
     for (const port_clash::Published& ours : here)
       if (port_clash::overlap(*ours.port, *theirs.port) && !same(*ours.service, *theirs.service))
-        findings.push_back(
+        findings.push_back(unless_set(
+            ours.port->is_assumed() || theirs.port->is_assumed(),
             {.severity = text::Severity::warning,
              .message = fmt::format("services.{} publishes port {}/{}, which services.{} of {} publishes too: in one "
                                     "Swarm the engine refuses the one created second",
-                                    ours.service->name, ours.port->published, ours.port->protocol, theirs.service->name,
-                                    other.file),
+                                    ours.service->name, *ours.port->published, *ours.port->protocol,
+                                    theirs.service->name, other.file),
              .where = ours.port->where,
              .place = ours.service->name,
-             .help = "publish one of them on another port, or put a proxy in front of both"});
+             .help = "publish one of them on another port, or put a proxy in front of both"}));
   return findings;
 }
 

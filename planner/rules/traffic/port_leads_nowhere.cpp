@@ -4,10 +4,13 @@
 #include <optional>
 
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/short_syntax.hpp"
 #include "planner/docker/variables.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/stackfile/key_shapes.hpp"
+#include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::rules::port_leads_nowhere {
 namespace {
@@ -50,16 +53,32 @@ std::optional<Nowhere> nowhere(const yaml::YamlValue& port) {
                  std::string(opened ? unstarted : kUnheard), "target: 1 to 65535", target->value.where};
 }
 
+bool has_default(const yaml::YamlValue& port) {
+  return docker::read_text(&port).is_assumed() ||
+         std::ranges::any_of(port.entries, has_default, &yaml::YamlField::value);
+}
+
+yaml::YamlValue as_default(yaml::YamlValue port) {
+  if (const model::Text text = docker::read_text(&port); text.is_assumed()) return yaml::new_plain(*text, port);
+  for (yaml::YamlField& entry : port.entries) entry.value = as_default(std::move(entry.value));
+  return port;
+}
+
 void check_service(const yaml::YamlField& service, std::vector<text::Finding>& findings) {
   const yaml::YamlField* ports = service.value.find("ports");
   if (ports == nullptr) return;
-  for (const yaml::YamlValue& port : ports->value.items)
-    if (std::optional<Nowhere> found = nowhere(port))
-      findings.push_back({.message = fmt::format("services.{}: {}: docker stack deploy accepts it, and {}",
-                                                 text::shortened(service.key), found->words, found->end),
-                          .where = found->where,
-                          .place = text::shortened(service.key),
-                          .help = std::move(found->help)});
+  for (const yaml::YamlValue& port : ports->value.items) {
+    std::optional<Nowhere> found = nowhere(port);
+    const bool assumed = !found && has_default(port);
+    if (assumed) found = nowhere(as_default(port));
+    if (found)
+      findings.push_back(
+          unless_set(assumed, {.message = fmt::format("services.{}: {}: docker stack deploy accepts it, and {}",
+                                                      text::shortened(service.key), found->words, found->end),
+                               .where = found->where,
+                               .place = text::shortened(service.key),
+                               .help = std::move(found->help)}));
+  }
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "planner/docker/docker_values.hpp"
+#include "planner/docker/read_value.hpp"
 #include "planner/docker/short_syntax.hpp"
 #include "planner/docker/template.hpp"
 #include "planner/docker/variables.hpp"
@@ -40,7 +41,7 @@ std::vector<Misread> misread_in(const yaml::YamlValue& port) {
   }
   const auto word = [&](std::string_view key, std::initializer_list<std::string_view> words, std::string_view becomes) {
     const yaml::YamlField* field = port.find(key);
-    if (field == nullptr || !field->value.is_scalar() || is_one_of(field->value.text, words)) return;
+    if (field == nullptr || is_one_of(docker::read_text(&field->value).value_or(""), words)) return;
     result.push_back({fmt::format("has the {} {}: docker stack deploy does not know it and uses {}", key,
                                   text::shortened(field->value.text), becomes),
                       fmt::format("one of {}", fmt::join(words, ", ")), field->value.where});

@@ -10,15 +10,11 @@ namespace {
 
 constexpr int kMostPorts = 500;  // our threshold: 2,001 are reported to time out, and Docker states no limit
 
-int count_of(const stackfile::StackPort& port) {
-  return port.published == 0 ? 1 : port.published_last - port.published + 1;
-}
-
 std::vector<text::Finding> check(const ServiceInFile& in) {
   int mesh = 0, host = 0;
-  for (const stackfile::StackPort& port : in.service.ports) (port.host ? host : mesh) += count_of(port);
+  for (const model::PortMapping& port : in.service.ports) (port.is_host() ? host : mesh) += port.count;
   if (mesh + host <= kMostPorts) return {};
-  const auto largest = std::ranges::max_element(in.service.ports, {}, count_of);
+  const auto largest = std::ranges::max_element(in.service.ports, {}, &model::PortMapping::count);
   const std::string cost =
       mesh > host ? fmt::format("every node sets up {} firewall rules and {} open sockets for them", 3 * mesh, mesh)
                   : fmt::format("each node that runs a task starts up to {} proxy processes for them", host);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/docker/swarm_defaults.hpp"
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 
@@ -46,9 +47,8 @@ std::vector<HostPort> host_ports(const model::Network& network) {
   return ports;
 }
 
-text::Finding finding_of(const stackfile::StackFileService& service, const stackfile::StackPort& port,
-                         const HostPort& taken) {
-  const std::string consequence = port.host
+text::Finding finding_of(const model::Service& service, const model::PortMapping& port, const HostPort& taken) {
+  const std::string consequence = port.is_host()
                                       ? "in host mode its tasks fail, because the address is already in use"
                                       : fmt::format("the routing mesh takes it on every node, and {}", taken.loss);
   return {
@@ -58,28 +58,24 @@ text::Finding finding_of(const stackfile::StackFileService& service, const stack
       .where = port.where,
       .place = service.name,
       .help = !taken.cure.empty() ? std::string(taken.cure)
-              : port.published < port.published_last
+              : *port.published < port.last_published()
                   ? fmt::format("leave {} out of the range, or publish another range", taken.port)
-                  : fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(port.target, 1))};
+                  : fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(*port.target, 1))};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const std::vector<HostPort> all = host_ports(in.layout.network);
-  for (const stackfile::StackFileService& service : in.stack.services) {
+  for (const model::Service& service : in.stack.services) {
     const bool on_managers =
         held_to_role(service, "manager") != nullptr || (service.mode == "global" && service.constraints.empty());
-    for (const auto* ports : {&service.ports, &service.default_ports})
-      for (const stackfile::StackPort& port : *ports)
-        for (const HostPort& taken : all) {
-          if (port.host && !taken.everywhere && !(on_managers && taken.port == kOfManagers)) continue;
-          if (taken.port < port.published || port.published_last < taken.port || port.protocol != taken.protocol)
-            continue;
-          findings.push_back(finding_of(service, port, taken));
-          if (ports == &service.ports) continue;
-          findings.back().severity = text::Severity::warning;
-          findings.back().message.insert(0, "unless its variable is set, ");
-        }
+    for (const model::PortMapping& port : service.ports)
+      for (const HostPort& taken : all) {
+        if (port.is_host() && !taken.everywhere && !(on_managers && taken.port == kOfManagers)) continue;
+        if (taken.port < *port.published || port.last_published() < taken.port || *port.protocol != taken.protocol)
+          continue;
+        findings.push_back(unless_set(port.is_assumed(), finding_of(service, port, taken)));
+      }
   }
   return findings;
 }

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
+#include "planner/stackfile/read_service.hpp"
 #include "planner/text/ascii.hpp"
 
 namespace planner::rules::proxy_labels_unread {
@@ -31,8 +33,8 @@ bool is_port(std::string_view key) {
 
 /// With this provider Traefik reads the labels of containers, those on its own node.
 bool reads_containers(const stackfile::StackFile& stack) {
-  return std::ranges::any_of(stackfile::written_services(stack), [](const yaml::YamlField& service) {
-    const std::vector<std::string> words = words_of(service.value);
+  return std::ranges::any_of(stack.services, [](const model::Service& service) {
+    const std::vector<std::string> words = words_of(service);
     const auto has = [&](std::string_view part) {
       return std::ranges::any_of(
           words, [&](const std::string& word) { return word.find(part) != word.npos && !word.ends_with("=false"); });
@@ -42,15 +44,16 @@ bool reads_containers(const stackfile::StackFile& stack) {
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
-  const stackfile::StackFileService& service = in.service;
+  const model::Service& service = in.service;
   bool on_service = false, route = false, port = false, off = false;
-  const stackfile::StackLabel* first = nullptr;
-  for (const stackfile::StackLabel& label : service.labels) {
-    const std::string key = text::lower_case(label.key);
+  const model::Pair* first = nullptr;
+  const std::vector<model::Pair> of_service = split_defaults(service.labels);
+  for (const model::Pair& label : of_service) {
+    const std::string key = text::lower_case(*label.name);
     if (!key.starts_with(kPrefix)) continue;
     on_service = true;
-    if (key == "traefik.enable") off = text::lower_case(label.value) == "false";
-    if (key == "traefik.enable" && text::lower_case(label.value) == "true" && !route)
+    if (key == "traefik.enable") off = text::lower_case(*label.value) == "false";
+    if (key == "traefik.enable" && text::lower_case(*label.value) == "true" && !route)
       first = &label;  // it gets a default route
     port = port || is_port(key);
     if (!is_route(key)) continue;
@@ -63,21 +66,22 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
              .message = fmt::format("services.{}: Traefik ignores this route, because no label gives the port of the "
                                     "service (\"port is missing\")",
                                     service.name),
-             .where = first->where,
+             .where = first->value.is_given() ? first->value.where : first->name.where,
              .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
-                                 route ? protocol_of(first->key) : "http", service.name)}};
+                                 route ? protocol_of(*first->name) : "http", service.name)}};
   }
-  const auto label = std::ranges::find_if(service.container_labels, [](const stackfile::StackLabel& each) {
-    return is_route(text::lower_case(each.key)) ||
-           (text::lower_case(each.key) == "traefik.enable" && text::lower_case(each.value) == "true");
+  const std::vector<model::Pair> labels = split_defaults(stackfile::read_pairs(in.written.value.get("labels")));
+  const auto label = std::ranges::find_if(labels, [](const model::Pair& each) {
+    return is_route(text::lower_case(*each.name)) ||
+           (text::lower_case(*each.name) == "traefik.enable" && text::lower_case(*each.value) == "true");
   });
-  if (label == service.container_labels.end() || reads_containers(in.stack)) return {};
+  if (label == labels.end() || reads_containers(in.stack)) return {};
   return {
       {.severity = text::Severity::warning,
        .message = fmt::format("services.{}: these Traefik labels are on the containers, but in a Swarm Traefik reads "
                               "the labels of the service: every request gets 404",
                               service.name),
-       .where = label->where,
+       .where = label->value.is_given() ? label->value.where : label->name.where,
        .help = "move them to deploy.labels"}};
 }
 

@@ -40,9 +40,9 @@ std::string without_host_bits(const std::string& text) {
 
 /// Others are not made.
 bool is_used(const stackfile::StackFile& stack, std::string_view network) {
-  return std::ranges::any_of(stack.services, [&](const stackfile::StackFileService& service) {
+  return std::ranges::any_of(stack.services, [&](const model::Service& service) {
     if (service.networks.empty()) return network == "default";
-    return std::ranges::find(service.networks, network, &stackfile::WrittenText::text) != service.networks.end();
+    return std::ranges::any_of(service.networks, [&](const model::Attachment& each) { return *each.name == network; });
   });
 }
 

@@ -11,20 +11,19 @@
 // still says where the node is. The same holds for the other levels.
 #include "planner/model/topology.hpp"
 
-namespace planner::layout {
+namespace planner::model {
 
 /// Labels of place that this Swarm uses: a subset of group, region, zone, rack, outermost first, then of worker-group,
 /// worker-region, worker-zone, worker-rack.
-std::vector<std::string> level_labels(const model::Topology& topology);
+std::vector<std::string> level_labels(const Topology& topology);
 
 /// The label over which services on workers spread to be spread over `level`: worker-LEVEL if it is in use.
 std::string spread_label(const std::vector<std::string>& levels, const std::string& level);
 
 /// All labels of the nodes in a pool, sorted by key. Empty for nodes outside the Swarm.
-model::Labels labels_of_pool(const model::Topology& topology, model::PoolIndex pool);
+Labels labels_of_pool(const Topology& topology, PoolIndex pool);
 
 /// The same, faster for many pools: `levels` is level_labels(topology).
-model::Labels labels_of_pool(const model::Topology& topology, model::PoolIndex pool,
-                             const std::vector<std::string>& levels);
+Labels labels_of_pool(const Topology& topology, PoolIndex pool, const std::vector<std::string>& levels);
 
-}  // namespace planner::layout
+}  // namespace planner::model
