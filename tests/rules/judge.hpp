@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/model/input_files.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/text/source_file.hpp"
 
@@ -17,6 +18,9 @@ std::vector<text::Finding> judge(const model::Cluster& cluster);
 
 /// Findings of `lint` on a spec.
 std::vector<text::Finding> judge_spec(std::string_view text);
+
+/// Gives access to these files and to no others.
+model::InputFiles input_files_of(std::span<const text::SourceFile> files);
 
 /// Findings of `lint` on one file, with access to the other files that it names.
 std::vector<text::Finding> judge_file(const text::SourceFile& file, std::span<const text::SourceFile> files = {});
