@@ -38,8 +38,8 @@ struct Mount {
   Text source{};                        // a volume or a path on the node; empty for a tmpfs or an anonymous volume
   Text target{};
   Value<bool> read_only{};
-  std::string short_form{};            // the whole entry, if it is written as "data:/var/lib/data:ro"
-  std::vector<std::string> options{};  // of the short form: "ro", "nocopy"
+  std::string short_form{};                   // the whole entry, if it is written as "data:/var/lib/data:ro"
+  std::vector<std::string> options{};         // of the short form: "ro", "nocopy"
   std::vector<yaml::YamlField> other_keys{};  // of the long form: bind, volume, tmpfs and consistency
   text::SourceRange where{};
 };

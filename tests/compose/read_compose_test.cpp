@@ -284,8 +284,8 @@ TEST_CASE("generic resources: whole ones count, others are left as they are") {
 )")});
   REQUIRE(result.services.size() == 1);
   REQUIRE(result.services[0].reserve);
-  REQUIRE(result.services[0].reserve->generic.size() == 1);
-  CHECK(result.services[0].reserve->generic[0].kind == "gpu");
+  REQUIRE(result.services[0].reserve->generic_amounts().size() == 1);
+  CHECK(result.services[0].reserve->generic_amounts()[0].first == "gpu");
   CHECK(value_at(result, "services.a.deploy.resources.reservations.generic_resources").find("ssd") !=
         std::string::npos);
 }

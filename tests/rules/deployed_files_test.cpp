@@ -336,7 +336,8 @@ TEST_CASE("paths and devices of a node") {
   for (const char* mount : {"'${DATA:-/srv/data}:/d'", "'${DATA}/x:/d'", "'./${DATA}:/d'",
                             "{type: bind, source: '${DATA:-/srv/data}', target: /d}"})
     CHECK_MESSAGE(reported("    volumes: [" + std::string(mount) + "]\n") == Rules{"path-on-each-node"}, mount);
-  for (const char* mount : {"'${DATA}:/d'", "'${DATA:-data}:/d'", "'${TIME:-/etc/localtime}:/etc/localtime:ro'"})
+  CHECK(reported("    volumes: ['${DATA:-data}:/d']\n") == Rules{"object-undefined"});
+  for (const char* mount : {"'${DATA}:/d'", "'${TIME:-/etc/localtime}:/etc/localtime:ro'"})
     CHECK_MESSAGE(reported("    volumes: [" + std::string(mount) + "]\n").empty(), mount);
   CHECK(
       reported("    volumes: ['vol:/d']\n", "volumes: {vol: {driver_opts: {type: none, o: bind, device: /srv/x}}}\n") ==

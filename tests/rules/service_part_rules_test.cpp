@@ -100,7 +100,8 @@ TEST_CASE("more replicas than managers can store; those that the engine refuses 
   CHECK(replicas("0x10000000000") == Rules{"replicas-beyond-memory"});
   CHECK(replicas("9000000000000000000") == Rules{"replicas-beyond-memory"});
   CHECK(replicas("9223372036854775808") == Rules{"stack-value-refused"});
-  CHECK(replicas("'${N:-10000000000}'").empty());
+  CHECK(replicas("'${N}'").empty());
+  CHECK(replicas("'${N:-10000000000}'").size() == 1);
 }
 
 TEST_CASE("health checks given as a list begin with the method") {

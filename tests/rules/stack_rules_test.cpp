@@ -87,7 +87,7 @@ TEST_CASE("the objects of a service must exist; default, variables and anonymous
   CHECK(reported("  s: {image: box:1, volumes: ['data:/d']}\n") == missing);
   CHECK(reported("  s: {image: box:1, secrets: [{source: k}]}\n") == missing);
   CHECK(reported("  s: {image: box:1, configs: [c]}\n") == missing);
-  CHECK(reported("  s: {image: box:1, networks: [default], volumes: ['/d', '/opt:/x', '/srv:/srv', '${DIR:-x}:/y']}\n")
+  CHECK(reported("  s: {image: box:1, networks: [default], volumes: ['/d', '/opt:/x', '/srv:/srv', '${DIR}:/y']}\n")
             .empty());
 }
 

@@ -92,7 +92,10 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   std::vector<text::SourceFile> files{{"stack.yml", file}};
   files.insert(files.end(), example.begin(), example.end());
   const pipeline::Assessed planned = pipeline::assess(kSpec, "cluster.toml", input_files_of(files));
-  REQUIRE(planned.report);
+  if (!planned.report) {  // billions of replicas
+    CHECK(rules_of(planned.errors) == std::vector<std::string>{"too-large"});
+    return false;
+  }
   if (!planned.compose.empty()) {
     if (const Verdict refused = verdict_of(planned.compose, rule.name); !refused.empty()) CHECK(refused == plain);
     return false;
