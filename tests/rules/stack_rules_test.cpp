@@ -81,12 +81,13 @@ TEST_CASE("ports conflict in one protocol, in the ingress network, over ranges; 
   CHECK(reported("  s: {image: box:1, ports: [80], deploy: {endpoint_mode: dnsrr}}\n") == Rules{"port-clash"});
 }
 
-TEST_CASE("the objects of a service must exist; default, variables and anonymous ones need no entry") {
+TEST_CASE("the objects of a service must exist; default, unknown and anonymous ones need no entry") {
   const Rules missing{"object-undefined"};
   CHECK(reported("  s: {image: box:1, networks: [net]}\n") == missing);
   CHECK(reported("  s: {image: box:1, volumes: ['data:/d']}\n") == missing);
   CHECK(reported("  s: {image: box:1, secrets: [{source: k}]}\n") == missing);
   CHECK(reported("  s: {image: box:1, configs: [c]}\n") == missing);
+  CHECK(reported("  s: {image: box:1, volumes: ['${DIR:-data}:/y']}\n") == missing);
   CHECK(reported("  s: {image: box:1, networks: [default], volumes: ['/d', '/opt:/x', '/srv:/srv', '${DIR}:/y']}\n")
             .empty());
 }

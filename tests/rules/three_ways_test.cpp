@@ -6,7 +6,7 @@
 #include <set>
 #include <utility>
 
-#include "planner/emit/emitter.hpp"
+#include "planner/deployment/service_files.hpp"
 #include "planner/pipeline/assess.hpp"
 #include "planner/pipeline/lint.hpp"
 #include "planner/rules/run_rules.hpp"
@@ -100,7 +100,7 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
     if (const Verdict refused = verdict_of(planned.compose, rule.name); !refused.empty()) CHECK(refused == plain);
     return false;
   }
-  const std::string stack = emit::emit_stack_yaml(*planned.report);
+  const std::string stack = deployment::emit_stack_yaml(*planned.report);
   CAPTURE(stack);
   const Verdict alone =
       stack.find("${V") == std::string::npos ? plain : verdict_of(lint_alone(file, example), rule.name);
