@@ -43,6 +43,17 @@ endif()
 
 if(SWARMPLAN_STATIC)  # asserts name their file, and a release has the same bytes whatever folder it was built in
   add_compile_options(-ffile-prefix-map=${CMAKE_SOURCE_DIR}/= -ffile-prefix-map=${CMAKE_BINARY_DIR}/=)
+  add_compile_options(-ffunction-sections -fdata-sections)
+endif()
+
+# Outside the hot files (planner/rooms.cmake) the program spends its time in the C library and in calls, so inlining matters
+# and these passes of -O1 do not. They cost a fifth of the compile time.
+set(QUICK_OPTIONS)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_BUILD_TYPE STREQUAL Release)
+  set(QUICK_OPTIONS -fno-lifetime-dse -fno-tree-pta -fno-tree-dominator-opts -fno-ipa-modref -fno-tree-loop-optimize
+    -fno-tree-dse -fno-dse -fno-tree-sink -fno-move-loop-invariants -fno-tree-bit-ccp -fno-tree-reassoc -fno-tree-slsr
+    -fno-if-conversion -fno-if-conversion2 -fno-cprop-registers -fno-forward-propagate -fno-thread-jumps -fno-shrink-wrap
+    -Wno-maybe-uninitialized)  # without them it reports every std::optional
 endif()
 
 if(NOT CMAKE_SYSTEM_PROCESSOR STREQUAL x86_64)  # the same last digits as there
@@ -56,10 +67,11 @@ target_compile_options(own_warnings INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wduplicated-cond -Wlogical-op>
   $<$<BOOL:${SWARMPLAN_WERROR}>:-Werror>)
 
-# Debian has fmt and toml++ as shared libraries, and a static program needs their code: planner/text/fmt_code.cpp and
-# planner/toml_text/toml_code.cpp compile it. Only the headers are taken from the packages.
+# Debian has fmt and toml++ as shared libraries, and a static program needs their code: planner/base/text/fmt_code.cpp and
+# planner/base/toml_text/toml_code.cpp compile it. Only the headers are taken from the packages.
 add_library(third_party INTERFACE)
 target_compile_definitions(third_party INTERFACE TOML_HEADER_ONLY=0)
+target_link_libraries(third_party INTERFACE Boost::headers)
 target_include_directories(third_party SYSTEM INTERFACE
   $<TARGET_PROPERTY:fmt::fmt,INTERFACE_INCLUDE_DIRECTORIES>
   $<TARGET_PROPERTY:tomlplusplus::tomlplusplus,INTERFACE_INCLUDE_DIRECTORIES>)
@@ -92,7 +104,6 @@ function(json_first list_name)
   set(${list_name} ${with} ${without} PARENT_SCOPE)
 endfunction()
 
-include(cmake/embed.cmake)
 include(planner/CMakeLists.txt)
 include(cli/CMakeLists.txt)
 

@@ -9,7 +9,7 @@
 
 #include "cli/console/exit_code.hpp"
 #include "cli/console/message.hpp"
-#include "planner/model/place_labels.hpp"
+#include "planner/base/model/place_labels.hpp"
 
 namespace cli {
 

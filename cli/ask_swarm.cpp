@@ -16,8 +16,8 @@
 #include "cli/input.hpp"
 #include "cli/process/find_program.hpp"
 #include "cli/process/process.hpp"
-#include "planner/pipeline/file_kind.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
 
 extern char** environ;
 

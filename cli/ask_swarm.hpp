@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/arguments.hpp"
-#include "planner/report/snapshot_json.hpp"
+#include "planner/output/report/snapshot_json.hpp"
 
 namespace cli {
 

@@ -4,7 +4,7 @@
 #include "cli/complete.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/sources.hpp"
 
 namespace cli {
 namespace {

@@ -4,7 +4,7 @@
 #include "cli/console/question_errors.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/draw_diagram.hpp"
+#include "planner/commands/pipeline/draw_diagram.hpp"
 
 namespace cli {
 

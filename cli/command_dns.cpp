@@ -3,7 +3,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
 #include "cli/input.hpp"
-#include "planner/pipeline/resolve_name.hpp"
+#include "planner/commands/pipeline/resolve_name.hpp"
 
 namespace cli {
 

@@ -4,7 +4,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/compare_swarm.hpp"
+#include "planner/commands/pipeline/compare_swarm.hpp"
 
 namespace cli {
 

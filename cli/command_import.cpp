@@ -3,7 +3,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/import_swarm.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 
 namespace cli {
 

@@ -23,11 +23,11 @@
 #include "cli/lint_settings.hpp"
 #include "cli/one_file.hpp"
 #include "cli/today.hpp"
-#include "planner/pipeline/baseline.hpp"
-#include "planner/pipeline/found_files.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/lint_settings.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/baseline.hpp"
+#include "planner/commands/lint/found_files.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/lint/lint_settings.hpp"
 
 namespace cli {
 namespace {
@@ -42,7 +42,7 @@ bool is_large_and_foreign(const std::string& file) {
   if (fs::file_size(file, failed) <= kLargestInput || failed) return false;
   std::string start(kStart, '\0');
   return std::ifstream(file, std::ios::binary).read(start.data(), kStart) &&
-         !planner::pipeline::begins_like_input(file, start);
+         !planner::lint::begins_like_input(file, start);
 }
 
 struct Reading {
@@ -51,7 +51,7 @@ struct Reading {
   std::string root;
   bool rewrites;  // --fix
   planner::text::Sources sources{};
-  planner::pipeline::LintInput input{};
+  planner::lint::LintInput input{};
   bool unreadable = false;
   std::vector<std::string> folders{};       // that were searched
   std::map<fs::path, std::string> known{};  // names of files by their real path: a.yml and ./a.yml are one
@@ -144,10 +144,10 @@ void check_fixes(const LintArguments& arguments) {
 
 /// All files that the run depends on. One that was found and left alone is none: it may be an earlier report.
 std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettings& settings,
-                                const planner::pipeline::Linted& linted, const planner::text::Sources& named_by_files) {
+                                const planner::lint::Linted& linted, const planner::text::Sources& named_by_files) {
   std::set<std::string> inputs{arguments.baseline, settings.config, arguments.places.file};
   for (const auto* paths : {&arguments.paths, &arguments.merged}) inputs.insert(paths->begin(), paths->end());
-  for (const planner::pipeline::FoundFile& file : linted.found)
+  for (const planner::lint::FoundFile& file : linted.found)
     if (!file.left_alone) inputs.insert(file.file);
   for (const auto& [file, text] : named_by_files) inputs.insert(file);
   return inputs;
@@ -155,7 +155,7 @@ std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettin
 
 Reading read_named(const LintArguments& arguments, Streams& streams) {
   Reading reading{streams, arguments.verbose, arguments.root, arguments.fix && !arguments.diff};
-  planner::pipeline::LintInput& input = reading.input;
+  planner::lint::LintInput& input = reading.input;
   input.today = today();
   input.working_folder = absolute_path(".") + "/";
   if (arguments.swarm.asked()) {
@@ -182,40 +182,40 @@ struct Linter {
   planner::text::Sources named_by_files{};
   planner::model::InputFiles files{};
 
-  planner::pipeline::Linted judge(const planner::text::Sources& sources) {
+  planner::lint::Linted judge(const planner::text::Sources& sources) {
     const Patience patience(streams, "judging " + planner::text::counted(static_cast<int>(sources.size()), "file"));
     named_by_files.clear();
-    planner::pipeline::Linted linted = planner::pipeline::lint(sources, reading.input, files);
-    planner::pipeline::apply_settings(settings.choices, linted.findings, absolute_path);
+    planner::lint::Linted linted = planner::lint::lint(sources, reading.input, files);
+    planner::lint::apply_settings(settings.choices, linted.findings, absolute_path);
     return linted;
   }
 
   /// Reads the files that specs and stack files name again, because --fix may have changed them.
-  planner::pipeline::Linted judge_afresh() {
+  planner::lint::Linted judge_afresh() {
     files = input_files(named_by_files, {}, arguments.places, bounds, reading.texts());
     return judge(reading.sources);
   }
 
   /// Findings that the baseline lists are not fixed.
-  Fixes fixes_for(planner::pipeline::Linted linted) {
+  Fixes fixes_for(planner::lint::Linted linted) {
     const auto judge_new = [&](const planner::text::Sources& sources) {
-      planner::pipeline::Linted fresh = judge(sources);
+      planner::lint::Linted fresh = judge(sources);
       take_known(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const planner::pipeline::MendOptions options{arguments.unsafe, arguments.merged.size() > 1, reading.input.today};
+    const planner::lint::MendOptions options{arguments.unsafe, arguments.merged.size() > 1, reading.input.today};
     take_known(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
     return find_fixes(reading.sources, std::move(linted), options, judge_new);
   }
 
-  ExitCode print_diff(const planner::pipeline::Linted& linted) {
+  ExitCode print_diff(const planner::lint::Linted& linted) {
     const ExitCode differs = print_fixes(fixes_for(linted), reading.sources, streams);
     if (linted.invalid) tell(streams, "swarmplan: not every file could be read; lint without --diff says why\n");
     return reading.unreadable || linted.invalid ? ExitCode::bad_input : differs;
   }
 
   /// Writes the fixes, and leaves the remaining findings in `linted`.
-  void fix(planner::pipeline::Linted& linted) {
+  void fix(planner::lint::Linted& linted) {
     const Fixes fixes = fixes_for(linted);
     write_fixes(fixes, arguments.quiet, streams);
     for (const Fix& each : fixes.files) reading.sources[each.file] = each.text;
@@ -223,11 +223,11 @@ struct Linter {
   }
 
   /// Says what became of the files in folders. Returns whether any file was judged.
-  bool account_for_files(const planner::pipeline::Linted& linted) {
-    for (const planner::pipeline::FoundFile& file : linted.found)
+  bool account_for_files(const planner::lint::Linted& linted) {
+    for (const planner::lint::FoundFile& file : linted.found)
       reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
     const bool judged = !reading.input.order.empty() || !reading.input.merged.empty() || !settings.findings.empty() ||
-                        !std::ranges::all_of(linted.found, &planner::pipeline::FoundFile::left_alone);
+                        !std::ranges::all_of(linted.found, &planner::lint::FoundFile::left_alone);
     if (!judged && !reading.folders.empty())
       reading.complain(
           fmt::format("{}: no spec, stack file, compose file or dump of a Swarm is in this folder; --verbose "
@@ -237,13 +237,13 @@ struct Linter {
   }
 
   /// Prints the findings, or writes them as a baseline.
-  ExitCode report(planner::pipeline::Linted linted, const std::vector<FormatAndFile>& outputs) {
+  ExitCode report(planner::lint::Linted linted, const std::vector<FormatAndFile>& outputs) {
     reading.sources.merge(named_by_files);
     linted.findings.insert(linted.findings.begin(), settings.findings.begin(), settings.findings.end());
     const bool judged = account_for_files(linted);
     const bool invalid = reading.unreadable || linted.invalid || !settings.findings.empty();
     const LintRun run{reading.sources, reading.folders,
-                      !invalid && std::ranges::all_of(linted.findings, planner::pipeline::may_be_known)};
+                      !invalid && std::ranges::all_of(linted.findings, planner::lint::may_be_known)};
     if (!arguments.write_baseline.empty()) {
       write_baseline(arguments.write_baseline, linted.findings, run, streams);
       return run.complete ? ExitCode::done : ExitCode::bad_input;
@@ -267,9 +267,9 @@ ExitCode command(const LintArguments& arguments, Streams& streams) {
   const bool changes = arguments.fix || arguments.diff;  // with a mistake in the settings, it might change too much
   if (settings.config_invalid || (changes && !settings.findings.empty()))
     return report_invalid(settings.findings, settings.sources, streams);
-  reading.input.practice = planner::pipeline::asks_for_practice(settings.choices);
+  reading.input.practice = planner::lint::asks_for_practice(settings.choices);
   Linter linter{arguments, bounds, settings, reading, streams};
-  planner::pipeline::Linted linted = linter.judge_afresh();
+  planner::lint::Linted linted = linter.judge_afresh();
   spare_inputs(outputs, inputs_of(arguments, settings, linted, linter.named_by_files));
   if (arguments.diff) return linter.print_diff(linted);
   if (arguments.fix) linter.fix(linted);

@@ -8,8 +8,8 @@
 #include "cli/input_files.hpp"
 #include "cli/output_files.hpp"
 #include "cli/plan_changes.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 
 namespace cli {
 namespace {

@@ -4,8 +4,8 @@
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/pipeline/write_live_stack.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/write_live_stack.hpp"
 
 namespace cli {
 

@@ -7,8 +7,8 @@
 #include "cli/rehearse/estimate.hpp"
 #include "cli/rehearse/network_rehearsal.hpp"
 #include "cli/rehearse/rehearse.hpp"
-#include "planner/pipeline/rehearse.hpp"
-#include "planner/pipeline/rehearse_network.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse_network.hpp"
 
 namespace cli {
 

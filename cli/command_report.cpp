@@ -3,7 +3,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/plan.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 
 namespace cli {
 

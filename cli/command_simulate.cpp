@@ -4,7 +4,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/question_errors.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/simulate.hpp"
+#include "planner/commands/pipeline/simulate.hpp"
 
 namespace cli {
 

@@ -2,7 +2,7 @@
 #include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace cli {
 

@@ -6,8 +6,8 @@
 #include "cli/arguments.hpp"
 #include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/text/finding.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/sources.hpp"
 
 namespace cli {
 

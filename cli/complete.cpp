@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "planner/pipeline/explain.hpp"
-#include "planner/pipeline/layout_names.hpp"
-#include "planner/pipeline/lint_settings.hpp"
+#include "planner/commands/lint/explain.hpp"
+#include "planner/commands/lint/lint_settings.hpp"
+#include "planner/commands/pipeline/layout_names.hpp"
 
 namespace cli {
 namespace {
@@ -98,9 +98,9 @@ void add_references(const planner::pipeline::LayoutNames& names, const Value& va
 /// The options of lint also take groups of rules; the argument of explain does not.
 void add_rules(const OptionDescription& option, const Value& value, const char* after, Collector& collector) {
   if (!option.positional)
-    for (const std::string_view group : planner::pipeline::names_of_groups())
+    for (const std::string_view group : planner::lint::names_of_groups())
       collector.add(value.before + std::string(group) + after, "a group of rules");
-  for (const planner::pipeline::NamedRule& rule : planner::pipeline::named_rules())
+  for (const planner::lint::NamedRule& rule : planner::lint::named_rules())
     collector.add(value.before + std::string(rule.name) + after, rule.summary);
 }
 

@@ -11,7 +11,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "cli/output_files.hpp"
-#include "planner/text/gitignore.hpp"
+#include "planner/base/text/gitignore.hpp"
 
 namespace cli {
 namespace {

@@ -1,5 +1,5 @@
 // Functions that all commands use to report findings.
-#include "planner/pipeline/findings.hpp"
+#include "planner/commands/lint/findings.hpp"
 
 #include <algorithm>
 
@@ -10,7 +10,7 @@ namespace cli {
 ExitCode report_invalid(std::span<const planner::text::Finding> findings, const planner::text::Sources& sources,
                         Streams& streams) {
   streams.err.write(
-      planner::pipeline::findings_as_text(findings, sources, streams.colour_err, true, streams.columns_err));
+      planner::lint::findings_as_text(findings, sources, streams.colour_err, true, streams.columns_err));
   return ExitCode::bad_input;
 }
 

@@ -20,8 +20,8 @@
 
 #include "cli/console/error.hpp"
 #include "cli/disk.hpp"
-#include "planner/text/abbreviation.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/abbreviation.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 namespace cli {
 namespace {

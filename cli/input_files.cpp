@@ -9,8 +9,8 @@
 
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
-#include "planner/pipeline/given_variables.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/commands/pipeline/given_variables.hpp"
 
 extern char** environ;
 

@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "planner/model/input_files.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/sources.hpp"
 
 namespace cli {
 

@@ -14,7 +14,7 @@
 #include "cli/input.hpp"
 #include "cli/lint_renamed.hpp"
 #include "cli/one_file.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace cli {
 namespace {
@@ -33,29 +33,29 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
                     Streams& streams) {
   if (!run.complete) {
     std::vector<planner::text::Finding> errors;
-    std::ranges::remove_copy_if(findings, std::back_inserter(errors), planner::pipeline::may_be_known);
+    std::ranges::remove_copy_if(findings, std::back_inserter(errors), planner::lint::may_be_known);
     if (!errors.empty()) report_invalid(errors, run.sources, streams);
     return tell(streams, "{}: not written, because not every file could be judged\n", file);
   }
   undo_interrupted_write(file);
   std::error_code failed;
   if (fs::is_regular_file(file, failed) &&
-      planner::pipeline::wrong_line(read_input(file, streams.in, kLargestInput)) != 0)
+      planner::lint::wrong_line(read_input(file, streams.in, kLargestInput)) != 0)
     throw Error(
         ExitCode::bad_input,
         fmt::format("{}: is no baseline and was not changed; --write-baseline needs the name of a new file", file));
   const Renamed renamed = rename_from(folder_of(file), findings, run.sources);
-  const std::string text = planner::pipeline::print_baseline(renamed.findings, renamed.sources);
+  const std::string text = planner::lint::print_baseline(renamed.findings, renamed.sources);
   write_file(file, text, false, true);
   const auto known = std::ranges::count(text, '\n') - 1;
   tell(streams, "wrote {}: {}\n", file, planner::text::counted(static_cast<int>(known), "known finding"));
 }
 
-planner::pipeline::Compared take_known(const std::string& file, const LintRun& run,
+planner::lint::Compared take_known(const std::string& file, const LintRun& run,
                                        std::vector<planner::text::Finding>& findings, Streams& streams) {
   if (file.empty()) return {};
   const std::string baseline = read_input(file, streams.in, kLargestInput);
-  if (const int line = planner::pipeline::wrong_line(baseline); line != 0)
+  if (const int line = planner::lint::wrong_line(baseline); line != 0)
     throw Error(ExitCode::bad_input,
                 fmt::format("{}:{}: is no line of a baseline: rule, file and place, separated by tabs", file, line));
   const fs::path from = folder_of(file);
@@ -65,8 +65,8 @@ planner::pipeline::Compared take_known(const std::string& file, const LintRun& r
     folders.push_back(name == "." ? "" : name + "/");
   }
   const Renamed renamed = rename_from(from, findings, run.sources);
-  planner::pipeline::Compared compared =
-      planner::pipeline::compare_with_baseline(renamed.findings, renamed.sources, baseline, folders);
+  planner::lint::Compared compared =
+      planner::lint::compare_with_baseline(renamed.findings, renamed.sources, baseline, folders);
   std::vector<planner::text::Finding> fresh;
   for (const std::size_t index : compared.fresh) fresh.push_back(std::move(findings[index]));
   findings = std::move(fresh);
@@ -77,11 +77,11 @@ planner::pipeline::Compared take_known(const std::string& file, const LintRun& r
 bool pass_over_known(const LintArguments& arguments, const LintRun& run, const LintSettings& settings,
                      std::vector<planner::text::Finding>& findings, Streams& streams) {
   const std::string& file = arguments.baseline;
-  planner::pipeline::Compared compared = take_known(file, run, findings, streams);
+  planner::lint::Compared compared = take_known(file, run, findings, streams);
   std::erase_if(compared.mended, [&](const std::string& line) {  // a rule that is off finds nothing
     const std::size_t rule = line.find('\t'), end = line.find('\t', rule + 1);
     const fs::path judged = folder_of(file) / line.substr(rule + 1, end - rule - 1);
-    return !planner::pipeline::applies(settings.choices, line.substr(0, rule), judged.string());
+    return !planner::lint::applies(settings.choices, line.substr(0, rule), judged.string());
   });
   if (compared.known > 0 && !arguments.quiet)
     tell(streams, "{}: {} not listed again\n", file, planner::text::counted(compared.known, "known finding"));

@@ -6,9 +6,9 @@
 #include "cli/arguments.hpp"
 #include "cli/console/streams.hpp"
 #include "cli/lint_settings.hpp"
-#include "planner/pipeline/baseline.hpp"
-#include "planner/text/finding.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/sources.hpp"
+#include "planner/commands/lint/baseline.hpp"
 
 namespace cli {
 
@@ -26,7 +26,7 @@ void write_baseline(const std::string& file, const std::vector<planner::text::Fi
                     Streams& streams);
 
 /// Takes the findings of the baseline away and returns what else it says. An empty name is no baseline.
-planner::pipeline::Compared take_known(const std::string& file, const LintRun& run,
+planner::lint::Compared take_known(const std::string& file, const LintRun& run,
                                        std::vector<planner::text::Finding>& findings, Streams& streams);
 
 /// The same, and tells the user. Returns false if the baseline lists mended findings and must not.

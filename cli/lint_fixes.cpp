@@ -8,10 +8,10 @@
 
 #include "cli/console/colours.hpp"
 #include "cli/one_file.hpp"
-#include "planner/pipeline/file_kind.hpp"
-#include "planner/text/line_changes.hpp"
-#include "planner/text/visible_text.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/line_changes.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
 
 namespace cli {
 namespace {
@@ -45,8 +45,8 @@ std::map<std::filesystem::path, int> stacks_by_folder(const planner::text::Sourc
 
 }  // namespace
 
-Fixes find_fixes(const planner::text::Sources& sources, planner::pipeline::Linted linted,
-                 const planner::pipeline::MendOptions& options, const Judge& judge) {
+Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
+                 const planner::lint::MendOptions& options, const Judge& judge) {
   Fixes fixes;
   const FindingsByFile before = by_file(linted.findings);
   const std::map<std::filesystem::path, int> stacks = stacks_by_folder(sources);
@@ -58,9 +58,9 @@ Fixes find_fixes(const planner::text::Sources& sources, planner::pipeline::Linte
     for (const auto& [file, findings] : by_file(linted.findings)) {
       const auto source = texts.find(file);
       if (source == texts.end() || !is_stack(file, source->second)) continue;
-      planner::pipeline::MendOptions own = options;
+      planner::lint::MendOptions own = options;
       own.merged = options.merged || stacks.at(std::filesystem::path(file).parent_path()) > 1;
-      planner::pipeline::Mended mended = planner::pipeline::mend_file(source->second, file, findings, own);
+      planner::lint::Mended mended = planner::lint::mend_file(source->second, file, findings, own);
       fixes.unsafe += mended.unsafe;
       changed = changed || mended.text != source->second;
       source->second = std::move(mended.text);

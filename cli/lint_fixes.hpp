@@ -6,9 +6,9 @@
 
 #include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/mend_file.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/sources.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/lint/mend_file.hpp"
 
 namespace cli {
 
@@ -25,11 +25,11 @@ struct Fixes {
 };
 
 /// Judges all files with these texts.
-using Judge = std::function<planner::pipeline::Linted(const planner::text::Sources& sources)>;
+using Judge = std::function<planner::lint::Linted(const planner::text::Sources& sources)>;
 
 /// `linted`: the findings in `sources`. `options.merged` holds for all files; otherwise it is found out for each.
-Fixes find_fixes(const planner::text::Sources& sources, planner::pipeline::Linted linted,
-                 const planner::pipeline::MendOptions& options, const Judge& judge);
+Fixes find_fixes(const planner::text::Sources& sources, planner::lint::Linted linted,
+                 const planner::lint::MendOptions& options, const Judge& judge);
 
 /// Throws Error with exit code 3 if a file cannot be written.
 void write_fixes(const Fixes& fixes, bool quiet, Streams& streams);

@@ -14,8 +14,8 @@
 #include "cli/input_files.hpp"
 #include "cli/lint_renamed.hpp"
 #include "cli/one_file.hpp"
-#include "planner/pipeline/findings.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/findings.hpp"
 
 namespace cli {
 namespace {
@@ -35,10 +35,10 @@ fs::path repository_folder() {
   return here;
 }
 
-Terminal as_text(const planner::pipeline::Linted& linted, const planner::text::Sources& sources, bool colour,
+Terminal as_text(const planner::lint::Linted& linted, const planner::text::Sources& sources, bool colour,
                  std::optional<int> columns, bool quiet) {
   Terminal text =
-      planner::pipeline::findings_as_text(linted.findings, sources, colour, !quiet, columns, linted.allowed);
+      planner::lint::findings_as_text(linted.findings, sources, colour, !quiet, columns, linted.allowed);
   if (quiet) return text;
   for (const std::string& line : linted.looked_at) text += Terminal("{}\n", line);
   if (linted.as_compose > 0)
@@ -80,7 +80,7 @@ void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std:
   }
 }
 
-void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pipeline::Linted& linted,
+void print_findings(const std::vector<FormatAndFile>& outputs, const planner::lint::Linted& linted,
                     const planner::text::Sources& sources, bool quiet, Streams& streams) {
   std::optional<Renamed> renamed;
   for (const auto& [format, file] : outputs) {
@@ -92,16 +92,16 @@ void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pi
     if (format == "text") {
       text = as_text(linted, sources, false, std::nullopt, quiet).text();
     } else if (format == "json" || format == "markdown") {
-      text = planner::pipeline::findings_for(format, linted.findings, sources, SWARMPLAN_VERSION, linted.allowed);
+      text = planner::lint::findings_for(format, linted.findings, sources, SWARMPLAN_VERSION, linted.allowed);
     } else {
       if (!renamed) renamed = rename_from(repository_folder(), linted.findings, sources);
-      text = planner::pipeline::findings_for(format, renamed->findings, renamed->sources, SWARMPLAN_VERSION);
+      text = planner::lint::findings_for(format, renamed->findings, renamed->sources, SWARMPLAN_VERSION);
     }
     if (file.empty())
       print(streams, text);
     else
       write_file(file, text, false, true);
-    if (const std::string less = planner::pipeline::left_out_by(format, linted.findings); !less.empty() && !quiet)
+    if (const std::string less = planner::lint::left_out_by(format, linted.findings); !less.empty() && !quiet)
       tell(streams, "swarmplan: {}; the output has all\n", less);
   }
 }

@@ -6,8 +6,8 @@
 
 #include "cli/arguments.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/sources.hpp"
+#include "planner/commands/lint/lint.hpp"
 
 namespace cli {
 
@@ -21,7 +21,7 @@ std::vector<FormatAndFile> outputs_of(const LintArguments& arguments);
 /// Throws Error with exit code 2 if an output would be written over one of these files.
 void spare_inputs(const std::vector<FormatAndFile>& outputs, const std::set<std::string>& inputs);
 
-void print_findings(const std::vector<FormatAndFile>& outputs, const planner::pipeline::Linted& linted,
+void print_findings(const std::vector<FormatAndFile>& outputs, const planner::lint::Linted& linted,
                     const planner::text::Sources& sources, bool quiet, Streams& streams);
 
 }  // namespace cli

@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/text/finding.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/sources.hpp"
 
 namespace cli {
 

@@ -13,14 +13,14 @@
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
-#include "planner/pipeline/file_kind.hpp"
-#include "planner/pipeline/found_files.hpp"
+#include "planner/commands/lint/found_files.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
 
 namespace cli {
 namespace {
 
 namespace fs = std::filesystem;
-using planner::pipeline::RuleChoice;
+using planner::lint::RuleChoice;
 
 constexpr const char* kSettingsFile = "swarmplan.toml";
 
@@ -49,7 +49,7 @@ struct SettingsFiles {
   LintSettings settings{};
 
   /// Returns whether the settings are without a mistake.
-  bool add(const std::string& file, const std::string& text, planner::pipeline::SettingsReading reading,
+  bool add(const std::string& file, const std::string& text, planner::lint::SettingsReading reading,
            const decltype(RuleChoice::reaches)& reaches) {
     if (!reading.findings.empty()) settings.sources[file] = text;
     settings.findings.insert(settings.findings.end(), reading.findings.begin(), reading.findings.end());
@@ -67,12 +67,12 @@ struct SettingsFiles {
     std::istringstream nothing;
     const std::string text = read_input(file, nothing, planner::text::kLargestInput);
     settings.config = file;
-    settings.config_invalid = !add(file, text, planner::pipeline::read_lint_settings(text, file), {});
+    settings.config_invalid = !add(file, text, planner::lint::read_lint_settings(text, file), {});
   }
   /// A named file with nothing but settings holds for its folder and below. Returns whether it is without a mistake.
   bool read_alone(const std::string& file, const std::string& text) {
     if (is_config(file)) return !settings.config_invalid;
-    return add(file, text, planner::pipeline::read_lint_settings(text, file),
+    return add(file, text, planner::lint::read_lint_settings(text, file),
                [folder = folder_around(file)](std::string_view path) { return path.starts_with(folder); });
   }
   /// The settings of a spec hold for the files that are judged with it.
@@ -82,34 +82,34 @@ struct SettingsFiles {
     for (const std::string& spec : specs) {
       const std::string& text = sources.find(spec)->second;
       if (!spec.ends_with(".toml") || text.find("lint") == std::string::npos || is_config(spec)) continue;
-      planner::pipeline::SettingsReading reading = planner::pipeline::read_lint_settings(text, spec);
+      planner::lint::SettingsReading reading = planner::lint::read_lint_settings(text, spec);
       if (reading.choices.empty()) continue;  // it has none, or it cannot be read and is reported as such
       std::vector<std::string> compose;
       for (const std::string& file : reading.compose)
         compose.push_back(absolute_path((fs::path(spec).parent_path() / file).string()));
       add(spec, text, std::move(reading), [paths, compose, own = absolute_path(spec)](std::string_view path) {
-        return planner::pipeline::spec_of(path, *paths) == own || std::ranges::find(compose, path) != compose.end();
+        return planner::lint::spec_of(path, *paths) == own || std::ranges::find(compose, path) != compose.end();
       });
     }
   }
 };
 
 /// Other programs have a section [lint] too, so a file that was only found counts if it is a spec.
-std::vector<std::string> specs_among(const planner::pipeline::LintInput& input, const planner::text::Sources& sources) {
+std::vector<std::string> specs_among(const planner::lint::LintInput& input, const planner::text::Sources& sources) {
   std::vector<std::string> specs;
   for (const std::string& name : input.order)
     if (planner::pipeline::kind_of(name, sources.find(name)->second) == planner::pipeline::FileKind::spec)
       specs.push_back(name);
   for (const std::string& name : input.found)
     if (name.ends_with(".toml") &&
-        planner::pipeline::recognize_text(name, sources.find(name)->second).kind == planner::pipeline::FoundKind::spec)
+        planner::lint::recognize_text(name, sources.find(name)->second).kind == planner::lint::FoundKind::spec)
       specs.push_back(name);
   return specs;
 }
 
 void check_names(const std::vector<std::string>& names, std::string_view option) {
   for (const std::string& name : names)
-    if (const std::string wrong = planner::pipeline::wrong_rule(name); !wrong.empty())
+    if (const std::string wrong = planner::lint::wrong_rule(name); !wrong.empty())
       throw Error(ExitCode::bad_input, fmt::format("{}: {}; swarmplan explain lists them", option, wrong));
 }
 
@@ -139,7 +139,7 @@ std::string absolute_path(const std::string& file) {
 }
 
 LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
-                           planner::pipeline::LintInput& input, Streams& streams) {
+                           planner::lint::LintInput& input, Streams& streams) {
   const std::vector<std::string> select = without_blanks(arguments.select), ignore = without_blanks(arguments.ignore);
   check_names(select, "--select");
   check_names(ignore, "--ignore");
@@ -151,7 +151,7 @@ LintSettings read_settings(const LintArguments& arguments, const planner::text::
   }
   std::erase_if(input.order, [&](const std::string& name) {
     const std::string& text = sources.find(name)->second;
-    if (!name.ends_with(".toml") || !planner::pipeline::has_settings_alone(text, name)) return false;
+    if (!name.ends_with(".toml") || !planner::lint::has_settings_alone(text, name)) return false;
     if (reader.read_alone(name, text) && !arguments.quiet)
       tell(streams, "{}: settings of lint, without a mistake\n", name);
     return true;

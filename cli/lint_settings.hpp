@@ -5,14 +5,14 @@
 
 #include "cli/arguments.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/lint_settings.hpp"
-#include "planner/text/sources.hpp"
+#include "planner/base/text/sources.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/lint/lint_settings.hpp"
 
 namespace cli {
 
 struct LintSettings {
-  std::vector<planner::pipeline::RuleChoice> choices;  // later ones win
+  std::vector<planner::lint::RuleChoice> choices;  // later ones win
   std::vector<planner::text::Finding> findings;        // errors in them
   planner::text::Sources sources;                      // the files with errors
   std::string config;  // swarmplan.toml, or the file of --config; empty if none was read
@@ -23,7 +23,7 @@ struct LintSettings {
 /// `input.order`, since there is nothing to judge in them. Throws Error with exit code 2 for an unknown rule on the
 /// command line and for an unreadable file.
 LintSettings read_settings(const LintArguments& arguments, const planner::text::Sources& sources,
-                           planner::pipeline::LintInput& input, Streams& streams);
+                           planner::lint::LintInput& input, Streams& streams);
 
 /// The name of a file in the settings: absolute, as RuleChoice::folder is. Others stay as they are.
 std::string absolute_path(const std::string& file);

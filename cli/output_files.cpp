@@ -15,8 +15,8 @@
 #include "cli/disk.hpp"
 #include "cli/manifest.hpp"
 #include "cli/transaction.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/sha1.hpp"
+#include "planner/base/text/sha1.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 
 namespace cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/artifact.hpp"
+#include "planner/base/model/artifact.hpp"
 
 namespace cli {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
-#include "planner/text/line_changes.hpp"
-#include "planner/text/visible_text.hpp"
-#include "planner/text/wording.hpp"
+#include "planner/base/text/line_changes.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace cli {
 namespace {

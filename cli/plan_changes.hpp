@@ -5,8 +5,8 @@
 
 #include "cli/console/message.hpp"
 #include "cli/output_files.hpp"
-#include "planner/model/artifact.hpp"
-#include "planner/text/terminal_text.hpp"
+#include "planner/base/model/artifact.hpp"
+#include "planner/base/text/terminal_text.hpp"
 
 namespace cli {
 

@@ -16,8 +16,8 @@
 
 #include "cli/console/error.hpp"
 #include "cli/manifest.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/sha1.hpp"
+#include "planner/base/text/sha1.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 
 namespace cli {
 namespace {

@@ -8,13 +8,14 @@ list(FILTER UNIT_FILES EXCLUDE REGEX "/(print_[a-z_]+|fuzz_[a-z_]+|bench_[a-z_]+
 json_first(UNIT_FILES)
 add_executable(unit_tests ${UNIT_FILES})
 set_source_files_properties(tests/repository.cpp PROPERTIES COMPILE_DEFINITIONS SOURCE_DIR="${CMAKE_SOURCE_DIR}")
-target_link_libraries(unit_tests PRIVATE cli planner own_warnings third_party doctest::doctest
+target_link_libraries(unit_tests PRIVATE cli own_warnings third_party doctest::doctest
   nlohmann_json::nlohmann_json Boost::headers)
 set_source_files_properties(tests/main.cpp PROPERTIES SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)  # holds doctest itself
 # They try every state, and without optimisation take most of the time of all tests.
 set_source_files_properties(tests/chance/exact_states.cpp tests/placement/brute_fit.cpp
   PROPERTIES COMPILE_OPTIONS -O2 SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)
 target_compile_definitions(unit_tests PRIVATE DOCTEST_CONFIG_SUPER_FAST_ASSERTS)
+target_compile_options(unit_tests PRIVATE -O0 -U_FORTIFY_SOURCE)  # they take longer to compile than to run
 precompile(unit_tests ${PRECOMPILED} <filesystem> <fstream> <random> <sstream>
   <doctest/doctest.h>)
 # One test for each folder, and one for each file beside them. What needs a server or docker's client: unit_with_servers.
@@ -31,7 +32,8 @@ endforeach()
 function(add_planner_program name)
   add_executable(${name} ${ARGN})
   target_link_libraries(${name} PRIVATE planner own_warnings third_party nlohmann_json::nlohmann_json)
-  target_precompile_headers(${name} REUSE_FROM planner_text)
+  target_compile_options(${name} PRIVATE ${QUICK_OPTIONS})
+  target_precompile_headers(${name} REUSE_FROM planner)
 endfunction()
 
 # Writing with failures injected: it defines the C library's calls itself, so the program is its own.
@@ -145,7 +147,7 @@ add_oracle_test(NAME rehearse_random ENGINE SLOW COST 3000
 # For tests/distance/measure.py.
 add_executable(steered_switch EXCLUDE_FROM_ALL tests/distance/steered_switch.cpp cli/rehearse/packet_switch.cpp)
 target_include_directories(steered_switch PRIVATE ${CMAKE_SOURCE_DIR})
-target_link_libraries(steered_switch PRIVATE planner_text third_party own_warnings)
+target_link_libraries(steered_switch PRIVATE planner third_party own_warnings)
 add_oracle_test(NAME distance_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/distance_on_engines $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas/rehearse.schema.json)
 
@@ -213,19 +215,15 @@ add_oracle_test(NAME tomllib COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/layout/
 # Fuzzers (preset fuzz): each tries one property of tests/fuzz on texts that libFuzzer makes.
 option(SWARMPLAN_FUZZ "Build the fuzzers (clang only)" OFF)
 if(SWARMPLAN_FUZZ)
-  foreach(room ${ROOMS} cli)
-    target_compile_options(${room} PRIVATE -fsanitize=fuzzer-no-link)
-    if(NOT room MATCHES "yaml|docker|toml_text|layout|live|stackfile|compose|cli")  # only readers compare with the input
-      target_compile_options(${room} PRIVATE -fno-sanitize-coverage=trace-cmp)
-    endif()
-  endforeach()
+  target_compile_options(planner PRIVATE -fsanitize=fuzzer-no-link)
+  target_compile_options(cli PRIVATE -fsanitize=fuzzer-no-link)
   file(GLOB FUZZER_FILES CONFIGURE_DEPENDS tests/fuzz/*.cpp)
   list(FILTER FUZZER_FILES EXCLUDE REGEX "_test[.]cpp$")
   add_executable(fuzzer ${FUZZER_FILES} tests/compose/compose_case.cpp tests/layout.cpp tests/live/dumps.cpp
     tests/quorum/brute_force.cpp tests/repository.cpp tests/yaml/yaml_at.cpp)
   target_compile_definitions(fuzzer PRIVATE DOCTEST_CONFIG_DISABLE)
   target_link_options(fuzzer PRIVATE -fsanitize=fuzzer)
-  target_link_libraries(fuzzer PRIVATE cli planner own_warnings third_party nlohmann_json::nlohmann_json)
+  target_link_libraries(fuzzer PRIVATE cli own_warnings third_party nlohmann_json::nlohmann_json)
 endif()
 
 # Names that two rooms define differently.

@@ -1,10 +1,10 @@
 // A command computes only the facts that it requests, and these are enough for its output.
-#include "planner/pipeline/assess.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
-#include "planner/pipeline/plan.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/emit/emitter.hpp"
 
 namespace planner::test::assess_test {
 namespace {

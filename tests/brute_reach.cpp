@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test {
 namespace {

@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/model/cluster.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::test {
 

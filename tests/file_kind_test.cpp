@@ -1,9 +1,9 @@
-#include "planner/pipeline/file_kind.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/pipeline/lint.hpp"
-#include "planner/text/gitignore.hpp"
+#include "planner/base/text/gitignore.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace planner::test::file_kind_test {
@@ -42,7 +42,7 @@ TEST_CASE("lint reads each file by its kind and continues after an unknown one")
       {"stack", "services:\n  a: {image: b, deploy: {placement: {constraints: [node.labels.a/b == c]}}}\n"},
       {"nodes", "[{\"ID\":\"n\",\"Spec\":{\"Labels\":{\"a\":\"b@c\"}}}]"},
       {"spec", "[fra]\na = { managers = 4 }\n"}};
-  const pipeline::Linted linted = pipeline::lint(sources, {"notes", "stack", "nodes", "spec"});
+  const lint::Linted linted = lint::lint(sources, {"notes", "stack", "nodes", "spec"});
   CHECK(linted.invalid);
   REQUIRE(linted.findings.size() == 5);
   CHECK(linted.findings[0].rule == "unknown-file");

@@ -13,8 +13,8 @@
 #include <vector>
 
 #include "cli/arguments.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/shell_word.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/commands/pipeline/plan.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/updating.hpp"
 

@@ -1,11 +1,11 @@
 // What `lint` says of a dump in several files is what it says of the same dump in one.
-#include "planner/pipeline/join_dumps.hpp"
+#include "planner/commands/lint/join_dumps.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/live/dumps.hpp"
 
 namespace planner::test::join_dumps_test {
@@ -23,7 +23,7 @@ constexpr std::string_view tasks = R"~([
 ]
 )~";
 
-std::vector<std::string> rules_in(const pipeline::Linted& linted) {
+std::vector<std::string> rules_in(const lint::Linted& linted) {
   std::vector<std::string> rules;
   for (const text::Finding& finding : linted.findings) rules.push_back(finding.rule);
   std::ranges::sort(rules);
@@ -36,12 +36,12 @@ TEST_CASE("parts of a dump are judged together, in any order, and findings name 
                               {"services.json", "\xEF\xBB\xBF\n\n" + std::string(services)},
                               {"tasks.json", std::string(tasks)}};
   const text::Sources whole{{"all.json", nodes + std::string(services) + std::string(tasks)}};
-  const std::vector<std::string> expected = rules_in(pipeline::lint(whole, {"all.json"}));
+  const std::vector<std::string> expected = rules_in(lint::lint(whole, {"all.json"}));
   CHECK(std::ranges::find(expected, "service-pending") != expected.end());
   const std::vector<std::vector<std::string>> orders{{"nodes.json", "services.json", "tasks.json"},
                                                      {"tasks.json", "services.json", "nodes.json"}};
   for (const std::vector<std::string>& order : orders) {
-    const pipeline::Linted linted = pipeline::lint(sources, order);
+    const lint::Linted linted = lint::lint(sources, order);
     CHECK_FALSE(linted.invalid);
     CHECK(rules_in(linted) == expected);
     const auto pending = std::ranges::find(linted.findings, "service-pending", &text::Finding::rule);
@@ -56,7 +56,7 @@ TEST_CASE("parts of a dump are judged together, in any order, and findings name 
 TEST_CASE("the parts of two Swarms are not guessed") {
   const text::Sources sources{
       {"a.json", dump_of({{"a", true}})}, {"b.json", dump_of({{"b", true}})}, {"services.json", std::string(services)}};
-  const pipeline::Linted linted = pipeline::lint(sources, {"a.json", "b.json", "services.json"});
+  const lint::Linted linted = lint::lint(sources, {"a.json", "b.json", "services.json"});
   CHECK(linted.invalid);
   const auto part = std::ranges::find(linted.findings, "services.json", &text::Finding::file);
   REQUIRE(part != linted.findings.end());
@@ -67,7 +67,7 @@ TEST_CASE("lint of a spec and a dump says which command compares them") {
   const text::Sources sources{{"cluster.toml", "[fra]\na = { managers = 1 }\n"},
                               {"nodes.json", dump_of({{"m", true}})}};
   const auto says_drift = [&](const std::vector<std::string>& order) {
-    return std::ranges::any_of(pipeline::lint(sources, order).looked_at, [](const std::string& line) {
+    return std::ranges::any_of(lint::lint(sources, order).looked_at, [](const std::string& line) {
       return line.find("swarmplan drift SPEC DUMP") != std::string::npos;
     });
   };

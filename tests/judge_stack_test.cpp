@@ -1,5 +1,5 @@
 // Whatever `docker stack deploy` would refuse in the stack is reported before printing.
-#include "planner/pipeline/judge_stack.hpp"
+#include "planner/commands/pipeline/judge_stack.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "planner/pipeline/assess.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 
 namespace planner::test::judge_stack_test {
 namespace {

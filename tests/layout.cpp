@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/cluster.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::test {
 

@@ -22,13 +22,13 @@ struct Library {
   std::vector<std::string> places;  // folders or files
 };
 const std::vector<Library> kLibraries{
-    {"toml++/", {"planner/toml_text/", "planner/layout/decode.hpp"}},
-    {"boost/graph/", {"planner/graph/"}},
-    {"boost/multiprecision/", {"planner/quorum/counting.cpp"}},
-    {"yaml.h", {"planner/yaml/yaml_nodes.cpp"}},
+    {"toml++/", {"planner/base/toml_text/", "planner/input/layout/decode.hpp"}},
+    {"boost/graph/", {"planner/base/graph/"}},
+    {"boost/multiprecision/", {"planner/analysis/quorum/counting.cpp"}},
+    {"yaml.h", {"planner/base/yaml/yaml_nodes.cpp"}},
     {"CLI/", {"cli/arguments.cpp"}},
-    {"nettle/", {"planner/text/sha1.cpp", "planner/text/x509.cpp"}},
-    {"nlohmann/", {"planner/languages/json_text.", "planner/report/", "planner/findings/", "planner/scripts/labels_json.cpp", "planner/dns/", "planner/reference/spec_schema.cpp", "planner/drills/rehearsal_json.cpp", "planner/live/", "cli/rehearse/messages.cpp"}},
+    {"nettle/", {"planner/base/text/sha1.cpp", "planner/base/text/x509.cpp"}},
+    {"nlohmann/", {"planner/output/languages/json_text.", "planner/output/report/", "planner/output/findings/", "planner/output/scripts/labels_json.cpp", "planner/output/dns/", "planner/output/reference/spec_schema.cpp", "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/", "cli/rehearse/messages.cpp"}},
 };
 
 }  // namespace

@@ -1,5 +1,5 @@
 // [lint]: rules on and off by name, group and path, and their severity.
-#include "planner/pipeline/lint_settings.hpp"
+#include "planner/commands/lint/lint_settings.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,7 +8,7 @@
 namespace planner::test::lint_settings_test {
 namespace {
 
-using pipeline::RuleChoice;
+using lint::RuleChoice;
 
 /// The findings that are left, as "FILE RULE SEVERITY".
 std::vector<std::string> left(const std::vector<RuleChoice>& choices,
@@ -16,7 +16,7 @@ std::vector<std::string> left(const std::vector<RuleChoice>& choices,
   std::vector<text::Finding> findings;
   for (const auto& [file, rule] : found)
     findings.push_back({.rule = rule, .severity = text::Severity::warning, .file = file});
-  pipeline::apply_settings(choices, findings, [](const std::string& file) { return "/r/" + file; });
+  lint::apply_settings(choices, findings, [](const std::string& file) { return "/r/" + file; });
   std::vector<std::string> result;
   for (const text::Finding& finding : findings)
     result.push_back(finding.file + " " + finding.rule + " " + std::string(text::name_of(finding.severity)));
@@ -45,9 +45,9 @@ TEST_CASE("advice is off unless somebody asks; errors of form are always on") {
                                                                {"a.yml", "invalid-syntax"}};
   CHECK(left({{.ignore = {"all"}}}, found) == Lines{"a.yml invalid-syntax warning"});
   CHECK(left({{.select = {"practice"}}}, found).size() == 2);
-  CHECK_FALSE(pipeline::asks_for_practice(std::vector<RuleChoice>{{.select = {"stackfile"}}}));
-  CHECK(pipeline::asks_for_practice(std::vector<RuleChoice>{{.select = {"log-without-limit"}}}));
-  CHECK(pipeline::asks_for_practice(std::vector<RuleChoice>{{.select = {"all"}}}));
+  CHECK_FALSE(lint::asks_for_practice(std::vector<RuleChoice>{{.select = {"stackfile"}}}));
+  CHECK(lint::asks_for_practice(std::vector<RuleChoice>{{.select = {"log-without-limit"}}}));
+  CHECK(lint::asks_for_practice(std::vector<RuleChoice>{{.select = {"all"}}}));
 }
 
 TEST_CASE("patterns begin in the folder of the settings") {
@@ -65,7 +65,7 @@ TEST_CASE("patterns begin in the folder of the settings") {
 }
 
 TEST_CASE("[lint] is read, with the later tables for some files") {
-  const pipeline::SettingsReading read = pipeline::read_lint_settings(
+  const lint::SettingsReading read = lint::read_lint_settings(
       "[lint]\nselect = [\"practice\"]\nignore = \"port-clash\"\nseverity = { dollar-unescaped = \"info\" }\n"
       "[[lint.paths]]\nfiles = [\"old/\"]\nignore = [\"all\"]\n",
       "swarmplan.toml");
@@ -78,15 +78,15 @@ TEST_CASE("[lint] is read, with the later tables for some files") {
 }
 
 TEST_CASE("a table for no file is an error") {
-  const pipeline::SettingsReading read =
-      pipeline::read_lint_settings("[[lint.paths]]\nfiles = []\nignore = [\"all\"]\n", "swarmplan.toml");
+  const lint::SettingsReading read =
+      lint::read_lint_settings("[[lint.paths]]\nfiles = []\nignore = [\"all\"]\n", "swarmplan.toml");
   REQUIRE(read.findings.size() == 1);
   CHECK(read.findings[0].where.line == 1);
 }
 
 TEST_CASE("wrong names and words are errors with a position") {
   const auto message = [](const std::string& lines) {
-    const pipeline::SettingsReading read = pipeline::read_lint_settings("[lint]\n" + lines, "swarmplan.toml");
+    const lint::SettingsReading read = lint::read_lint_settings("[lint]\n" + lines, "swarmplan.toml");
     REQUIRE(read.findings.size() == 1);
     CHECK(read.findings[0].where.line == 2);
     return read.findings[0].message;

@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test {
 namespace {

@@ -3,7 +3,7 @@
 #include <random>
 #include <string>
 
-#include "planner/model/cluster.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::test {
 

@@ -4,7 +4,7 @@
 
 #include <filesystem>
 
-#include "planner/text/path.hpp"
+#include "planner/base/text/path.hpp"
 
 namespace cli::inline console {
 namespace {

@@ -8,7 +8,7 @@
 #include <type_traits>
 #include <utility>
 
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 namespace cli::inline console {
 

@@ -5,7 +5,7 @@
 
 #include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/model/question.hpp"
+#include "planner/base/model/question.hpp"
 
 namespace cli::inline console {
 

@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "cli/console/message.hpp"
-#include "planner/text/terminal_text.hpp"
+#include "planner/base/text/terminal_text.hpp"
 
 namespace cli::inline console {
 

@@ -2,7 +2,7 @@
 // Distance between the zones of a rehearsal: each has a port of a switch that keeps frames for half of the round trip.
 #include "cli/rehearse/packet_switch.hpp"
 #include "cli/rehearse/programs.hpp"
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

@@ -14,7 +14,7 @@
 #include "cli/rehearse/recovery.hpp"
 #include "cli/rehearse/services.hpp"
 #include "cli/rehearse/unlocking.hpp"
-#include "planner/drills/drill_verdict.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
 
 namespace cli::inline rehearse {
 namespace {

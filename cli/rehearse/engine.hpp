@@ -6,7 +6,7 @@
 #include <string>
 
 #include "cli/rehearse/programs.hpp"
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

@@ -4,7 +4,7 @@
 #include <span>
 #include <string>
 
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 
 namespace cli::inline rehearse {
 

@@ -11,8 +11,8 @@
 #include "embedded/fake_ssh.sh.hpp"
 #include "embedded/fake_sudo.sh.hpp"
 #include "embedded/fake_systemctl.sh.hpp"
-#include "planner/docker/release.hpp"
-#include "planner/text/ascii.hpp"
+#include "planner/base/docker/release.hpp"
+#include "planner/base/text/ascii.hpp"
 
 namespace cli::inline rehearse {
 namespace {

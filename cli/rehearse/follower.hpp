@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/rehearse/rehearsal_context.hpp"
-#include "planner/drills/runbook.hpp"
+#include "planner/commands/drills/runbook.hpp"
 
 namespace cli::inline rehearse {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/drills/network_rehearsal.hpp"
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/network_rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

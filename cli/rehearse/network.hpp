@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "cli/rehearse/programs.hpp"
-#include "planner/drills/network_rehearsal.hpp"
+#include "planner/commands/drills/network_rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

@@ -3,7 +3,7 @@
 #include <string>
 
 #include "cli/rehearse/programs.hpp"
-#include "planner/drills/network_rehearsal.hpp"
+#include "planner/commands/drills/network_rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

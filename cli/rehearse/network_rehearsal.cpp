@@ -5,7 +5,7 @@
 #include "cli/rehearse/network_director.hpp"
 #include "cli/rehearse/programs.hpp"
 #include "cli/rehearse/stage.hpp"
-#include "planner/pipeline/rehearse_network.hpp"
+#include "planner/commands/pipeline/rehearse_network.hpp"
 
 namespace cli::inline rehearse {
 

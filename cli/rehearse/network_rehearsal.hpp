@@ -4,7 +4,7 @@
 
 #include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/drills/network_rehearsal.hpp"
+#include "planner/commands/drills/network_rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

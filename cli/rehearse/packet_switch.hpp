@@ -4,7 +4,7 @@
 #include <cstddef>
 #include <string>
 
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

@@ -9,8 +9,8 @@
 #include "cli/rehearse/placeholder_image.hpp"
 #include "cli/rehearse/scripts.hpp"
 #include "cli/rehearse/services.hpp"
-#include "planner/docker/membership.hpp"
-#include "planner/runbook/runbook_headings.hpp"
+#include "planner/base/docker/membership.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
 
 namespace cli::inline rehearse {
 namespace {

@@ -7,7 +7,7 @@
 #include "cli/rehearse/engine.hpp"
 #include "cli/rehearse/messages.hpp"
 #include "cli/rehearse/packet_switch.hpp"
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 

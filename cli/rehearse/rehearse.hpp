@@ -4,7 +4,7 @@
 
 #include "cli/console/exit_code.hpp"
 #include "cli/console/streams.hpp"
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 
 namespace cli::inline rehearse {
 

@@ -4,7 +4,7 @@
 
 #include "cli/rehearse/docker.hpp"
 #include "cli/rehearse/follower.hpp"
-#include "planner/runbook/runbook_headings.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
 
 namespace cli::inline rehearse {
 namespace {

@@ -7,9 +7,9 @@
 #include <map>
 #include <tuple>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/rules/allow_until.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules {
 namespace {

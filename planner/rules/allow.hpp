@@ -5,8 +5,8 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/text/allowances.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/text/allowances.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::rules {
 

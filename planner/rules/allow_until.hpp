@@ -2,7 +2,7 @@
 // A last day of an allow comment that is written in another form than 2027-01-31.
 #include <string_view>
 
-#include "planner/text/allowances.hpp"
+#include "planner/base/text/allowances.hpp"
 
 namespace planner::rules {
 

@@ -3,8 +3,8 @@
 // value. So a default never keeps a stack from being printed.
 #include <algorithm>
 
-#include "planner/model/service.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/model/service.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::rules {
 

@@ -3,8 +3,8 @@
 #include <optional>
 #include <string_view>
 
-#include "planner/model/value.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/model/value.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::rules {
 

@@ -2,7 +2,7 @@
 // How long nodes that are down can still return by themselves.
 #include <string>
 
-#include "planner/live/dump.hpp"
+#include "planner/input/live/dump.hpp"
 
 namespace planner::rules {
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "planner/docker/api_clients.hpp"
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/api_clients.hpp"
+#include "planner/base/docker/engine_facts.hpp"
 
 namespace planner::rules {
 namespace {

@@ -2,7 +2,7 @@
 // Prints what depends on the release of Docker Engine: `swarmplan explain engines` and docs/engines.md.
 #include <string>
 
-#include "planner/text/text_layout.hpp"
+#include "planner/base/text/text_layout.hpp"
 
 namespace planner::rules {
 

@@ -4,9 +4,9 @@
 
 #include <algorithm>
 
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/text_layout.hpp"
 #include "planner/rules/form_errors.hpp"
-#include "planner/text/nearest.hpp"
-#include "planner/text/text_layout.hpp"
 
 namespace planner::rules {
 namespace {

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
+#include "planner/base/text/text_layout.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/text_layout.hpp"
 
 namespace planner::rules {
 

@@ -1,7 +1,7 @@
 #include "planner/rules/in_one_region.hpp"
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/task_nodes.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules {
 

@@ -1,8 +1,8 @@
 #pragma once
 // A stack with a known capacity: the spec's own, or a stack file given with the spec.
-#include "planner/capacity/capacity.hpp"
-#include "planner/model/cluster.hpp"
-#include "planner/stackfile/stack.hpp"
+#include "planner/analysis/capacity/capacity.hpp"
+#include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::rules {
 

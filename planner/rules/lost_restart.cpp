@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
 
 namespace planner::rules {
 namespace {

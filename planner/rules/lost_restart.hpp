@@ -3,7 +3,7 @@
 #include <optional>
 #include <string>
 
-#include "planner/stackfile/stack_file.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

@@ -2,9 +2,9 @@
 
 #include <algorithm>
 
-#include "planner/docker/arch.hpp"
-#include "planner/docker/constraint.hpp"
-#include "planner/live/node_attributes.hpp"
+#include "planner/base/docker/arch.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/input/live/node_attributes.hpp"
 
 namespace planner::rules {
 namespace {

@@ -1,6 +1,6 @@
 #pragma once
 // Whether Swarm may place a task on a node of a dump.
-#include "planner/live/dump.hpp"
+#include "planner/input/live/dump.hpp"
 
 namespace planner::rules {
 

@@ -3,10 +3,10 @@
 #include <array>
 #include <utility>
 
-#include "planner/docker/unknown_key.hpp"
+#include "planner/base/docker/unknown_key.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
 #include "planner/rules/mend.hpp"
-#include "planner/text/ascii.hpp"
-#include "planner/yaml/yaml_scalar.hpp"
 
 namespace planner::rules {
 namespace {

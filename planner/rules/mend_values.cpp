@@ -3,11 +3,11 @@
 #include <array>
 #include <utility>
 
-#include "planner/docker/compose_keys.hpp"
-#include "planner/docker/password_hash.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/docker/password_hash.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/rules/mend.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules {
 namespace {

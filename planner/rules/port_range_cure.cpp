@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "planner/docker/short_syntax.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 
 namespace planner::rules {
 namespace {

@@ -2,7 +2,7 @@
 // How a range of ports that Docker refuses has to be written.
 #include <string>
 
-#include "planner/stackfile/stack_file.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

@@ -2,8 +2,8 @@
 // Ports that services of two stack files publish. In one Swarm only one of them can have each.
 #include <vector>
 
-#include "planner/stackfile/stack_file.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

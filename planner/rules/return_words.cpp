@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::rules {
 

@@ -5,15 +5,15 @@
 #include <variant>
 #include <vector>
 
-#include "planner/capacity/stack_on_layout.hpp"
+#include "planner/analysis/capacity/stack_on_layout.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/text_edit.hpp"
+#include "planner/base/yaml/yaml_text.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/facts.hpp"
 #include "planner/rules/judged_stack.hpp"
 #include "planner/rules/rule_page.hpp"
-#include "planner/stackfile/stack_file.hpp"
-#include "planner/text/finding.hpp"
-#include "planner/text/text_edit.hpp"
-#include "planner/yaml/yaml_text.hpp"
 
 namespace planner::rules {
 

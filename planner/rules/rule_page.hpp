@@ -3,7 +3,7 @@
 #include <span>
 #include <string_view>
 
-#include "planner/text/source_file.hpp"
+#include "planner/base/text/source_file.hpp"
 
 namespace planner::rules {
 

@@ -4,7 +4,7 @@
 #include <array>
 #include <string_view>
 
-#include "planner/text/ascii.hpp"
+#include "planner/base/text/ascii.hpp"
 
 namespace planner::rules {
 

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/service.hpp"
+#include "planner/base/model/service.hpp"
 
 namespace planner::rules {
 

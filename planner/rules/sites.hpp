@@ -2,7 +2,7 @@
 // Places that may have managers, for rules that count them.
 #include <vector>
 
-#include "planner/model/topology.hpp"
+#include "planner/base/model/topology.hpp"
 
 namespace planner::rules {
 

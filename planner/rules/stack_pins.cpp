@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
 
 namespace planner::rules {
 

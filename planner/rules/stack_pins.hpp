@@ -1,6 +1,6 @@
 #pragma once
 // Detects services that are constrained to specific nodes.
-#include "planner/stackfile/stack_file.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

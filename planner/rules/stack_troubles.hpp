@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/stackfile/stack_file.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "planner/model/node_labels.hpp"
-#include "planner/text/ascii.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/ascii.hpp"
 
 namespace planner::rules {
 std::vector<LabelledPool> labelled_pools(const model::Topology& topology) {

@@ -4,9 +4,9 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/docker/constraint.hpp"
-#include "planner/docker/node_match.hpp"
-#include "planner/model/cluster.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::rules {
 

@@ -7,12 +7,12 @@
 #include <map>
 #include <utility>
 
-#include "planner/docker/address.hpp"
-#include "planner/docker/arch.hpp"
-#include "planner/docker/constraint.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/text/ascii.hpp"
-#include "planner/text/nearest.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/arch.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/nearest.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 
 namespace planner::rules {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/stackfile/stack_file.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
 

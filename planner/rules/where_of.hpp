@@ -2,7 +2,7 @@
 // The position of a stack's service in the spec. The parts of a split service share one header.
 #include <string_view>
 
-#include "planner/stackfile/stack.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::rules {
 

@@ -3,8 +3,8 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/capacity/capacity.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/analysis/capacity/capacity.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 using namespace planner;
 

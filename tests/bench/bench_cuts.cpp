@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "planner/quorum/counting.hpp"
-#include "planner/quorum/enumerate_cuts.hpp"
-#include "planner/quorum/levels.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/quorum/counting.hpp"
+#include "planner/analysis/quorum/enumerate_cuts.hpp"
+#include "planner/analysis/quorum/levels.hpp"
+#include "planner/base/text/index.hpp"
 
 using namespace planner;
 

@@ -9,9 +9,9 @@
 #include <tuple>
 #include <utility>
 
-#include "planner/emit/emitter.hpp"
-#include "planner/geodns/providers.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/analysis/geodns/providers.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/output/emit/emitter.hpp"
 
 using namespace planner;
 

@@ -8,8 +8,8 @@
 #include <string>
 #include <tuple>
 
-#include "planner/edges/judge_edges.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/analysis/edges/judge_edges.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 using namespace planner;
 

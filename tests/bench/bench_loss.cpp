@@ -4,8 +4,8 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/chance/importance.hpp"
-#include "planner/chance/loss_probability.hpp"
+#include "planner/analysis/chance/importance.hpp"
+#include "planner/analysis/chance/loss_probability.hpp"
 
 using namespace planner;
 

@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/links/partitions.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/partitions.hpp"
+#include "planner/base/text/index.hpp"
 
 using namespace planner;
 

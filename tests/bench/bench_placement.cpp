@@ -4,7 +4,7 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/placement/orchestrator.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
 
 using namespace planner::placement;
 

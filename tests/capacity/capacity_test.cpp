@@ -1,5 +1,5 @@
 // Capacity after losses, from a spec: tries every loss node by node, without classes and flows.
-#include "planner/capacity/capacity.hpp"
+#include "planner/analysis/capacity/capacity.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <random>
 
-#include "planner/capacity/capacity_losses.hpp"
-#include "planner/capacity/capacity_words.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/capacity/capacity_losses.hpp"
+#include "planner/analysis/capacity/capacity_words.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/placement/brute_fit.hpp"
 
 namespace planner::test::capacity_test {

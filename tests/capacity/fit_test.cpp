@@ -1,5 +1,5 @@
 // Compares every verdict with trying every node for every task.
-#include "planner/capacity/fit.hpp"
+#include "planner/analysis/capacity/fit.hpp"
 
 #include <doctest/doctest.h>
 

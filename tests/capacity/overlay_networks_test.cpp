@@ -1,13 +1,13 @@
 // Addresses of overlay networks. The counts of a /29 are those that real engines have shown: tests/swarm/deploy_rows.
-#include "planner/capacity/overlay_networks.hpp"
+#include "planner/analysis/capacity/overlay_networks.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "planner/capacity/capacity.hpp"
-#include "planner/docker/cidr.hpp"
+#include "planner/analysis/capacity/capacity.hpp"
+#include "planner/base/docker/cidr.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::overlay_networks_test {

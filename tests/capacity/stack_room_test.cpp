@@ -1,5 +1,5 @@
 // Where services of a stack file may run, compared with a search that removes every domain and every node.
-#include "planner/capacity/stack_room.hpp"
+#include "planner/analysis/capacity/stack_room.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/model/node_labels.hpp"
-#include "planner/stackfile/read_stack.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "tests/random_spec.hpp"
 
 namespace planner::test::stack_room_test {

@@ -4,8 +4,8 @@
 #include <set>
 #include <string>
 
-#include "planner/catalogue/database_engines.hpp"
-#include "planner/catalogue/storage_drivers.hpp"
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/storage_drivers.hpp"
 
 namespace planner::test::catalogue_test {
 namespace {

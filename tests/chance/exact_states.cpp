@@ -4,7 +4,7 @@
 #include <cmath>
 #include <cstdint>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test {
 namespace {

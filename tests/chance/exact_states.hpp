@@ -1,11 +1,11 @@
 #pragma once
-// The oracle: adds up every state of independent events in rational numbers. Shares no code with planner/quorum.
+// The oracle: adds up every state of independent events in rational numbers. Shares no code with planner/analysis/quorum.
 #include <boost/multiprecision/cpp_int.hpp>
 #include <functional>
 #include <random>
 #include <vector>
 
-#include "planner/chance/loss_model.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 
 namespace planner::test {
 

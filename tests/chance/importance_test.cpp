@@ -1,4 +1,4 @@
-#include "planner/chance/importance.hpp"
+#include "planner/analysis/chance/importance.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/chance/loss_probability.hpp"
+#include "planner/analysis/chance/loss_probability.hpp"
 
 #include <doctest/doctest.h>
 
@@ -6,8 +6,8 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/chance/one_more_zone.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/chance/one_more_zone.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/chance/exact_states.hpp"
 
 namespace planner::test::loss_probability_test {

@@ -1,12 +1,12 @@
-#include "planner/chance/loss_with_links.hpp"
+#include "planner/analysis/chance/loss_with_links.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <numeric>
 
-#include "planner/chance/loss_probability.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/chance/loss_probability.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/chance/exact_states.hpp"
 
 namespace planner::test::loss_with_links_test {

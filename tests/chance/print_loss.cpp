@@ -9,7 +9,7 @@
 #include <sstream>
 #include <string>
 
-#include "planner/chance/loss_probability.hpp"
+#include "planner/analysis/chance/loss_probability.hpp"
 
 int main() {
   planner::chance::LossModel model;

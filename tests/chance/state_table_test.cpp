@@ -1,12 +1,12 @@
 // The table of all states of the managers, against exact fractions.
-#include "planner/chance/state_table.hpp"
+#include "planner/analysis/chance/state_table.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/chance/loss_probability.hpp"
-#include "planner/chance/one_more_zone.hpp"
+#include "planner/analysis/chance/loss_probability.hpp"
+#include "planner/analysis/chance/one_more_zone.hpp"
 #include "tests/chance/exact_states.hpp"
 
 namespace planner::test::state_table_test {

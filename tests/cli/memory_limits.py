@@ -2,8 +2,8 @@
 """memory_limits.py BINARY [--all | KIND…]: no input takes more than 512 MB.
 
 For each kind of large input, runs the command that needs most for it, on one size that is admitted and on sizes that
-are refused. The sizes lie on either side of a limit of planner/text/size_limits.hpp, or within a few per cent of where
-the estimate of planner/pipeline/memory_needed.cpp reaches its limit. What these limits do not foresee is stopped
+are refused. The sizes lie on either side of a limit of planner/base/text/size_limits.hpp, or within a few per cent of where
+the estimate of planner/commands/pipeline/memory_needed.cpp reaches its limit. What these limits do not foresee is stopped
 by cli/process/memory_limit.cpp. Only the release build means anything here.
 --all adds the kinds that take long.
 """

@@ -17,9 +17,9 @@
 #include "cli/console/error.hpp"
 #include "cli/one_file.hpp"
 #include "cli/transaction.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/sha1.hpp"
+#include "planner/base/text/sha1.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/emit/emitter.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace cli::test::output_files_test {

@@ -1,18 +1,18 @@
 // Each limit on the size of an input refuses in one line. memory_limits.py measures what they admit.
-#include "planner/text/size_limits.hpp"
+#include "planner/base/text/size_limits.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "planner/layout/decode.hpp"
-#include "planner/live/dump_size.hpp"
-#include "planner/live/read_dump.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/given_variables.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/memory_needed.hpp"
-#include "planner/stackfile/read_stack.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/given_variables.hpp"
+#include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/input/layout/decode.hpp"
+#include "planner/input/live/dump_size.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "tests/compose/compose_case.hpp"
 
 namespace planner::test::size_limits_test {
@@ -153,7 +153,7 @@ TEST_CASE("limits: env files") {
   check_refused(run({.compose = stack, .files = {{"e", large}}}).findings, "e has 1048577 bytes, at most 1 MiB");
   const model::InputFiles inputs{
       .read = {}, .variables = {}, .size = [&](const std::string&) { return model::FileFound{large.size()}; }};
-  Findings findings = pipeline::lint({{"x.yml", stack}}, std::vector<std::string>{"x.yml"}, inputs).findings;
+  Findings findings = lint::lint({{"x.yml", stack}}, std::vector<std::string>{"x.yml"}, inputs).findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.rule != "too-large"; });
   check_refused(findings, "e has 1048577 bytes, at most 1 MiB");
   model::Variables variables;

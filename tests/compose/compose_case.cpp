@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/deployment/service_files.hpp"
-#include "planner/pipeline/assess.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/output/deployment/service_files.hpp"
 #include "tests/yaml/reads_back.hpp"
 #include "tests/yaml/yaml_at.hpp"
 

@@ -5,10 +5,10 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/compose.hpp"
-#include "planner/model/input_files.hpp"
-#include "planner/model/service.hpp"
-#include "planner/text/finding.hpp"
+#include "planner/base/model/compose.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/model/service.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::test {
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "planner/stackfile/swarm_terms.hpp"
+#include "planner/input/stackfile/swarm_terms.hpp"
 #include "tests/compose/compose_case.hpp"
 
 namespace planner::test::losses_test {

@@ -2,7 +2,7 @@
 """Stacks made of compose files before docker's own client: it takes them, and reads in them what the files say.
 
 usage: on_client.py SWARMPLAN GOLDEN_FOLDER. Ends with 77, said loudly, where no client has `docker stack config`, or
-without PyYAML. Where Compose and deploy differ in what a file means (planner/compose/merge.cpp, template.hpp),
+without PyYAML. Where Compose and deploy differ in what a file means (planner/input/compose/merge.cpp, template.hpp),
 there is no case here: tests/compose/*.cpp have them.
 """
 import itertools

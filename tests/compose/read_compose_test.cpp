@@ -1,4 +1,4 @@
-#include "planner/compose/read_compose.hpp"
+#include "planner/input/compose/read_compose.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,7 +1,7 @@
 #include <doctest/doctest.h>
 
-#include "planner/deployment/service_files.hpp"
-#include "planner/stackfile/placeholder_services.hpp"
+#include "planner/input/stackfile/placeholder_services.hpp"
+#include "planner/output/deployment/service_files.hpp"
 #include "tests/languages/hostile_strings.hpp"
 #include "tests/layout.hpp"
 #include "tests/yaml/yaml_at.hpp"

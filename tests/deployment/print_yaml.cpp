@@ -1,7 +1,7 @@
 // Reads NUL-terminated strings from standard input and prints a YAML map with two keys: `items`, a list of them, and
 // `keys`, a map from each to its number. For yaml_readers_test.py.
-#include "planner/yaml/print_yaml.hpp"
-#include "planner/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
 
 #include <iostream>
 #include <iterator>

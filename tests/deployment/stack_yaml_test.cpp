@@ -5,9 +5,9 @@
 #include <filesystem>
 #include <fstream>
 
-#include "planner/deployment/service_files.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/stackfile/placeholder_services.hpp"
+#include "planner/input/stackfile/placeholder_services.hpp"
+#include "planner/output/deployment/service_files.hpp"
+#include "planner/output/emit/emitter.hpp"
 #include "tests/languages/hostile_strings.hpp"
 #include "tests/layout.hpp"
 #include "tests/yaml/reads_back.hpp"

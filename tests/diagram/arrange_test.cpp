@@ -1,4 +1,4 @@
-#include "planner/diagram/arrange.hpp"
+#include "planner/output/diagram/arrange.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
-#include "planner/diagram/diagram_formats.hpp"
-#include "planner/languages/languages.hpp"
-#include "planner/pipeline/draw_diagram.hpp"
+#include "planner/commands/pipeline/draw_diagram.hpp"
+#include "planner/output/diagram/diagram_formats.hpp"
+#include "planner/output/languages/languages.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::diagram_dot_test {

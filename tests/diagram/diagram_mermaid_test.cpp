@@ -3,8 +3,8 @@
 
 #include <sstream>
 
-#include "planner/emit/emitter.hpp"
-#include "planner/languages/languages.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/languages/languages.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::diagram_mermaid_test {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "planner/diagram/diagram_formats.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/languages/languages.hpp"
-#include "planner/pipeline/draw_diagram.hpp"
+#include "planner/commands/pipeline/draw_diagram.hpp"
+#include "planner/output/diagram/diagram_formats.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/languages/languages.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/diagram/svg_boxes.hpp"
 #include "tests/languages/hostile_strings.hpp"

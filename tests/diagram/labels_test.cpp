@@ -1,4 +1,4 @@
-#include "planner/diagram/labels.hpp"
+#include "planner/output/diagram/labels.hpp"
 
 #include <doctest/doctest.h>
 

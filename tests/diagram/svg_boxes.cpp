@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/diagram/svg_sheet.hpp"
+#include "planner/output/diagram/svg_sheet.hpp"
 
 namespace planner::test {
 namespace {

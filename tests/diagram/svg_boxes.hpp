@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/diagram/arrange.hpp"
+#include "planner/output/diagram/arrange.hpp"
 
 namespace planner::test {
 

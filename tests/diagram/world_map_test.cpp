@@ -1,4 +1,4 @@
-#include "planner/diagram/world_map.hpp"
+#include "planner/output/diagram/world_map.hpp"
 
 #include <doctest/doctest.h>
 

@@ -5,11 +5,11 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
-#include "planner/docker/distance_limits.hpp"
-#include "planner/docker/timing.hpp"
-#include "planner/links/change_times.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/simulate.hpp"
+#include "planner/analysis/links/change_times.hpp"
+#include "planner/base/docker/distance_limits.hpp"
+#include "planner/base/docker/timing.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/simulate.hpp"
 #include "tests/repository.hpp"
 
 namespace planner::test::measured_test {

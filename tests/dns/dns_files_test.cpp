@@ -4,10 +4,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/catalogue/continents.hpp"
-#include "planner/catalogue/countries.hpp"
-#include "planner/dns/dns_text.hpp"
-#include "planner/pipeline/plan.hpp"
+#include "planner/base/catalogue/continents.hpp"
+#include "planner/base/catalogue/countries.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/dns/dns_text.hpp"
 
 namespace planner::test::dns_files_test {
 namespace {

@@ -1,10 +1,10 @@
 // Addresses and subnets in node.ip constraints. tests/swarm/deploy_rows/deploy.yaml checks engines
 // (constraint-address-…).
-#include "planner/docker/address.hpp"
+#include "planner/base/docker/address.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/docker/node_match.hpp"
+#include "planner/base/docker/node_match.hpp"
 
 namespace planner::test::address_test {
 namespace {

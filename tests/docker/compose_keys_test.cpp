@@ -1,4 +1,4 @@
-#include "planner/docker/compose_keys.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,10 +1,10 @@
-#include "planner/docker/docker_values.hpp"
+#include "planner/base/docker/docker_values.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/docker/duration.hpp"
-#include "planner/docker/format_version.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/format_version.hpp"
+#include "planner/base/docker/variables.hpp"
 
 namespace planner::test::docker_values_test {
 namespace {

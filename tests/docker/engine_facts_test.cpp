@@ -1,11 +1,11 @@
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
 
 #include <doctest/doctest.h>
 
 #include <set>
 #include <vector>
 
-#include "planner/docker/api_clients.hpp"
+#include "planner/base/docker/api_clients.hpp"
 
 namespace planner::test::engine_facts_test {
 

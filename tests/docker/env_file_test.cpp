@@ -1,8 +1,8 @@
-#include "planner/docker/env_file.hpp"
+#include "planner/base/docker/env_file.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/pipeline/given_variables.hpp"
+#include "planner/commands/pipeline/given_variables.hpp"
 
 namespace planner::test::env_file_test {
 namespace {

@@ -1,5 +1,5 @@
 // Cases of github.com/distribution/reference normalize_test.go and reference_test.go.
-#include "planner/docker/image_name.hpp"
+#include "planner/base/docker/image_name.hpp"
 
 #include <doctest/doctest.h>
 

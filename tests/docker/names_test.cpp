@@ -1,10 +1,10 @@
-#include "planner/docker/names.hpp"
+#include "planner/base/docker/names.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "planner/docker/arch.hpp"
+#include "planner/base/docker/arch.hpp"
 
 namespace planner::test::names_test {
 

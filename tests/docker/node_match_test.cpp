@@ -1,6 +1,6 @@
 // Follows swarmkit's own tests of constraints case by case: manager/constraint/constraint_test.go (TestParse,
 // TestMatch) and manager/scheduler/constraint_test.go.
-#include "planner/docker/node_match.hpp"
+#include "planner/base/docker/node_match.hpp"
 
 #include <doctest/doctest.h>
 

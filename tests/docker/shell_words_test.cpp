@@ -1,9 +1,9 @@
-#include "planner/docker/shell_words.hpp"
+#include "planner/base/docker/shell_words.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/docker/csv_options.hpp"
-#include "planner/text/shell_word.hpp"
+#include "planner/base/docker/csv_options.hpp"
+#include "planner/base/text/shell_word.hpp"
 
 namespace planner::test::shell_words_test {
 namespace {

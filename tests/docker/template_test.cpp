@@ -1,4 +1,4 @@
-#include "planner/docker/template.hpp"
+#include "planner/base/docker/template.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,5 +1,5 @@
 // The variables that `docker stack deploy` expands in a stack file.
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/variables.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,16 +1,16 @@
 // A Swarm that is as its spec says, then changed in one way after the other: each change is found, alone, with the
 // command that mends it.
-#include "planner/drift/drift.hpp"
+#include "planner/analysis/drift/drift.hpp"
 
 #include <doctest/doctest.h>
 
 #include <functional>
 #include <nlohmann/json.hpp>
 
-#include "planner/model/node_labels.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/compare_swarm.hpp"
-#include "planner/stackfile/stack.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/compare_swarm.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::test::drift_test {
 namespace {

@@ -8,8 +8,8 @@
 #include <nlohmann/json.hpp>
 #include <regex>
 
-#include "planner/pipeline/compare_swarm.hpp"
-#include "planner/pipeline/write_live_stack.hpp"
+#include "planner/commands/pipeline/compare_swarm.hpp"
+#include "planner/commands/pipeline/write_live_stack.hpp"
 
 namespace planner::test::setting_differences_test {
 namespace {

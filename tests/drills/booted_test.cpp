@@ -1,13 +1,13 @@
 // Which nodes a rehearsal boots, and at which addresses.
-#include "planner/drills/booted.hpp"
+#include "planner/commands/drills/booted.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::booted_test {

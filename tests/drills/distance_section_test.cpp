@@ -1,7 +1,7 @@
 // What a rehearsal reports of distance.
 #include <doctest/doctest.h>
 
-#include "planner/drills/rehearsal_report.hpp"
+#include "planner/commands/drills/rehearsal_report.hpp"
 
 namespace planner::test::distance_section_test {
 namespace {

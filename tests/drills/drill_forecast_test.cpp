@@ -1,11 +1,11 @@
 // The predictions for services in a drill equal those of simulate, however Swarm notices the loss.
-#include "planner/drills/drill_forecast.hpp"
+#include "planner/commands/drills/drill_forecast.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 
 namespace planner::test::drill_forecast_test {
 namespace {

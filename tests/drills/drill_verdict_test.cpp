@@ -1,11 +1,11 @@
 // Every difference between prediction and result is reported, and nothing else.
-#include "planner/drills/drill_verdict.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
 
 #include <doctest/doctest.h>
 
 #include <functional>
 
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 #include "tests/drills/engines.hpp"
 
 namespace planner::test::drill_verdict_test {

@@ -1,13 +1,13 @@
 // Which drills a rehearsal selects, and that its predictions equal those of simulate.
-#include "planner/drills/drills.hpp"
+#include "planner/commands/drills/drills.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/drills/booted.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/links/analyse_quorum.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/commands/drills/booted.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/drills/engines.hpp"
 #include "tests/layout.hpp"
 

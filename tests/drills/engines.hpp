@@ -3,7 +3,7 @@
 #include <initializer_list>
 #include <vector>
 
-#include "planner/drills/rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace planner::test {
 

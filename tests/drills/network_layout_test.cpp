@@ -1,12 +1,12 @@
 // What a rehearsal of the network boots and predicts.
-#include "planner/drills/network_layout.hpp"
+#include "planner/commands/drills/network_layout.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/pipeline/rehearse_network.hpp"
+#include "planner/commands/pipeline/rehearse_network.hpp"
 
 namespace planner::test::network_layout_test {
 namespace {

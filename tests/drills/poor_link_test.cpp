@@ -1,8 +1,8 @@
 // Drills on links: partial cuts, cuts in one direction, and links that are slow, lossy or flap.
 #include <doctest/doctest.h>
 
-#include "planner/drills/drill_verdict.hpp"
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 #include "tests/drills/engines.hpp"
 
 namespace planner::test::poor_link_test {

@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/drills/drill_verdict.hpp"
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 #include "tests/drills/engines.hpp"
 
 namespace planner::test::rehearsal_test {

@@ -1,11 +1,11 @@
-#include "planner/drills/runbook.hpp"
+#include "planner/commands/drills/runbook.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/runbook/quorum_lost.hpp"
-#include "planner/runbook/runbook_headings.hpp"
+#include "planner/output/runbook/quorum_lost.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::runbook_test {

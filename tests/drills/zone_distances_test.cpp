@@ -1,9 +1,9 @@
 // The distance between the zones of a rehearsal.
-#include "planner/drills/zone_distances.hpp"
+#include "planner/commands/drills/zone_distances.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
 
 namespace planner::test::zone_distances_test {
 namespace {

@@ -1,10 +1,10 @@
 #pragma once
-// What edges reach, by trying every simple path. Written apart from planner/edges, on places and nodes.
+// What edges reach, by trying every simple path. Written apart from planner/analysis/edges, on places and nodes.
 #include <set>
 #include <string>
 #include <vector>
 
-#include "planner/model/cluster.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::test {
 

@@ -1,9 +1,9 @@
-#include "planner/edges/endpoints.hpp"
+#include "planner/analysis/edges/endpoints.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/geodns/dns_zone.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/analysis/geodns/dns_zone.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::endpoints_test {
 namespace {

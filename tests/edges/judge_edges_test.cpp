@@ -1,5 +1,5 @@
 // Compares what edges reach with every simple path in small random networks.
-#include "planner/edges/judge_edges.hpp"
+#include "planner/analysis/edges/judge_edges.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <random>
 
-#include "planner/edges/edges_after.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/edges/edges_after.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/edges/brute_edges.hpp"
 
 namespace planner::test::judge_edges_test {

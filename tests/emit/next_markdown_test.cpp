@@ -1,12 +1,12 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "planner/deployment/service_files.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/report/report_formats.hpp"
-#include "planner/stackfile/stack_tree.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/stack_tree.hpp"
+#include "planner/output/deployment/service_files.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::next_markdown_test {

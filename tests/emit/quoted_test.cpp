@@ -1,24 +1,24 @@
 // No emitter can print a string without its language's quoting: the compiler refuses it.
 #include <doctest/doctest.h>
 
-#include "planner/diagram/diagram_formats.hpp"
-#include "planner/dns/answers.hpp"
-#include "planner/dns/dns_text.hpp"
-#include "planner/drills/rehearsal_report.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/findings/lint_formats.hpp"
-#include "planner/findings/lint_text.hpp"
-#include "planner/languages/json_text.hpp"
-#include "planner/languages/languages.hpp"
-#include "planner/languages/markdown_text.hpp"
-#include "planner/live/import_spec.hpp"
-#include "planner/pipeline/findings.hpp"
-#include "planner/report/drift_formats.hpp"
-#include "planner/report/rebalance_formats.hpp"
-#include "planner/report/report_formats.hpp"
-#include "planner/report/snapshot_json.hpp"
-#include "planner/scripts/script_files.hpp"
-#include "planner/text/terminal_text.hpp"
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/commands/drills/rehearsal_report.hpp"
+#include "planner/commands/lint/findings.hpp"
+#include "planner/input/live/import_spec.hpp"
+#include "planner/output/diagram/diagram_formats.hpp"
+#include "planner/output/dns/answers.hpp"
+#include "planner/output/dns/dns_text.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/findings/lint_formats.hpp"
+#include "planner/output/findings/lint_text.hpp"
+#include "planner/output/languages/json_text.hpp"
+#include "planner/output/languages/languages.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/report/drift_formats.hpp"
+#include "planner/output/report/rebalance_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
+#include "planner/output/report/snapshot_json.hpp"
+#include "planner/output/scripts/script_files.hpp"
 
 namespace planner::test::quoted_test {
 namespace {
@@ -66,7 +66,7 @@ static_assert(quotes(dns::answers_text) && quotes(dns::answers_json) && quotes(d
               quotes(drills::emit_rehearsal_junit) && quotes(drills::emit_network_rehearsal_json) &&
               quotes(drills::emit_network_rehearsal_junit) && quotes(report::emit_simulation_json) &&
               quotes(report::story_markdown) && quotes(terminal_lines) && quotes(live::import_spec) &&
-              quotes(pipeline::findings_as_text));
+              quotes(lint::findings_as_text));
 static_assert(are_closed<decltype(report::Snapshot::text)>);
 
 }  // namespace

@@ -1,5 +1,5 @@
 // Swarm's reaction times, compared with measurements on Docker Engine 20.10.24.
-#include "planner/failure/failover.hpp"
+#include "planner/analysis/failure/failover.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,9 +1,9 @@
 // References of a what-if as people type them.
-#include "planner/failure/failure.hpp"
+#include "planner/analysis/failure/failure.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::failure_test {
 

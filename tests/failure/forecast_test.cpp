@@ -1,12 +1,12 @@
 // Predictions for services: conservation, the closed form, and cases with a single possible result.
-#include "planner/failure/forecast.hpp"
+#include "planner/analysis/failure/forecast.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <numeric>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::forecast_test {
 namespace {

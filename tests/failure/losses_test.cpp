@@ -1,4 +1,4 @@
-#include "planner/failure/losses.hpp"
+#include "planner/analysis/failure/losses.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,11 +1,11 @@
 // Compares the largest set that may be stopped with every subset.
-#include "planner/failure/maintenance.hpp"
+#include "planner/analysis/failure/maintenance.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

@@ -1,13 +1,13 @@
 // Does a goal cover this loss? Tries every combination of domains that the goal allows.
-#include "planner/failure/promise.hpp"
+#include "planner/analysis/failure/promise.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/failure/simulation.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/failure/simulation.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

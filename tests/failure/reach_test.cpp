@@ -1,5 +1,5 @@
 // What is left after failures and cuts, compared with checking every pair of nodes.
-#include "planner/failure/reach.hpp"
+#include "planner/analysis/failure/reach.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,9 +7,9 @@
 #include <array>
 #include <map>
 
-#include "planner/failure/simulation.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/failure/simulation.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

@@ -1,12 +1,12 @@
 // Which services are updated to even out the tasks of a running Swarm.
-#include "planner/failure/rebalance.hpp"
+#include "planner/analysis/failure/rebalance.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "planner/pipeline/assess.hpp"
-#include "planner/stackfile/stack.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "tests/live/dumps.hpp"
 
 namespace planner::test::rebalance_test {

@@ -1,4 +1,4 @@
-#include "planner/failure/reboot_order.hpp"
+#include "planner/analysis/failure/reboot_order.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/failure/maintenance.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::reboot_order_test {
 namespace {

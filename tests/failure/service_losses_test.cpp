@@ -1,9 +1,9 @@
 // What the worst loss of each level does to the services.
-#include "planner/failure/service_losses.hpp"
+#include "planner/analysis/failure/service_losses.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::service_losses_test {
 namespace {

@@ -1,6 +1,6 @@
 // What services ask of the nodes that go on: against the scheduler's own placements, and the largest stop against every
 // subset.
-#include "planner/failure/service_needs.hpp"
+#include "planner/analysis/failure/service_needs.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,11 +8,11 @@
 #include <map>
 #include <random>
 
-#include "planner/failure/maintenance.hpp"
-#include "planner/failure/swarm_layout.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/placement/orchestrator.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/failure/swarm_layout.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::service_needs_test {
 namespace {

@@ -1,11 +1,11 @@
 // Each format keeps its rules, whatever the names in a file are.
-#include "planner/findings/lint_formats.hpp"
+#include "planner/output/findings/lint_formats.hpp"
 
 #include <doctest/doctest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "planner/pipeline/findings.hpp"
+#include "planner/commands/lint/findings.hpp"
 #include "tests/languages/hostile_strings.hpp"
 
 namespace planner::test::lint_formats_test {
@@ -19,7 +19,7 @@ text::Finding finding(std::string message, std::string file = "a b/stack.yml") {
 }
 
 std::string printed(std::string_view format, const std::vector<text::Finding>& findings) {
-  return pipeline::findings_for(format, findings, {}, "1.2.3");
+  return lint::findings_for(format, findings, {}, "1.2.3");
 }
 
 }  // namespace
@@ -56,13 +56,13 @@ TEST_CASE("GitLab: all members that it needs, and a fingerprint for each finding
 TEST_CASE("GitHub: one command a finding, whatever the text holds") {
   CHECK(printed("github", {finding("50% of\n::error::x", "a,b:c.yml")}) ==
         "::error file=a%2Cb%3Ac.yml,line=3,col=5,title=image-missing::50%25 of%0A::error::x. Fix: write image:\n");
-  CHECK(pipeline::left_out_by("github", std::vector<text::Finding>(10)).empty());
-  CHECK(pipeline::left_out_by("github", std::vector<text::Finding>(11)) ==
+  CHECK(lint::left_out_by("github", std::vector<text::Finding>(10)).empty());
+  CHECK(lint::left_out_by("github", std::vector<text::Finding>(11)) ==
         "GitHub shows 10 findings of severity error, and there are 11");
   std::vector<text::Finding> mixed(12);
   for (std::size_t i = 0; i < 6; ++i) mixed[i].severity = text::Severity::warning;
-  CHECK(pipeline::left_out_by("github", mixed).empty());
-  CHECK(pipeline::left_out_by("json", std::vector<text::Finding>(9999)).empty());
+  CHECK(lint::left_out_by("github", mixed).empty());
+  CHECK(lint::left_out_by("json", std::vector<text::Finding>(9999)).empty());
 }
 
 TEST_CASE("checkstyle, JUnit and Markdown") {

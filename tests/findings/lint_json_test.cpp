@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/findings/lint_formats.hpp"
+#include "planner/output/findings/lint_formats.hpp"
 
 namespace planner::test::lint_json_test {
 namespace {

@@ -3,8 +3,8 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
-#include "planner/findings/lint_formats.hpp"
-#include "planner/text/text_position.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/output/findings/lint_formats.hpp"
 #include "tests/repository.hpp"
 
 namespace planner::test::lint_schema_test {

@@ -5,9 +5,9 @@
 #include <random>
 #include <vector>
 
-#include "planner/findings/lint_text.hpp"
-#include "planner/text/text_position.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/output/findings/lint_text.hpp"
 
 namespace planner::test::lint_text_hostile_test {
 namespace {

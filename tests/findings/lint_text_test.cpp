@@ -1,9 +1,9 @@
-#include "planner/findings/lint_text.hpp"
+#include "planner/output/findings/lint_text.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/findings/excerpt.hpp"
-#include "planner/text/visible_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/output/findings/excerpt.hpp"
 
 namespace planner::test::lint_text_test {
 namespace {

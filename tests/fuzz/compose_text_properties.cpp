@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "planner/docker/compose_keys.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
 #include "tests/compose/compose_case.hpp"
 
 namespace planner::test {

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <random>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/fuzz/choices.hpp"
 #include "tests/fuzz/made_folder.hpp"
 #include "tests/fuzz/made_inputs.hpp"

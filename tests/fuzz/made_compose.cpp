@@ -5,8 +5,8 @@
 #include <map>
 #include <vector>
 
-#include "planner/docker/compose_keys.hpp"
-#include "planner/pipeline/lint.hpp"
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "planner/rules/rule.hpp"
 #include "tests/compose/compose_case.hpp"
 #include "tests/fuzz/choices.hpp"
@@ -102,14 +102,14 @@ std::string made_compose_set(std::string_view bytes) {
 
 std::string broken_compose_set(std::string_view set) {
   const std::string first(set.substr(0, set.find('\n') + 1)), second(set.substr(first.size()));
-  if (pipeline::lint({{"a.yml", first}, {"b.yml", second}}, {.merged = {"a.yml", "b.yml"}, .practice = true}).invalid)
+  if (lint::lint({{"a.yml", first}, {"b.yml", second}}, {.merged = {"a.yml", "b.yml"}, .practice = true}).invalid)
     return "YAML that parses is called invalid";
   const ComposeResult result = run({.compose = first,
                                     .files = {{"more.yml", second}, {"a", "A=1\n"}},
                                     .stack_files = R"("docker-compose.yml", "more.yml")"});
   if (result.stack.empty()) return result.findings.empty() ? "refused without a word" : "";
   for (const text::Finding& finding :
-       pipeline::lint({{"stack.yml", result.stack}}, pipeline::LintInput{.order = {"stack.yml"}}).findings) {
+       lint::lint({{"stack.yml", result.stack}}, lint::LintInput{.order = {"stack.yml"}}).findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
     if (finding.severity == text::Severity::error && (rule == nullptr || rule->refused))
       return "deploy refuses the converted stack: " + finding.message;

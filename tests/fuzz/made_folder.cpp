@@ -13,9 +13,9 @@
 #include "cli/disk.hpp"
 #include "cli/manifest.hpp"
 #include "cli/output_files.hpp"
-#include "planner/emit/emitter.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/text/sha1.hpp"
+#include "planner/base/text/sha1.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/emit/emitter.hpp"
 #include "tests/fuzz/choices.hpp"
 
 namespace planner::test {

@@ -6,9 +6,9 @@
 #include <fstream>
 
 #include "cli/process/process.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/pipeline/plan.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/quorum/brute_force.hpp"
 #include "tests/repository.hpp"
 

@@ -3,17 +3,17 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/geodns/address_country.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/live/certificate.hpp"
-#include "planner/pipeline/baseline.hpp"
-#include "planner/pipeline/given_variables.hpp"
-#include "planner/pipeline/import_swarm.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/lint_settings.hpp"
-#include "planner/pipeline/mend_file.hpp"
-#include "planner/text/gitignore.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/analysis/geodns/address_country.hpp"
+#include "planner/base/text/gitignore.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/commands/lint/baseline.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/lint/lint_settings.hpp"
+#include "planner/commands/lint/mend_file.hpp"
+#include "planner/commands/pipeline/given_variables.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/input/live/certificate.hpp"
 #include "tests/compose/compose_case.hpp"
 #include "tests/live/dumps.hpp"
 
@@ -24,16 +24,16 @@ model::InputFiles every_file_holds(std::string_view text) {
   return {[text](const std::string&) { return model::FileReading{std::string(text), {}}; }, std::nullopt};
 }
 
-pipeline::Linted lint_stack(std::string_view text, const model::InputFiles& inputs = {}) {
-  return pipeline::lint({{"stack.yml", std::string(text)}}, std::vector<std::string>{"stack.yml"}, inputs);
+lint::Linted lint_stack(std::string_view text, const model::InputFiles& inputs = {}) {
+  return lint::lint({{"stack.yml", std::string(text)}}, std::vector<std::string>{"stack.yml"}, inputs);
 }
 
 std::string broken_by_baseline(std::string_view text) {
   static const text::Sources kSources{
       {"stack.yml", "services:\n  web:\n    image: a\n    restart: always\n    cpus: 1\n"}};
   static const std::vector<text::Finding> kFindings = lint_stack(kSources.begin()->second).findings;
-  if (pipeline::wrong_line(text) != 0) return "";
-  const pipeline::Compared compared = pipeline::compare_with_baseline(kFindings, kSources, text);
+  if (lint::wrong_line(text) != 0) return "";
+  const lint::Compared compared = lint::compare_with_baseline(kFindings, kSources, text);
   return std::ssize(compared.fresh) + compared.known == std::ssize(kFindings) ? "" : "a baseline loses a finding";
 }
 
@@ -84,9 +84,9 @@ std::string broken_by_env_file(std::string_view text) {
 }
 
 std::string broken_by_lint_files(std::string_view text) {
-  const pipeline::SettingsReading settings = pipeline::read_lint_settings(text, "swarmplan.toml");
-  if (!pipeline::applies(settings.choices, "invalid-syntax", "deploy/stack.yml")) return "settings hide errors of form";
-  pipeline::applies(settings.choices, "port-clash", "deploy/stack.yml");
+  const lint::SettingsReading settings = lint::read_lint_settings(text, "swarmplan.toml");
+  if (!lint::applies(settings.choices, "invalid-syntax", "deploy/stack.yml")) return "settings hide errors of form";
+  lint::applies(settings.choices, "port-clash", "deploy/stack.yml");
   return broken_by_baseline(text) + broken_by_gitignore(text);
 }
 
@@ -96,13 +96,13 @@ std::string broken_by_certificate(std::string_view text) {
 }
 
 std::string broken_by_fixes(std::string_view text) {
-  const pipeline::Linted before = lint_stack(text);
+  const lint::Linted before = lint_stack(text);
   if (before.invalid) return "";
-  const pipeline::Mended mended = pipeline::mend_file(text, "stack.yml", before.findings, {.unsafe = true});
+  const lint::Mended mended = lint::mend_file(text, "stack.yml", before.findings, {.unsafe = true});
   if (mended.text == text) return "";
-  const pipeline::Linted after = lint_stack(mended.text);
+  const lint::Linted after = lint_stack(mended.text);
   if (after.invalid) return "a fix made the file unreadable";
-  const auto errors = [](const pipeline::Linted& linted) {
+  const auto errors = [](const lint::Linted& linted) {
     return std::ranges::count(linted.findings, text::Severity::error, &text::Finding::severity);
   };
   return errors(after) <= errors(before) ? "" : "a fix brought an error";

@@ -3,10 +3,10 @@
 #include <algorithm>
 #include <sstream>
 
-#include "planner/layout/format_spec.hpp"
-#include "planner/text/text_position.hpp"
-#include "planner/toml_text/notation.hpp"
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/base/toml_text/notation.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
+#include "planner/input/layout/format_spec.hpp"
 
 namespace planner::test {
 namespace {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <vector>
 
-#include "planner/findings/lint_text.hpp"
-#include "planner/live/read_dump.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/output/findings/lint_text.hpp"
 #include "planner/rules/run_rules.hpp"
-#include "planner/stackfile/read_stack.hpp"
-#include "planner/text/text_position.hpp"
 
 namespace planner::test {
 namespace {

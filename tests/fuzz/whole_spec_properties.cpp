@@ -3,12 +3,12 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/layout/read_cluster.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/pipeline/simulate.hpp"
-#include "planner/report/report_formats.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/simulate.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/output/report/report_formats.hpp"
 
 namespace planner::test {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/model/input_files.hpp"
+#include "planner/base/model/input_files.hpp"
 
 namespace planner::test {
 

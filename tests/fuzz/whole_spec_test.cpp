@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/fuzz/whole_spec_properties.hpp"
 #include "tests/layout/spec_corpus.hpp"
 #include "tests/layout/toml_generator.hpp"

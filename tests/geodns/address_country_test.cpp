@@ -1,11 +1,11 @@
-#include "planner/geodns/address_country.hpp"
+#include "planner/analysis/geodns/address_country.hpp"
 
 #include <doctest/doctest.h>
 
 #include <array>
 #include <string>
 
-#include "planner/geodns/country_database.hpp"
+#include "planner/analysis/geodns/country_database.hpp"
 
 namespace planner::test::address_country_test {
 namespace {

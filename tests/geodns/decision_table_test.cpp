@@ -1,11 +1,11 @@
-#include "planner/geodns/decision_table.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/catalogue/countries.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/base/catalogue/countries.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::decision_table_test {
 namespace {

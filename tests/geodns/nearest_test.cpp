@@ -5,9 +5,9 @@
 #include <fstream>
 #include <sstream>
 
-#include "planner/catalogue/countries.hpp"
-#include "planner/geodns/great_circle.hpp"
-#include "planner/layout/read_cluster.hpp"
+#include "planner/analysis/geodns/great_circle.hpp"
+#include "planner/base/catalogue/countries.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace planner::test::nearest_test {

@@ -1,5 +1,5 @@
 // Which share of the users each region gets, and what it carries. All numbers can be checked by hand.
-#include "planner/geodns/region_load.hpp"
+#include "planner/analysis/geodns/region_load.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,13 +7,13 @@
 #include <nlohmann/json.hpp>
 #include <numeric>
 
-#include "planner/catalogue/countries.hpp"
-#include "planner/catalogue/provinces.hpp"
-#include "planner/geodns/unstated_load.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/pipeline/resolve_name.hpp"
-#include "planner/pipeline/simulate.hpp"
+#include "planner/analysis/geodns/unstated_load.hpp"
+#include "planner/base/catalogue/countries.hpp"
+#include "planner/base/catalogue/provinces.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/resolve_name.hpp"
+#include "planner/commands/pipeline/simulate.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::region_load_test {
 namespace {

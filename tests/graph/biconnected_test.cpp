@@ -1,12 +1,12 @@
 // Compares articulation points and bridges with removing each vertex and each edge.
-#include "planner/graph/biconnected.hpp"
+#include "planner/base/graph/biconnected.hpp"
 
 #include <doctest/doctest.h>
 
 #include <random>
 #include <set>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test::biconnected_test {
 namespace {

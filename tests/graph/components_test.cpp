@@ -1,10 +1,10 @@
-#include "planner/graph/components.hpp"
+#include "planner/base/graph/components.hpp"
 
 #include <doctest/doctest.h>
 
 #include <random>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test::components_test {
 

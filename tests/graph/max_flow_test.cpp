@@ -1,12 +1,12 @@
 // Compares the maximum flow with every cut.
-#include "planner/graph/max_flow.hpp"
+#include "planner/base/graph/max_flow.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <random>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test::max_flow_test {
 namespace {

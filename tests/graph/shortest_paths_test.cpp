@@ -1,12 +1,12 @@
 // Compares distances with Bellman and Ford's algorithm.
-#include "planner/graph/shortest_paths.hpp"
+#include "planner/base/graph/shortest_paths.hpp"
 
 #include <doctest/doctest.h>
 
 #include <limits>
 #include <random>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test::shortest_paths_test {
 namespace {

@@ -3,7 +3,7 @@
 #include <cstdio>
 #include <cstdlib>
 
-#include "planner/languages/languages.hpp"
+#include "planner/output/languages/languages.hpp"
 
 namespace planner::test::haproxy_text_test {
 namespace {

@@ -1,8 +1,8 @@
-#include "planner/languages/markdown_text.hpp"
+#include "planner/output/languages/markdown_text.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/report/report_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
 
 namespace planner::test::markdown_text_test {
 

@@ -2,8 +2,8 @@
 
 #include <cstdio>
 
-#include "planner/languages/languages.hpp"
-#include "planner/text/shell_word.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/output/languages/languages.hpp"
 
 namespace planner::test::shell_test {
 namespace {

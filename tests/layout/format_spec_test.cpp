@@ -1,10 +1,10 @@
-#include "planner/layout/format_spec.hpp"
+#include "planner/input/layout/format_spec.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
 #include "tests/fuzz/spec_text_properties.hpp"
 #include "tests/layout/spec_corpus.hpp"
 

@@ -7,7 +7,7 @@
 #include <random>
 #include <set>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::links_test {
 namespace {

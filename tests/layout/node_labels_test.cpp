@@ -1,11 +1,11 @@
 // The labels of place, and those that keep a zone without workers out of a spread.
-#include "planner/model/node_labels.hpp"
+#include "planner/base/model/node_labels.hpp"
 
 #include <doctest/doctest.h>
 
 #include <map>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 namespace planner::test::node_labels_test {
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <string_view>
 
-#include "planner/layout/format_spec.hpp"
-#include "planner/toml_text/notation.hpp"
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/notation.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
+#include "planner/input/layout/format_spec.hpp"
 #include "tests/layout/toml_generator.hpp"
 
 namespace {

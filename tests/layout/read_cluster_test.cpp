@@ -1,5 +1,5 @@
 // The spec language: every error with its position, and the results of valid specs.
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/toml_text/notation.hpp"
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/notation.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
 #include "tests/fuzz/spec_text_properties.hpp"
 #include "tests/layout/spec_corpus.hpp"
 #include "tests/layout/toml_generator.hpp"

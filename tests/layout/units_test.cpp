@@ -1,4 +1,4 @@
-#include "planner/layout/units.hpp"
+#include "planner/input/layout/units.hpp"
 
 #include <doctest/doctest.h>
 

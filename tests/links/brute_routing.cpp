@@ -5,7 +5,7 @@
 #include <functional>
 #include <utility>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test {
 namespace {

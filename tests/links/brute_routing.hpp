@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/links/partition_cuts.hpp"
-#include "planner/links/routing.hpp"
+#include "planner/analysis/links/partition_cuts.hpp"
+#include "planner/analysis/links/routing.hpp"
 
 namespace planner::test {
 

@@ -1,4 +1,4 @@
-#include "planner/links/nearest_regions.hpp"
+#include "planner/analysis/links/nearest_regions.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,15 +1,15 @@
 // Compares link cuts and mixed cuts with every subset.
-#include "planner/links/partition_cuts.hpp"
+#include "planner/analysis/links/partition_cuts.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/links/cut_model.hpp"
-#include "planner/links/cut_table.hpp"
-#include "planner/links/small_cuts.hpp"
-#include "planner/quorum/listing.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/cut_model.hpp"
+#include "planner/analysis/links/cut_table.hpp"
+#include "planner/analysis/links/small_cuts.hpp"
+#include "planner/analysis/quorum/listing.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
 
 namespace planner::test::partition_cuts_test {

@@ -1,13 +1,13 @@
 // Compares articulation points and bridges with removing each element; checks that the order of the input is
 // irrelevant.
-#include "planner/links/partitions.hpp"
+#include "planner/analysis/links/partitions.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
 
 namespace planner::test::partitions_test {

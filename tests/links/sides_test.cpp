@@ -1,9 +1,9 @@
 // Compares sides with labels that spread along joins.
-#include "planner/links/sides.hpp"
+#include "planner/analysis/links/sides.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
 
 namespace planner::test::sides_test {

@@ -1,5 +1,5 @@
 // Both ends of every way agree on it: the property on which WireGuard depends.
-#include "planner/links/tunnel_ways.hpp"
+#include "planner/analysis/links/tunnel_ways.hpp"
 
 #include <doctest/doctest.h>
 

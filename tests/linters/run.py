@@ -14,9 +14,9 @@ TOP = pathlib.Path(__file__).resolve().parents[2]
 BASE = "6f390538"
 # What the program wrote is data, not source.
 WRITTEN = ("tests/golden/", "tests/compatibility/releases/")
-SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".sh": "shell", ".py": "python"}
-COMPILER_OPTIONS = ["-std=c++20", f"-I{TOP}", "-DTOML_HEADER_ONLY=0", '-DSWARMPLAN_VERSION=""', '-DSWARMPLAN_DATE=""',
-                    '-DSOURCE_DIR=""']
+SUFFIXES = {".cpp": "c++", ".hpp": "c++", ".sh": "shell", ".bash": "shell", ".py": "python"}
+COMPILER_OPTIONS = ["-std=c++20", f"-I{TOP}", f"-I{TOP}/build/release/generated", "-DTOML_HEADER_ONLY=0",
+                    '-DSWARMPLAN_VERSION=""', '-DSWARMPLAN_DATE=""', '-DSOURCE_DIR=""']
 
 
 def language_of(path: pathlib.Path) -> str | None:

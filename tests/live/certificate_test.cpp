@@ -1,11 +1,11 @@
 // Certificates made by OpenSSL, which also says when they end.
-#include "planner/live/certificate.hpp"
+#include "planner/input/live/certificate.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "planner/live/moment.hpp"
+#include "planner/input/live/moment.hpp"
 
 namespace planner::test::certificate_test {
 namespace {

@@ -1,5 +1,5 @@
 // The spec that `import` writes describes the same layout as the dump, in all that both can say.
-#include "planner/live/import_spec.hpp"
+#include "planner/input/live/import_spec.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -8,15 +8,15 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "planner/docker/arch.hpp"
-#include "planner/docker/constraint.hpp"
-#include "planner/layout/format_spec.hpp"
-#include "planner/layout/read_cluster.hpp"
-#include "planner/live/live_cluster.hpp"
-#include "planner/live/read_dump.hpp"
-#include "planner/model/node_labels.hpp"
-#include "planner/pipeline/compare_swarm.hpp"
-#include "planner/stackfile/stack.hpp"
+#include "planner/base/docker/arch.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/commands/pipeline/compare_swarm.hpp"
+#include "planner/input/layout/format_spec.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"

@@ -1,6 +1,6 @@
 // A running Swarm as a layout: places from labels and host names, the managers that can vote, and the quorum from now
 // on.
-#include "planner/live/live_cluster.hpp"
+#include "planner/input/live/live_cluster.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,12 +8,12 @@
 #include <nlohmann/json.hpp>
 #include <random>
 
-#include "planner/live/read_dump.hpp"
-#include "planner/pipeline/draw_diagram.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/pipeline/rehearse.hpp"
-#include "planner/pipeline/rehearse_network.hpp"
-#include "planner/quorum/quorum.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/commands/pipeline/draw_diagram.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
+#include "planner/commands/pipeline/rehearse_network.hpp"
+#include "planner/input/live/read_dump.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 

@@ -1,9 +1,9 @@
 // A stack of a running Swarm as a file: every setting becomes the key that it came from.
-#include "planner/live/live_stack.hpp"
+#include "planner/input/live/live_stack.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/pipeline/write_live_stack.hpp"
+#include "planner/commands/pipeline/write_live_stack.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 

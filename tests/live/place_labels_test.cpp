@@ -1,7 +1,7 @@
 // docs/running-swarm.md has the table of the labels that give places, as the program has it.
 #include <doctest/doctest.h>
 
-#include "planner/live/places.hpp"
+#include "planner/input/live/places.hpp"
 #include "tests/repository.hpp"
 
 namespace planner::test::place_labels_test {

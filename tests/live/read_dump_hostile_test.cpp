@@ -1,7 +1,7 @@
 // Reading node dumps: all output formats of `docker node inspect`, and any other input without a crash.
 #include <doctest/doctest.h>
 
-#include "planner/live/read_dump.hpp"
+#include "planner/input/live/read_dump.hpp"
 #include "tests/fuzz/mutation.hpp"
 #include "tests/fuzz/stack_text_properties.hpp"
 

@@ -1,4 +1,4 @@
-#include "planner/live/read_dump.hpp"
+#include "planner/input/live/read_dump.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,11 +3,11 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/pipeline/import_swarm.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/pipeline/plan.hpp"
-#include "planner/pipeline/rebalance_swarm.hpp"
-#include "planner/pipeline/simulate.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
+#include "planner/commands/pipeline/plan.hpp"
+#include "planner/commands/pipeline/rebalance_swarm.hpp"
+#include "planner/commands/pipeline/simulate.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 
@@ -78,9 +78,9 @@ Json stop_of(const Json& dump, std::vector<std::string> nodes) {
 }
 
 std::vector<text::Finding> found(const Json& dump, std::string_view rule, const std::string& stack = "") {
-  pipeline::LintInput input{.order = {"swarm.json"}};
+  lint::LintInput input{.order = {"swarm.json"}};
   if (!stack.empty()) input.order.emplace_back("stack.yml");
-  return only(pipeline::lint({{"swarm.json", dump.dump()}, {"stack.yml", stack}}, input).findings, rule);
+  return only(lint::lint({{"swarm.json", dump.dump()}, {"stack.yml", stack}}, input).findings, rule);
 }
 
 TEST_CASE("a constraint on a label of the engine counts") {

@@ -1,4 +1,4 @@
-#include "planner/model/reference_names.hpp"
+#include "planner/base/model/reference_names.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/model/topology.hpp"
+#include "planner/base/model/topology.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,7 +3,7 @@
 #include <map>
 #include <set>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test {
 namespace {

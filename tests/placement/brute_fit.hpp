@@ -1,6 +1,6 @@
 #pragma once
 // Does it fit? Tries every node for every task.
-#include "planner/capacity/fit.hpp"
+#include "planner/analysis/capacity/fit.hpp"
 
 namespace planner::test {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/placement/swarm_case.hpp"
 
 namespace planner::test::conformance_test {

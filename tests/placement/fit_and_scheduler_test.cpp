@@ -6,7 +6,7 @@
 #include <optional>
 #include <random>
 
-#include "planner/capacity/fit.hpp"
+#include "planner/analysis/capacity/fit.hpp"
 #include "tests/placement/swarm_case.hpp"
 
 namespace planner::test::fit_and_scheduler_test {

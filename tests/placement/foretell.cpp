@@ -40,8 +40,8 @@
 #include <set>
 #include <string>
 
-#include "planner/placement/orchestrator.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/base/text/index.hpp"
 
 using Json = nlohmann::ordered_json;
 

@@ -1,10 +1,10 @@
-#include "planner/placement/scheduler.hpp"
+#include "planner/analysis/placement/scheduler.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/placement/orchestrator.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
 #include "tests/placement/swarm_case.hpp"
 
 namespace planner::test::scheduler_test {

@@ -8,7 +8,7 @@
 #include <numeric>
 #include <set>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/placement/swarm_case.hpp"
 
 namespace planner::test::split_test {

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/placement/orchestrator.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
 
 namespace planner::placement {
 

@@ -1,5 +1,5 @@
 // Counts of a large Swarm, of which few are stored, against a plain list.
-#include "planner/placement/task_counts.hpp"
+#include "planner/analysis/placement/task_counts.hpp"
 
 #include <doctest/doctest.h>
 

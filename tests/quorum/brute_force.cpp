@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <bit>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test {

@@ -1,5 +1,5 @@
 #pragma once
-// The oracle: tries every subset of the domains. Shares no code with planner/quorum.
+// The oracle: tries every subset of the domains. Shares no code with planner/analysis/quorum.
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/model/cluster.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::test {
 

@@ -1,14 +1,14 @@
 // Counts too large to list, compared with closed forms; and results at the limit of steps.
-#include "planner/quorum/counting.hpp"
+#include "planner/analysis/quorum/counting.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/quorum/levels.hpp"
-#include "planner/quorum/quorum.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/quorum/levels.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::counting_test {

@@ -1,5 +1,5 @@
 // Compares cures with every distribution of managers over the domains.
-#include "planner/quorum/cure.hpp"
+#include "planner/analysis/quorum/cure.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,8 +7,8 @@
 #include <functional>
 #include <numeric>
 
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
 

@@ -1,5 +1,5 @@
 // Compares enumerated cut sets with all subsets; sets of limited size.
-#include "planner/quorum/enumerate_cuts.hpp"
+#include "planner/analysis/quorum/enumerate_cuts.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,7 +7,7 @@
 #include <bit>
 #include <set>
 
-#include "planner/quorum/levels.hpp"
+#include "planner/analysis/quorum/levels.hpp"
 #include "tests/quorum/brute_force.hpp"
 
 namespace planner::test::enumerate_cuts_test {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/quorum/quorum.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
 

@@ -1,12 +1,12 @@
 // Goals that no distribution can reach: tries all distributions of a limited number of managers over the zones.
-#include "planner/quorum/impossible.hpp"
+#include "planner/analysis/quorum/impossible.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <functional>
 
-#include "planner/layout/read_cluster.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 
 namespace planner::test::impossible_test {

@@ -1,6 +1,6 @@
 // Compares the commit time with a simple computation: every round trip separately, paths along links by trying all
 // intermediate places, and the majority by sorting the response times of all managers.
-#include "planner/links/latency.hpp"
+#include "planner/analysis/links/latency.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,9 +9,9 @@
 #include <limits>
 #include <map>
 
-#include "planner/layout/read_cluster.hpp"
-#include "planner/links/round_trips.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/round_trips.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

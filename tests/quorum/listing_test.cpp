@@ -1,13 +1,13 @@
 // Listings of layouts with very different weights, where dead branches are remembered.
-#include "planner/quorum/listing.hpp"
+#include "planner/analysis/quorum/listing.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/quorum/quorum.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
 

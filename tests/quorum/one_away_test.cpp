@@ -1,14 +1,14 @@
 // Single points of failure, losses that leave no spare, and managers that add no tolerance, by trying each.
-#include "planner/quorum/one_away.hpp"
+#include "planner/analysis/quorum/one_away.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "planner/layout/read_cluster.hpp"
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

@@ -1,12 +1,12 @@
 // Overlapping domains at the limit of steps. quorum_test.cpp checks complete results.
-#include "planner/quorum/overlap.hpp"
+#include "planner/analysis/quorum/overlap.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/quorum/levels.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/quorum/levels.hpp"
+#include "planner/base/text/index.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
 

@@ -1,15 +1,15 @@
 // Losses that partition the managers, compared with every choice of domains and single managers, and their effect on
 // the quorum.
-#include "planner/links/parting_loss.hpp"
+#include "planner/analysis/links/parting_loss.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 
-#include "planner/layout/read_cluster.hpp"
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/quorum/quorum.hpp"
-#include "planner/text/index.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
 #include "tests/random_spec.hpp"
 

@@ -1,12 +1,12 @@
 // Patterns expand to exactly the minimal cut sets, without duplicates.
-#include "planner/quorum/patterns.hpp"
+#include "planner/analysis/quorum/patterns.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <random>
 
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 namespace planner::test::patterns_test {
 namespace {

@@ -1,10 +1,10 @@
 // Compares analyse_quorum with every subset, and with known answers.
-#include "planner/quorum/quorum.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/links/analyse_quorum.hpp"
-#include "planner/quorum/cure.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/quorum/cure.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
 

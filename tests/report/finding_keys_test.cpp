@@ -1,15 +1,15 @@
 // A finding keeps its key when its file is reordered, formatted anew, or edited elsewhere.
-#include "planner/report/finding_keys.hpp"
+#include "planner/output/report/finding_keys.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <random>
 
-#include "planner/pipeline/baseline.hpp"
-#include "planner/pipeline/lint.hpp"
-#include "planner/yaml/print_yaml.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/commands/lint/baseline.hpp"
+#include "planner/commands/lint/lint.hpp"
 
 namespace planner::test::finding_keys_test {
 namespace {
@@ -42,7 +42,7 @@ volumes: {data: {}}
 )";
 
 std::vector<text::Finding> findings_in(const std::string& text) {
-  return pipeline::lint({{"stack.yml", text}}, std::vector<std::string>{"stack.yml"}).findings;
+  return lint::lint({{"stack.yml", text}}, std::vector<std::string>{"stack.yml"}).findings;
 }
 
 std::vector<std::string> sorted_keys(const std::string& text) {
@@ -89,7 +89,7 @@ TEST_CASE("a thousand reorderings and reformattings leave every key as it is") {
 TEST_CASE("keys in specs name the place, or the path of the key") {
   const auto keys = [](const std::string& text) {
     const text::Sources sources{{"./a/../c.toml", text}};
-    return report::finding_keys(pipeline::lint(sources, std::vector<std::string>{"./a/../c.toml"}).findings, sources);
+    return report::finding_keys(lint::lint(sources, std::vector<std::string>{"./a/../c.toml"}).findings, sources);
   };
   const std::vector<std::string> whole{"manager-count-even\tc.toml\t"};
   CHECK(keys("[fra]\na = { managers = 4 }\n") == whole);
@@ -109,38 +109,38 @@ TEST_CASE("a baseline covers as many findings as it has lines, and names mended 
   const std::string text(kStack);
   const text::Sources sources{{"stack.yml", text}};
   const std::vector<text::Finding> findings = findings_in(text);
-  const std::string baseline = pipeline::print_baseline(findings, sources);
-  const pipeline::Compared same = pipeline::compare_with_baseline(findings, sources, baseline);
+  const std::string baseline = lint::print_baseline(findings, sources);
+  const lint::Compared same = lint::compare_with_baseline(findings, sources, baseline);
   CHECK(same.fresh.empty());
   CHECK(same.known == static_cast<int>(findings.size()));
   CHECK(same.mended.empty());
 
   std::vector<text::Finding> twice = findings;
   twice.push_back(findings.front());
-  const pipeline::Compared more = pipeline::compare_with_baseline(twice, sources, baseline);
+  const lint::Compared more = lint::compare_with_baseline(twice, sources, baseline);
   REQUIRE(more.fresh.size() == 1);
   CHECK(more.fresh[0] == findings.size());
 
   const std::vector<text::Finding> fewer(findings.begin() + 1, findings.end());
-  CHECK(pipeline::compare_with_baseline(fewer, sources, baseline).mended.size() == 1);
+  CHECK(lint::compare_with_baseline(fewer, sources, baseline).mended.size() == 1);
   // A file that was not judged has no mended findings.
-  CHECK(pipeline::compare_with_baseline({}, {{"other.yml", ""}}, baseline).mended.empty());
-  CHECK(pipeline::compare_with_baseline(findings, sources, "").fresh.size() == findings.size());
+  CHECK(lint::compare_with_baseline({}, {{"other.yml", ""}}, baseline).mended.empty());
+  CHECK(lint::compare_with_baseline(findings, sources, "").fresh.size() == findings.size());
   // A file that is gone, from a folder that was judged.
   const std::vector<std::string> folder{"old/"};
-  CHECK(pipeline::compare_with_baseline({}, {}, "a-rule\told/a.yml\tx\n", folder).mended.size() == 1);
-  CHECK(pipeline::compare_with_baseline({}, {}, "a-rule\tnew/a.yml\tx\n", folder).mended.empty());
+  CHECK(lint::compare_with_baseline({}, {}, "a-rule\told/a.yml\tx\n", folder).mended.size() == 1);
+  CHECK(lint::compare_with_baseline({}, {}, "a-rule\tnew/a.yml\tx\n", folder).mended.empty());
 }
 
 TEST_CASE("an error of form is never known, and a baseline has three columns") {
   const text::Sources sources{{"a.yml", "services: {\n"}};
-  const std::vector<text::Finding> findings = pipeline::lint(sources, std::vector<std::string>{"a.yml"}).findings;
+  const std::vector<text::Finding> findings = lint::lint(sources, std::vector<std::string>{"a.yml"}).findings;
   REQUIRE(findings.size() == 1);
-  const std::string baseline = pipeline::print_baseline(findings, sources);
+  const std::string baseline = lint::print_baseline(findings, sources);
   CHECK(std::ranges::count(baseline, '\n') == 1);
-  CHECK(pipeline::compare_with_baseline(findings, sources, baseline + "invalid-syntax\ta.yml\t\n").fresh.size() == 1);
-  CHECK(pipeline::wrong_line("# a\n\nrule\tfile\tplace\r\n") == 0);
-  CHECK(pipeline::wrong_line("# a\nrule file place\n") == 2);
+  CHECK(lint::compare_with_baseline(findings, sources, baseline + "invalid-syntax\ta.yml\t\n").fresh.size() == 1);
+  CHECK(lint::wrong_line("# a\n\nrule\tfile\tplace\r\n") == 0);
+  CHECK(lint::wrong_line("# a\nrule file place\n") == 2);
 }
 
 }  // namespace planner::test::finding_keys_test

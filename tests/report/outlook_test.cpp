@@ -1,12 +1,12 @@
-#include "planner/report/outlook.hpp"
+#include "planner/output/report/outlook.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <random>
 
-#include "planner/docker/address.hpp"
-#include "planner/links/analyse_quorum.hpp"
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/base/docker/address.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::outlook_test {

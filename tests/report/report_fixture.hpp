@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "planner/pipeline/assess.hpp"
-#include "planner/report/report.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/output/report/report.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test {

@@ -3,7 +3,7 @@
 #include <bit>
 #include <nlohmann/json.hpp>
 
-#include "planner/report/report_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "tests/quorum/brute_force.hpp"
 #include "tests/report/report_fixture.hpp"
 

@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/report/report_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_markdown_test {

@@ -1,7 +1,7 @@
 // Prints reports of all kinds of layouts as one JSON array, the input of report_schema_test.py.
 #include <iostream>
 
-#include "planner/report/report_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "tests/report/report_fixture.hpp"
 
 using namespace planner;

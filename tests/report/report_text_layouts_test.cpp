@@ -4,7 +4,7 @@
 
 #include <random>
 
-#include "planner/report/report_formats.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_text_layouts_test {

@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "planner/report/report_formats.hpp"
-#include "planner/report/story.hpp"
+#include "planner/output/report/report_formats.hpp"
+#include "planner/output/report/story.hpp"
 #include "tests/report/report_fixture.hpp"
 
 namespace planner::test::report_text_test {

@@ -1,13 +1,13 @@
 // What a snapshot keeps, what it leaves out, and that it can be read back.
-#include "planner/report/snapshot_json.hpp"
+#include "planner/output/report/snapshot_json.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/capacity/overlay_networks.hpp"
-#include "planner/docker/cidr.hpp"
-#include "planner/live/live_cluster.hpp"
-#include "planner/live/read_dump.hpp"
-#include "planner/stackfile/stack.hpp"
+#include "planner/analysis/capacity/overlay_networks.hpp"
+#include "planner/base/docker/cidr.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "tests/live/dumps.hpp"
 
 namespace planner::test::snapshot_json_test {

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/text/allowances.hpp"
+#include "planner/base/text/allowances.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::allow_test {

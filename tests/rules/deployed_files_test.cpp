@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::deployed_files_test {
@@ -175,13 +175,13 @@ TEST_CASE("names of networks and volumes") {
 TEST_CASE("files that are linted together are one deployment") {
   const std::string base = file("  web:\n    image: box:1\n    networks: [back]\n", "networks: {back: }\n");
   const std::string more = file("  web: {deploy: {replicas: 3}}\n  worker: {image: 'box:1', networks: [back]}\n");
-  CHECK(pipeline::lint({{"a.yml", base}, {"b.yml", more}}, {"a.yml", "b.yml"}, {}).findings.empty());
+  CHECK(lint::lint({{"a.yml", base}, {"b.yml", more}}, {"a.yml", "b.yml"}, {}).findings.empty());
   CHECK(rules_of(judged(more)) == Rules{"image-missing", "object-undefined"});
 }
 
 TEST_CASE("stack files with one published port, in one call") {
   const auto clashes = [](const std::string& a, const std::string& b) {
-    return only(pipeline::lint({{"a.yml", file(a)}, {"b.yml", file(b)}}, {"a.yml", "b.yml"}, {}).findings, "port-clash")
+    return only(lint::lint({{"a.yml", file(a)}, {"b.yml", file(b)}}, {"a.yml", "b.yml"}, {}).findings, "port-clash")
         .size();
   };
   const std::string web = "  web: {image: 'box:1', ports: ['80:80']}\n";
@@ -193,7 +193,7 @@ TEST_CASE("stack files with one published port, in one call") {
 
 TEST_CASE("files of one deployment are merged") {
   const auto merged = [](const std::string& a, const std::string& b) {
-    return pipeline::lint({{"dir/a.yml", a}, {"dir/b.yml", b}}, {}, {}, {"dir/a.yml", "dir/b.yml"}).findings;
+    return lint::lint({{"dir/a.yml", a}, {"dir/b.yml", b}}, {}, {}, {"dir/a.yml", "dir/b.yml"}).findings;
   };
   const std::string base =
       file("  web:\n    image: box:1\n    environment: [A=1]\n    networks: [back]\n", "networks: {back: }\n");

@@ -2,7 +2,7 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::engine_rules_test {
@@ -18,7 +18,7 @@ std::string zones(std::string_view a, std::string_view b, std::string_view c, st
 }
 
 std::vector<text::Finding> on(const std::string& spec, const std::string& stack, std::string_view rule) {
-  return only(pipeline::lint({{"cluster.toml", spec}, {"stack.yml", stack}}, {"cluster.toml", "stack.yml"}).findings,
+  return only(lint::lint({{"cluster.toml", spec}, {"stack.yml", stack}}, {"cluster.toml", "stack.yml"}).findings,
               rule);
 }
 

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/placeholder_services.hpp"
 #include "planner/rules/run_rules.hpp"
-#include "planner/stackfile/placeholder_services.hpp"
 
 namespace planner::test {
 
@@ -48,7 +48,7 @@ model::InputFiles input_files_of(std::span<const text::SourceFile> files) {
 
 std::vector<text::Finding> judge_file(const text::SourceFile& file, std::span<const text::SourceFile> files) {
   const std::string name(file.name);
-  return pipeline::lint({{name, std::string(file.text)}}, {.order = {name}, .today = "2026-12-31"},
+  return lint::lint({{name, std::string(file.text)}}, {.order = {name}, .today = "2026-12-31"},
                         input_files_of(files))
       .findings;
 }

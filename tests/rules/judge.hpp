@@ -5,9 +5,9 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/model/input_files.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/source_file.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/source_file.hpp"
 
 namespace planner::test {
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 
@@ -90,8 +90,8 @@ TEST_CASE("a stack cannot start where the only nodes that may run it are down") 
       "services:\n  s:\n    image: x:1\n    deploy:\n      placement:\n"
       "        constraints: [node.hostname == w1]\n";
   const auto errors = [&] {
-    const pipeline::Linted linted =
-        pipeline::lint({{"swarm.json", dump.dump()}, {"stack.yml", stack}}, {"swarm.json", "stack.yml"});
+    const lint::Linted linted =
+        lint::lint({{"swarm.json", dump.dump()}, {"stack.yml", stack}}, {"swarm.json", "stack.yml"});
     return std::ranges::count(only(linted.findings, "stack-unplaceable"), text::Severity::error,
                               &text::Finding::severity);
   };

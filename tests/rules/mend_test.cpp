@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/pipeline/mend_file.hpp"
+#include "planner/commands/lint/mend_file.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::mend_test {
@@ -12,7 +12,7 @@ namespace {
 /// Mends until nothing changes.
 std::string mended(std::string text, bool unsafe = false, bool merged = false) {
   for (int round = 0; round < 10; ++round) {
-    std::string next = pipeline::mend_file(text, "stack.yml", judge_file({"stack.yml", text}), {unsafe, merged}).text;
+    std::string next = lint::mend_file(text, "stack.yml", judge_file({"stack.yml", text}), {unsafe, merged}).text;
     if (next == text) return text;
     text = std::move(next);
   }
@@ -88,7 +88,7 @@ TEST_CASE("what is a guess, or depends on other files and programs, needs --unsa
   for (const Case& each : cases) {
     CAPTURE(each.before);
     CHECK(mended(each.before) == each.before);
-    CHECK(pipeline::mend_file(each.before, "stack.yml", judge_file({"stack.yml", each.before}), {}).unsafe > 0);
+    CHECK(lint::mend_file(each.before, "stack.yml", judge_file({"stack.yml", each.before}), {}).unsafe > 0);
     CHECK(mended(each.before, true) == each.after);
   }
 }

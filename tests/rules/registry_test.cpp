@@ -6,7 +6,7 @@
 #include <set>
 #include <span>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "planner/rules/form_errors.hpp"
 #include "planner/rules/run_rules.hpp"
 #include "tests/repository.hpp"
@@ -150,7 +150,7 @@ TEST_CASE("examples of advice, which is given only where it is asked for") {
     if (!rules::is_practice(*rule)) continue;
     const auto judged = [&](const text::SourceFile& file, bool practice) {
       const std::string name(file.name);
-      return pipeline::lint({{name, std::string(file.text)}}, {.order = {name}, .practice = practice}).findings;
+      return lint::lint({{name, std::string(file.text)}}, {.order = {name}, .practice = practice}).findings;
     };
     check_bad(*rule, judged(rule->page.bad[0], true), rule->page.bad[0].name);
     CHECK(judged(rule->page.bad[0], false).empty());
@@ -166,7 +166,7 @@ TEST_CASE("examples of rules on a spec and a stack together") {
       sources.emplace(file.name, file.text);
       order.emplace_back(file.name);
     }
-    return pipeline::lint(sources, order).findings;
+    return lint::lint(sources, order).findings;
   };
   int judged = 0;
   for (const rules::Rule* rule : rules::all_rules()) {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::stack_on_layout_test {
@@ -23,7 +23,7 @@ std::string three_zones(const std::string& before = "", const std::string& size 
 
 std::vector<text::Finding> findings_of(const std::string& spec, const std::string& stack) {
   std::vector<text::Finding> findings =
-      pipeline::lint({{"cluster.toml", spec}, {"stack.yml", stack}}, {"cluster.toml", "stack.yml"}).findings;
+      lint::lint({{"cluster.toml", spec}, {"stack.yml", stack}}, {"cluster.toml", "stack.yml"}).findings;
   std::erase_if(findings, [](const text::Finding& finding) { return finding.file != "stack.yml"; });
   return findings;
 }
@@ -262,7 +262,7 @@ TEST_CASE("networks with a larger MTU than the links: explicit ones, the default
 TEST_CASE("several specs: the stack is judged on none of them") {
   const text::Sources sources{
       {"a.toml", three_zones()}, {"b.toml", three_zones()}, {"s.yml", reserving("100", "cpus: '2'")}};
-  for (const text::Finding& finding : pipeline::lint(sources, {"a.toml", "b.toml", "s.yml"}).findings)
+  for (const text::Finding& finding : lint::lint(sources, {"a.toml", "b.toml", "s.yml"}).findings)
     CHECK(finding.file != "s.yml");
 }
 

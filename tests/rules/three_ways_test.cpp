@@ -6,13 +6,13 @@
 #include <set>
 #include <utility>
 
-#include "planner/deployment/service_files.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/pipeline/lint.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/commands/lint/lint.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/output/deployment/service_files.hpp"
 #include "planner/rules/run_rules.hpp"
-#include "planner/yaml/print_yaml.hpp"
-#include "planner/yaml/yaml_edit.hpp"
-#include "planner/yaml/yaml_tree.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::three_ways_test {
@@ -74,7 +74,7 @@ std::vector<std::string> with_each_default(std::string_view file) {
 }
 
 std::vector<text::Finding> lint_alone(const std::string& file, Files example) {
-  return pipeline::lint({{"stack.yml", file}}, {.order = {"stack.yml"}, .practice = true, .today = "2026-12-31"},
+  return lint::lint({{"stack.yml", file}}, {.order = {"stack.yml"}, .practice = true, .today = "2026-12-31"},
                         input_files_of(example))
       .findings;
 }

@@ -4,7 +4,7 @@
 
 #include <utility>
 
-#include "planner/pipeline/lint.hpp"
+#include "planner/commands/lint/lint.hpp"
 #include "tests/layout.hpp"
 #include "tests/rules/judge.hpp"
 
@@ -67,7 +67,7 @@ std::vector<text::Finding> in_stack(std::string_view rule, const std::string& se
 }
 
 std::vector<text::Finding> on_layout(std::string_view rule, const std::string& spec, const std::string& stack) {
-  return only(pipeline::lint({{"c.toml", spec}, {"s.yml", stack}}, {"c.toml", "s.yml"}).findings, rule);
+  return only(lint::lint({{"c.toml", spec}, {"s.yml", stack}}, {"c.toml", "s.yml"}).findings, rule);
 }
 
 constexpr const char* three_zones =

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 
-#include "planner/scripts/firewall_flows.hpp"
-#include "planner/scripts/script_files.hpp"
+#include "planner/output/scripts/firewall_flows.hpp"
+#include "planner/output/scripts/script_files.hpp"
 #include "tests/languages/hostile_strings.hpp"
 #include "tests/layout.hpp"
 #include "tests/scripts/fake_swarm.hpp"

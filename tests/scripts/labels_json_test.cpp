@@ -2,7 +2,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "planner/scripts/script_files.hpp"
+#include "planner/output/scripts/script_files.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::labels_json_test {

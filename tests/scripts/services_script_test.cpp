@@ -1,6 +1,6 @@
 #include <doctest/doctest.h>
 
-#include "planner/scripts/script_files.hpp"
+#include "planner/output/scripts/script_files.hpp"
 #include "tests/layout.hpp"
 #include "tests/report/report_fixture.hpp"
 #include "tests/repository.hpp"

@@ -1,8 +1,8 @@
 #include <doctest/doctest.h>
 
-#include "planner/emit/emitter.hpp"
-#include "planner/pipeline/assess.hpp"
-#include "planner/scripts/script_files.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/scripts/script_files.hpp"
 #include "tests/report/report_fixture.hpp"
 #include "tests/scripts/fake_swarm.hpp"
 

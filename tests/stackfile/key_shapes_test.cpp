@@ -1,13 +1,13 @@
 // How `docker stack deploy` treats keys and values. tests/stackfile/lint_against_client.py compares with the client.
-#include "planner/stackfile/key_shapes.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/docker/duration.hpp"
-#include "planner/docker/short_syntax.hpp"
-#include "planner/docker/value_forms.hpp"
-#include "planner/docker/variables.hpp"
-#include "planner/stackfile/read_stack.hpp"
+#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/value_forms.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::key_shapes_test {

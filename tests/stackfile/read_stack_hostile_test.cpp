@@ -1,7 +1,7 @@
 // Reading stack files: as Docker does, with exact positions, and without a crash on any input.
 #include <doctest/doctest.h>
 
-#include "planner/stackfile/read_stack.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "tests/fuzz/mutation.hpp"
 #include "tests/fuzz/stack_text_properties.hpp"
 #include "tests/rules/judge.hpp"

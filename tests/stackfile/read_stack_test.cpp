@@ -1,4 +1,4 @@
-#include "planner/stackfile/read_stack.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,10 +1,10 @@
-#include "planner/stackfile/rehearsable.hpp"
+#include "planner/input/stackfile/rehearsable.hpp"
 
 #include <doctest/doctest.h>
 
 #include <functional>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
 
 namespace planner::test::rehearsable_test {
 namespace {

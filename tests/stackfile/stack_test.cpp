@@ -1,13 +1,13 @@
-#include "planner/stackfile/stack.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 #include <doctest/doctest.h>
 
 #include <algorithm>
 #include <set>
 
-#include "planner/docker/constraint.hpp"
-#include "planner/stackfile/placeholder_services.hpp"
-#include "planner/stackfile/swarm_terms.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/input/stackfile/placeholder_services.hpp"
+#include "planner/input/stackfile/swarm_terms.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::stack_test {

@@ -1,12 +1,12 @@
 // [storage] reaches Appwrite's services as variables; a stack never contains keys and secrets.
-#include "planner/stackfile/storage_environment.hpp"
+#include "planner/input/stackfile/storage_environment.hpp"
 
 #include <doctest/doctest.h>
 
 #include <map>
 
-#include "planner/catalogue/storage_drivers.hpp"
-#include "planner/docker/read_value.hpp"
+#include "planner/base/catalogue/storage_drivers.hpp"
+#include "planner/base/docker/read_value.hpp"
 #include "tests/layout.hpp"
 
 namespace planner::test::storage_environment_test {

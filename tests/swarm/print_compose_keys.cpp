@@ -1,7 +1,7 @@
 // Prints the table of keys for compose_keys_on_client.py: path, version, types, treatment, outcome, tab-separated.
 #include <cstdio>
 
-#include "planner/docker/compose_keys.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 int main() {
   for (const std::span<const planner::docker::ComposeKey> table : planner::docker::compose_keys())

@@ -1,4 +1,4 @@
-#include "planner/text/abbreviation.hpp"
+#include "planner/base/text/abbreviation.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/text/index.hpp"
+#include "planner/base/text/index.hpp"
 
 #include <doctest/doctest.h>
 
@@ -7,7 +7,7 @@
 #include <type_traits>
 #include <unordered_set>
 
-#include "planner/model/topology.hpp"
+#include "planner/base/model/topology.hpp"
 
 namespace planner::test::index_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "planner/text/line_changes.hpp"
+#include "planner/base/text/line_changes.hpp"
 
 #include <doctest/doctest.h>
 

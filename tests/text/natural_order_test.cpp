@@ -1,4 +1,4 @@
-#include "planner/text/natural_order.hpp"
+#include "planner/base/text/natural_order.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/text/text_index.hpp"
+#include "planner/base/text/text_index.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/text/text_layout.hpp"
+#include "planner/base/text/text_layout.hpp"
 
 #include <doctest/doctest.h>
 

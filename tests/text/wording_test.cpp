@@ -1,4 +1,4 @@
-#include "planner/text/wording.hpp"
+#include "planner/base/text/wording.hpp"
 
 #include <doctest/doctest.h>
 

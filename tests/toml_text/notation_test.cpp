@@ -1,4 +1,4 @@
-#include "planner/toml_text/notation.hpp"
+#include "planner/base/toml_text/notation.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
 
 namespace planner::test::redefinition_test {
 namespace {

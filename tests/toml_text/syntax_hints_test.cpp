@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/toml_text/read_toml.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
 
 namespace planner::test::syntax_hints_test {
 namespace {

@@ -1,9 +1,9 @@
-#include "planner/yaml/print_yaml.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
 
 #include <doctest/doctest.h>
 
-#include "planner/yaml/yaml_edit.hpp"
-#include "planner/yaml/yaml_scalar.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
 #include "tests/languages/hostile_strings.hpp"
 #include "tests/yaml/yaml_at.hpp"
 

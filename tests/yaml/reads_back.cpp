@@ -1,8 +1,8 @@
 #include "tests/yaml/reads_back.hpp"
 
-#include "planner/yaml/print_yaml.hpp"
-#include "planner/yaml/yaml_scalar.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
 
 namespace planner::test {
 namespace {

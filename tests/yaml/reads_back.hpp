@@ -1,7 +1,7 @@
 #pragma once
 #include <string>
 
-#include "planner/yaml/yaml_value.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::test {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
 
 namespace planner::test {
 namespace {

@@ -3,7 +3,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/yaml/yaml_value.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::test {
 

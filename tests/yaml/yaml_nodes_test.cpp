@@ -1,12 +1,12 @@
 // Mistakes and ends of documents, as docker stack config 28.2 has them.
-#include "planner/yaml/yaml_nodes.hpp"
+#include "planner/base/yaml/yaml_nodes.hpp"
 
 #include <doctest/doctest.h>
 
 #include <string>
 
-#include "planner/stackfile/read_stack.hpp"
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 
 namespace planner::test::yaml_nodes_test {
 namespace {

@@ -1,4 +1,4 @@
-#include "planner/yaml/yaml_scalar.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
 
 #include <doctest/doctest.h>
 

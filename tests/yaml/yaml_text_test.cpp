@@ -1,5 +1,5 @@
 // Changes to a YAML file: what is not changed stays byte for byte.
-#include "planner/yaml/yaml_text.hpp"
+#include "planner/base/yaml/yaml_text.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,4 +1,4 @@
-#include "planner/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
 
 #include <doctest/doctest.h>
 

@@ -1,9 +1,9 @@
 // An allow comment for a rule that does not exist.
 #include <fmt/format.h>
 
+#include "planner/base/text/nearest.hpp"
 #include "planner/rules/form_errors.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/nearest.hpp"
 
 namespace planner::rules::allow_unknown_rule {
 namespace {

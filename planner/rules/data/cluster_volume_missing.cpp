@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "planner/base/text/shell_word.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/shell_word.hpp"
 
 namespace planner::rules::cluster_volume_missing {
 namespace {

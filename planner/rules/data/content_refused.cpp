@@ -1,10 +1,10 @@
 // Files that are too large, or empty, for their secret or config.
 #include <fmt/format.h>
 
-#include "planner/docker/names.hpp"
+#include "planner/base/docker/names.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::content_refused {
 namespace {

@@ -1,11 +1,11 @@
 // Records in one region of a plan that has several.
 #include <fmt/format.h>
 
-#include "planner/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/in_one_region.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/task_nodes.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::database_not_region_free {
 namespace {

@@ -1,10 +1,10 @@
 // A self-hosted database on one node.
 #include <fmt/format.h>
 
-#include "planner/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/task_nodes.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::database_on_one_host {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/catalogue/database_engines.hpp"
-#include "planner/docker/image_name.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 

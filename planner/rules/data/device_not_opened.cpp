@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules::device_not_opened {
 namespace {

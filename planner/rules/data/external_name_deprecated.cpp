@@ -1,9 +1,9 @@
 // external: {name: X}, the old way to name an existing object.
 #include <fmt/format.h>
 
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::external_name_deprecated {
 namespace {

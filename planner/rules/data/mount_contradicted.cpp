@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/short_syntax.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::mount_contradicted {
 namespace {

@@ -1,10 +1,10 @@
 // Options of a volume's short form that mean nothing to docker stack deploy.
 #include <fmt/format.h>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/short_syntax.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::mount_option_ignored {
 namespace {

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::mount_target_unusable {
 namespace {

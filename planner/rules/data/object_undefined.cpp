@@ -4,7 +4,7 @@
 #include <set>
 #include <string_view>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 

@@ -5,10 +5,10 @@
 #include <array>
 #include <map>
 
-#include "planner/docker/docker_values.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::path_on_each_node {
 namespace {

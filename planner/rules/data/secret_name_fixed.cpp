@@ -1,8 +1,8 @@
 // Secrets and configs from files whose content cannot be changed.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::secret_name_fixed {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <set>
 
+#include "planner/base/text/path.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/text/path.hpp"
 
 namespace planner::rules::target_twice {
 namespace {

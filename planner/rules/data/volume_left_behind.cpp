@@ -4,9 +4,9 @@
 #include <set>
 #include <string_view>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::volume_left_behind {
 namespace {

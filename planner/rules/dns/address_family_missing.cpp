@@ -1,8 +1,8 @@
 // Regions that only clients with IPv6 reach.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::address_family_missing {
 namespace {

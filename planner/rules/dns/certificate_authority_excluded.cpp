@@ -5,9 +5,9 @@
 #include <array>
 #include <utility>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::certificate_authority_excluded {
 namespace {

@@ -1,9 +1,9 @@
 // Edges that keep their clients when they reach no home.
 #include <fmt/format.h>
 
-#include "planner/geodns/dark_edges.hpp"
+#include "planner/analysis/geodns/dark_edges.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::dark_edge_in_dns {
 namespace {

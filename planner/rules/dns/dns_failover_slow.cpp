@@ -1,8 +1,8 @@
 // How long clients keep asking a region that is down.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::dns_failover_slow {
 namespace {

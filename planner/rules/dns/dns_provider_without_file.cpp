@@ -3,10 +3,10 @@
 
 #include <algorithm>
 
-#include "planner/geodns/providers.hpp"
+#include "planner/analysis/geodns/providers.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/ascii.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::dns_provider_without_file {
 namespace {

@@ -1,8 +1,8 @@
 // All DNS servers of the zone in one zone, region or group.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::dns_servers_in_one_place {
 namespace {

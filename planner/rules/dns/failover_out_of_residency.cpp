@@ -1,8 +1,8 @@
 // Clients whose requests leave the places of [residency] after a loss.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::failover_out_of_residency {
 namespace {

@@ -1,8 +1,8 @@
 // One address for load balancers in several regions.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::loadbalancer_address_shared {
 namespace {

@@ -1,8 +1,8 @@
 // Load balancers with an address that clients cannot reach.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::loadbalancer_not_public {
 namespace {

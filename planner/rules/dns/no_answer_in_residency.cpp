@@ -1,8 +1,8 @@
 // Clients whom [residency].users keeps in places with one load balancer region, or none.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::no_answer_in_residency {
 namespace {

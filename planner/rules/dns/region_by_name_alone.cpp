@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "planner/docker/address.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::region_by_name_alone {
 namespace {

@@ -1,8 +1,8 @@
 // Regions with a load balancer and no location.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::region_without_location {
 namespace {

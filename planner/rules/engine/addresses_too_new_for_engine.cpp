@@ -1,8 +1,8 @@
 // Nodes with IPv6 addresses on engines whose overlay networks need IPv4.
 #include <fmt/format.h>
 
-#include "planner/docker/address.hpp"
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/engine_facts.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::addresses_too_new_for_engine {

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <charconv>
 
-#include "planner/docker/api_clients.hpp"
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/api_clients.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 #include "planner/rules/stack_pins.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::client_too_old_for_engine {
 namespace {

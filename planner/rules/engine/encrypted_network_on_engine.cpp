@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "planner/docker/engine_facts.hpp"
-#include "planner/docker/swarm_defaults.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 

@@ -1,9 +1,9 @@
 // Releases of Docker Engine in which a part of Swarm does not work.
 #include <fmt/format.h>
 
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::engine_release_faulty {
 namespace {

@@ -1,7 +1,7 @@
 // Stack files that the docker client of the stated engine refuses.
 #include <fmt/format.h>
 
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::file_too_new_for_client {

@@ -1,9 +1,9 @@
 // Reservations of generic resources on managers that reject their tasks.
 #include <fmt/format.h>
 
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::generic_resource_on_old_engine {
 namespace {

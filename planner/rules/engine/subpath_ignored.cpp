@@ -1,10 +1,10 @@
 // `subpath` of a volume, which older clients leave out.
 #include <fmt/format.h>
 
-#include "planner/docker/engine_facts.hpp"
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::subpath_ignored {
 namespace {

@@ -1,10 +1,10 @@
 // A loss after which a task does not fit, although [goals] promises capacity for all.
 #include <fmt/format.h>
 
-#include "planner/capacity/capacity_words.hpp"
+#include "planner/analysis/capacity/capacity_words.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/where_of.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::capacity_goal_missed {
 namespace {

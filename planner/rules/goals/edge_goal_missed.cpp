@@ -1,8 +1,8 @@
 // A loss that the goal edges covers leaves an edge without a home.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::edge_goal_missed {
 namespace {

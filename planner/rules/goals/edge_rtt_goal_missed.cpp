@@ -1,8 +1,8 @@
 // An edge is farther from the home that serves it than the goal edge_rtt allows.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::edge_rtt_goal_missed {
 namespace {

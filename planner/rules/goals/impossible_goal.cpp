@@ -1,9 +1,9 @@
 // A survival goal that no distribution of managers over the declared places can reach.
 #include <fmt/format.h>
 
-#include "planner/quorum/impossible.hpp"
+#include "planner/analysis/quorum/impossible.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::impossible_goal {
 namespace {

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::latency_goal_missed {
 namespace {

@@ -1,9 +1,9 @@
 // A loss that [goals] promises to survive, but that stops the quorum.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/cure_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::survival_goal_missed {
 namespace {

@@ -1,9 +1,9 @@
 // A running Swarm whose authority no longer vouches for its nodes.
 #include <fmt/format.h>
 
-#include "planner/live/moment.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/live/moment.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::authority_expires {
 namespace {

@@ -1,9 +1,9 @@
 // Nodes of a running Swarm with different releases of Docker Engine.
 #include <fmt/format.h>
 
-#include "planner/docker/release.hpp"
+#include "planner/base/docker/release.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::engines_differ {
 namespace {

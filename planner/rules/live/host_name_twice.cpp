@@ -3,9 +3,9 @@
 
 #include <map>
 
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/shell_word.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::host_name_twice {
 namespace {

@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::image_without_digest {
 namespace {

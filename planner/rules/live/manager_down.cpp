@@ -1,11 +1,11 @@
 // Members of the Raft group of a running Swarm that cannot vote.
 #include <fmt/format.h>
 
-#include "planner/docker/address.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/certificate_words.hpp"
 #include "planner/rules/return_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_down {
 namespace {

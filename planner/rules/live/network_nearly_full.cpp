@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/capacity/overlay_networks.hpp"
+#include "planner/analysis/capacity/overlay_networks.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::network_nearly_full {
 namespace {

@@ -1,8 +1,8 @@
 // Nodes of a spec that the running Swarm lacks.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::node_absent {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <map>
 
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/ascii.hpp"
-#include "planner/text/shell_word.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::place_label_missing {
 namespace {

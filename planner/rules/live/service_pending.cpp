@@ -6,9 +6,9 @@
 #include <map>
 #include <set>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/may_run.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::service_pending {
 namespace {

@@ -1,8 +1,8 @@
 // A dump with the nodes of more than one Swarm.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::several_swarms {
 namespace {

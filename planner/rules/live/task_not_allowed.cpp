@@ -4,9 +4,9 @@
 #include <map>
 #include <set>
 
-#include "planner/live/node_attributes.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/live/node_attributes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::task_not_allowed {
 namespace {

@@ -1,8 +1,8 @@
 // Updates of services that a running Swarm has stopped or rolled back.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::update_stopped {
 namespace {

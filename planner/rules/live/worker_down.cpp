@@ -1,9 +1,9 @@
 // Workers of a running Swarm that are down.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/certificate_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::worker_down {
 namespace {

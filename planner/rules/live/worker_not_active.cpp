@@ -1,8 +1,8 @@
 // Workers of a running Swarm that are up and take no tasks.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::worker_not_active {
 namespace {

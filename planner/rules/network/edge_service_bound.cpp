@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/input/stackfile/data_held.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/data_held.hpp"
 
 namespace planner::rules::edge_service_bound {
 namespace {

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::credential_spec_on_linux {
 namespace {

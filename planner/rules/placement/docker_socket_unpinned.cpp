@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 

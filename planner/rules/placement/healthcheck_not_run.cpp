@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::healthcheck_not_run {
 namespace {

@@ -1,7 +1,7 @@
 // A service that may run only on one named machine.
 #include <fmt/format.h>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 

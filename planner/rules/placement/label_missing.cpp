@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
-#include "planner/text/nearest.hpp"
-#include "planner/text/shell_word.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::label_missing {
 namespace {

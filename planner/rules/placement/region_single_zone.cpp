@@ -1,9 +1,9 @@
 // One of several regions consists of a single zone.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/sites.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::region_single_zone {
 namespace {

@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/value_forms.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/value_forms.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::rules::replicas_beyond_memory {
 namespace {

@@ -1,5 +1,5 @@
 // Tasks that do not fit on any node, without any failure.
-#include "planner/capacity/capacity_words.hpp"
+#include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/where_of.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/capacity/capacity_words.hpp"
+#include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/where_of.hpp"
 

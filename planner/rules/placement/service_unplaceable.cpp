@@ -5,7 +5,7 @@
 #include <map>
 #include <vector>
 
-#include "planner/capacity/stack_room.hpp"
+#include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <string_view>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules::spread_ignored {
 namespace {

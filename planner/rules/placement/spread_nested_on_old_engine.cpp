@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <string_view>
 
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::spread_nested_on_old_engine {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
-#include "planner/stackfile/placement_constraints.hpp"
 
 namespace planner::rules::spread_single_value {
 namespace {

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/failure/forecast.hpp"
-#include "planner/failure/simulation.hpp"
+#include "planner/analysis/failure/forecast.hpp"
+#include "planner/analysis/failure/simulation.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
-#include "planner/stackfile/placement_constraints.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::spread_uneven {
 namespace {

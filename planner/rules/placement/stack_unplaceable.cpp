@@ -3,13 +3,13 @@
 
 #include <algorithm>
 
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"
 #include "planner/rules/swarm_labels.hpp"
 #include "planner/rules/unsatisfiable_constraints.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::stack_unplaceable {
 namespace {

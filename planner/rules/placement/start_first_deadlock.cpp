@@ -1,7 +1,7 @@
 // Start-first updates that cannot place the new task.
 #include <fmt/format.h>
 
-#include "planner/capacity/capacity_words.hpp"
+#include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::start_first_deadlock {

@@ -5,15 +5,15 @@
 #include <array>
 #include <string>
 
-#include "planner/docker/constraint.hpp"
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/image_name.hpp"
-#include "planner/docker/short_syntax.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 #include "planner/rules/stack_pins.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::swarm_asked_on_worker {
 namespace {

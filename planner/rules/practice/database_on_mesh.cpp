@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/docker/image_name.hpp"
+#include "planner/base/docker/image_name.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::database_on_mesh {

@@ -1,7 +1,7 @@
 // Log files that grow until the disk is full.
 #include <fmt/format.h>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::log_without_limit {

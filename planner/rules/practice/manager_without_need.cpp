@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/docker/constraint.hpp"
+#include "planner/base/docker/constraint.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::manager_without_need {

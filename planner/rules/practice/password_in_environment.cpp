@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "planner/docker/password_name.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::password_in_environment {
 namespace {

@@ -3,10 +3,10 @@
 
 #include <cmath>
 
-#include "planner/docker/timing.hpp"
-#include "planner/failure/failover.hpp"
+#include "planner/analysis/failure/failover.hpp"
+#include "planner/base/docker/timing.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::heartbeat_tight {
 namespace {

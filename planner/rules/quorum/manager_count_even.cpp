@@ -1,8 +1,8 @@
 // An even number of managers: the last one adds no tolerance.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_count_even {
 namespace {

@@ -1,8 +1,8 @@
 // More managers than Docker recommends, or than the goals allow.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_count_high {
 namespace {

@@ -1,8 +1,8 @@
 // One or two managers: none may fail.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_count_low {
 namespace {

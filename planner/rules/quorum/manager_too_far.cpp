@@ -1,9 +1,9 @@
 // A manager that is so far from a majority that changes pile up when it leads.
 #include <fmt/format.h>
 
-#include "planner/docker/distance_limits.hpp"
+#include "planner/base/docker/distance_limits.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_too_far {
 namespace {

@@ -1,8 +1,8 @@
 // Managers that the runbook cannot reach by address.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::manager_without_address {
 namespace {

@@ -1,8 +1,8 @@
 // A centralized spec in which no node is a manager.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::no_managers {
 namespace {

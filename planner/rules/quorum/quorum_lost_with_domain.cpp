@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/cure_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::quorum_lost_with_domain {
 namespace {

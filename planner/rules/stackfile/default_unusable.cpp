@@ -1,9 +1,9 @@
 // Defaults of variables that Docker refuses.
 #include <fmt/format.h>
 
+#include "planner/input/stackfile/with_defaults.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/run_rules.hpp"
-#include "planner/stackfile/with_defaults.hpp"
 
 namespace planner::rules::default_unusable {
 namespace {

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_troubles.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::dollar_unescaped {
 namespace {

@@ -5,11 +5,11 @@
 #include <set>
 #include <span>
 
-#include "planner/docker/container_values.hpp"
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/container_values.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/nearest.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::driver_not_built_in {
 namespace {

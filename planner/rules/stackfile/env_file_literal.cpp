@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::env_file_literal {
 namespace {

@@ -1,9 +1,9 @@
 // Env files with a line that docker stack deploy refuses.
 #include <fmt/format.h>
 
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::env_file_refused {
 namespace {

@@ -5,10 +5,10 @@
 #include <array>
 #include <charconv>
 
-#include "planner/docker/read_value.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::file_mode_decimal {
 namespace {

@@ -1,8 +1,8 @@
 // Files that a stack uses and that swarmplan may not look at.
 #include <fmt/format.h>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::file_not_read {
 namespace {

@@ -1,8 +1,8 @@
 // Files that a stack uses and that do not exist.
 #include <fmt/format.h>
 
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::file_not_there {
 namespace {

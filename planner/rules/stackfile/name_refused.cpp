@@ -5,9 +5,9 @@
 #include <set>
 #include <string_view>
 
-#include "planner/docker/names.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/base/docker/names.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::name_refused {

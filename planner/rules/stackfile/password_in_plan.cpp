@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::password_in_plan {
 namespace {

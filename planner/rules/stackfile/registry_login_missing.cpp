@@ -3,9 +3,9 @@
 
 #include <set>
 
-#include "planner/docker/image_name.hpp"
-#include "planner/docker/registries.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/registries.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::registry_login_missing {

@@ -1,11 +1,11 @@
 // A restart key that asks for fewer restarts than the Swarm makes.
 #include <fmt/format.h>
 
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/lost_restart.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::restart_not_obeyed {
 namespace {

@@ -2,12 +2,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "planner/docker/arch.hpp"
-#include "planner/docker/template.hpp"
+#include "planner/base/docker/arch.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_troubles.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::stack_key_refused {
 namespace {

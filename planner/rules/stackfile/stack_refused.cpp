@@ -1,7 +1,7 @@
 // Values whose type or syntax `docker stack deploy` refuses.
 #include <fmt/format.h>
 
-#include "planner/docker/compose_keys.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/port_range_cure.hpp"
 #include "planner/rules/rule.hpp"

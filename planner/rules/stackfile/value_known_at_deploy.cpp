@@ -1,8 +1,8 @@
 // Numbers with a variable that planning needs.
 #include <fmt/format.h>
 
+#include "planner/input/stackfile/swarm_terms.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/swarm_terms.hpp"
 
 namespace planner::rules::value_known_at_deploy {
 namespace {

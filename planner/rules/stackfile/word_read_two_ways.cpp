@@ -2,13 +2,13 @@
 // text than the written one.
 #include <fmt/format.h>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_troubles.hpp"
-#include "planner/text/wording.hpp"
-#include "planner/yaml/yaml_scalar.hpp"
 
 namespace planner::rules::word_read_two_ways {
 namespace {

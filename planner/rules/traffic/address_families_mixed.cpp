@@ -3,10 +3,10 @@
 
 #include <vector>
 
-#include "planner/docker/address.hpp"
-#include "planner/docker/engine_facts.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::address_families_mixed {
 namespace {

@@ -1,7 +1,7 @@
 // driver_opts with `encrypted: false`, which still turns encryption on.
 #include <fmt/format.h>
 
-#include "planner/docker/docker_values.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::encryption_switched_on {

@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <charconv>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/swarm_defaults.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/shell_word.hpp"
 
 namespace planner::rules::network_mtu_too_large {
 namespace {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <tuple>
 
-#include "planner/docker/address.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::place_subnet_contradicted {

@@ -3,14 +3,14 @@
 
 #include <optional>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/short_syntax.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
-#include "planner/yaml/yaml_edit.hpp"
 
 namespace planner::rules::port_leads_nowhere {
 namespace {

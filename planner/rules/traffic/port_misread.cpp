@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <string>
 
-#include "planner/docker/docker_values.hpp"
-#include "planner/docker/read_value.hpp"
-#include "planner/docker/short_syntax.hpp"
-#include "planner/docker/template.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/key_shapes.hpp"
 
 namespace planner::rules::port_misread {
 namespace {

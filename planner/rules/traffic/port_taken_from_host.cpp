@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <vector>
 
-#include "planner/docker/swarm_defaults.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_pins.hpp"

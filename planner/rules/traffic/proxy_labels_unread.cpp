@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
-#include "planner/stackfile/read_service.hpp"
-#include "planner/text/ascii.hpp"
 
 namespace planner::rules::proxy_labels_unread {
 namespace {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <string_view>
 
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/stackfile/read_service.hpp"
 
 namespace planner::rules::proxy_network_unknown {
 namespace {

@@ -4,13 +4,13 @@
 #include <algorithm>
 #include <vector>
 
-#include "planner/docker/address.hpp"
-#include "planner/docker/cidr.hpp"
-#include "planner/docker/engine_facts.hpp"
-#include "planner/docker/swarm_defaults.hpp"
-#include "planner/docker/variables.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::subnet_unusable {
 namespace {

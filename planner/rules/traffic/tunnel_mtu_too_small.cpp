@@ -1,8 +1,8 @@
 // Tunnels whose packets are too small for IPv6.
 #include <fmt/format.h>
 
-#include "planner/docker/address.hpp"
-#include "planner/docker/wireguard.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/wireguard.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::tunnel_mtu_too_small {

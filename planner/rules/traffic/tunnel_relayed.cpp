@@ -1,9 +1,9 @@
 // Regions whose tunnel passes a third region, where a single node forwards the packets.
 #include <fmt/format.h>
 
-#include "planner/links/tunnel_ways.hpp"
+#include "planner/analysis/links/tunnel_ways.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::tunnel_relayed {
 namespace {

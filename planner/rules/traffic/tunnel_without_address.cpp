@@ -1,9 +1,9 @@
 // WireGuard tunnels between nodes that cannot find each other.
 #include <fmt/format.h>
 
-#include "planner/docker/address.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/text/wording.hpp"
 
 namespace planner::rules::tunnel_without_address {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "cli/rehearse/progress.hpp"
 #include "cli/run.hpp"
-#include "planner/text/text_layout.hpp"
+#include "planner/base/text/text_layout.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace cli::test::colours_test {

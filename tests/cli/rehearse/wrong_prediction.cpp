@@ -9,7 +9,7 @@
 #include "cli/console/error.hpp"
 #include "cli/rehearse/network_rehearsal.hpp"
 #include "cli/rehearse/rehearse.hpp"
-#include "planner/pipeline/rehearse_network.hpp"
+#include "planner/commands/pipeline/rehearse_network.hpp"
 
 namespace {
 

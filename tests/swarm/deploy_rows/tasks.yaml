@@ -1,6 +1,6 @@
 # What Swarm accepts and each node then rejects, and templates, which Swarm expands for each task.
 
-# Values of containers: planner/stackfile/rejected_values.cpp
+# Values of containers: planner/input/stackfile/rejected_values.cpp
 - name: task-capability
   service: |
     command: [/busybox, sleep, "600"]
@@ -131,7 +131,7 @@
   top: "volumes: {dat: {name: 'a b'}}\n"
   verdict: {fails: "invalid characters for a local volume name"}
 
-# Limits of the kernel and of runc: planner/docker/container_values.hpp
+# Limits of the kernel and of runc: planner/base/docker/container_values.hpp
 - {name: task-ulimit-unknown, service: "command: [/busybox, sleep, '600']\nulimits: {nofiles: 10}\n", verdict: {fails: "wrong rlimit value: RLIMIT_NOFILES"}}
 - {name: task-cpus-under-a-hundredth, service: "command: [/busybox, sleep, '600']\ndeploy: {resources: {limits: {cpus: '0.005'}}}\n", verdict: {fails: "invalid argument"}}
 - {name: task-cpus-a-hundredth, service: "command: [/busybox, sleep, '9999']\ndeploy: {resources: {limits: {cpus: '0.01'}}}\n", verdict: {runs: true}}
@@ -173,7 +173,7 @@
   verdict: {20: {refused: "volume type must be volume, bind, tmpfs or npipe"}, 26: {pending: "cannot fulfill requested CSI volume mounts"}}
   config: accepts
 
-# Templates: planner/docker/task_template.cpp
+# Templates: planner/base/docker/task_template.cpp
 - {name: template-hostname, service: "hostname: '{{.Node.Hostnam}}'", verdict: {refused: "expanding hostname failed"}, config: accepts}
 - {name: template-environment, service: "environment: {A: '{{.Task.Slott}}'}", verdict: {refused: "expanding env failed"}, config: accepts}
 - {name: template-node-labels, service: "environment: {A: '{{index .Node.Labels \"zone\"}}'}", verdict: {refused: "can't evaluate field Labels"}, config: accepts}

@@ -1,0 +1,57 @@
+#pragma once
+// Converts a spec to the question for judge_fit: kinds of equivalent nodes, and the needs of each task.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/capacity/fit.hpp"
+#include "planner/analysis/capacity/overlay_networks.hpp"
+#include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
+
+namespace planner::capacity {
+
+/// Equivalent nodes of one pool: all of them, or a single one if a constraint names hosts.
+struct NodeRun {
+  model::PoolIndex pool{};
+  model::NodeIndex first{};  // unused for an autoscaling pool
+  int count = 0;             // for an autoscaling pool its `min`
+  int kind = 0;              // index into FitQuestion::nodes
+};
+
+/// A network whose addresses may not last.
+struct TightNetwork {
+  OverlayNetwork network;
+  std::vector<int> tasks;  // kinds of task on it
+  std::int64_t virtual_ips = 0;
+};
+
+struct CapacityModel {
+  FitQuestion question;  // before any loss
+  std::vector<NodeRun> runs;
+  std::vector<const model::Service*> services;  // by kind of task
+  // By kind of task: the tasks are wanted even if no node is left for them. False for model::Service::per_place, and
+  // for services that can run only on autoscaling pools with `min` 0.
+  std::vector<bool> owed;
+  std::vector<std::string> resources;  // "cpus", "memory", then generic resources by name
+  std::vector<std::string> ports;      // "443/tcp"
+  bool reserves = false;               // a service reserves resources
+  bool limited = false;                // `reserves`, or a service has host ports or max_per_node
+  std::vector<std::string> unsized;    // reserved resources whose size is missing for a usable node
+  std::vector<TightNetwork> networks;
+  std::int64_t swarm_nodes = 0;  // including drained ones
+};
+
+/// Ignores jobs, because their tasks end and free their resources. `stack` must outlive the result. Returns nullopt if
+/// the user has no service to place, or if the layout is too large.
+std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack);
+
+/// Returns the number of remaining nodes of each kind.
+std::vector<std::int64_t> count_left(const model::Topology& topology, const CapacityModel& model,
+                                     const IndexedVector<model::NodeIndex, bool>& down,
+                                     const IndexedVector<model::PoolIndex, bool>& down_pools);
+
+/// Returns the question for these numbers of remaining nodes.
+FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_t>& left);
+
+}  // namespace planner::capacity

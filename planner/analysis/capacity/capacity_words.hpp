@@ -1,0 +1,33 @@
+#pragma once
+// Describes what does not fit. Messages and reports share these texts.
+#include <cstdint>
+#include <string>
+#include <string_view>
+
+#include "planner/analysis/capacity/capacity.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::capacity {
+
+/// "1 CPU", "0.5 CPUs", "512 MiB", "2 gpu".
+std::string resource_amount(std::string_view resource, std::int64_t amount);
+
+/// "12 replicas of api want nodes with 1 CPU free: us.west.az-1 and us.west.az-3 hold 9"
+std::string bottleneck_words(const Bottleneck& bottleneck);
+
+/// Describes the first bottleneck and gives the number of the others.
+std::string bottlenecks_words(const CapacityAfter& after);
+
+/// "networks.default has 253 addresses and needs 451: 300 for tasks, 1 for virtual IPs of services and 150 for nodes"
+std::string addresses_words(std::string_view network, std::int64_t held, const AddressCount& wanted);
+
+/// "use a /23 subnet or a larger one: …"
+std::string addresses_cure(std::int64_t held, const AddressCount& wanted);
+
+/// "3 more nodes like fra-a-worker-1 would be enough", or another fix for the bottleneck (by default the first).
+std::string capacity_cure(const CapacityAfter& after, const Bottleneck* bottleneck = nullptr);
+
+/// Explains why CPUs and memory are not judged: no service reserves them, or the amounts are variables.
+std::string unreserved_words(const model::Cluster& cluster);
+
+}  // namespace planner::capacity

@@ -1,0 +1,72 @@
+#include "planner/analysis/capacity/room_left.hpp"
+
+#include <algorithm>
+
+#include "planner/analysis/capacity/capacity_losses.hpp"
+#include "planner/base/text/index.hpp"
+
+namespace planner::capacity {
+namespace {
+
+constexpr std::int64_t kStepsOfOne = 20'000;
+constexpr int kStoppedLossesAtMost = 2'000;
+
+}  // namespace
+
+RoomLeft::RoomLeft(const model::Topology& topology, const CapacityModel& model)
+    : topology_(topology), model_(model), rest_(model) {}
+
+bool RoomLeft::fits(const std::vector<std::int64_t>& left) {
+  const auto found = known_.find(left);
+  if (found != known_.end()) return found->second;
+  const Fits fits = judge_fit(with_nodes(model_, left), kStepsOfOne).fits;
+  undecided_ = undecided_ || fits == Fits::unknown;
+  return known_.emplace(left, fits == Fits::yes).first->second;
+}
+
+bool RoomLeft::fits(const Stopped& stopped) {
+  return fits(count_left(topology_, model_, stopped.nodes, stopped.pools));
+}
+
+/// Rebuilds `rest_` from the nodes that are not stopped.
+void RoomLeft::take_out(const Stopped& stopped) {
+  rest_.runs.clear();
+  for (NodeKind& kind : rest_.question.nodes) kind.count = 0;
+  const auto add = [&](const NodeRun& run, model::NodeIndex first, int count) {
+    if (count == 0) return;
+    rest_.runs.push_back({run.pool, first, count, run.kind});
+    rest_.question.nodes[at(run.kind)].count += count;
+  };
+  for (const NodeRun& run : model_.runs) {
+    if (topology_.pools[run.pool].scaling) {
+      if (!stopped.pools[run.pool]) add(run, run.first, run.count);
+      continue;
+    }
+    model::NodeIndex first = run.first;
+    for (const model::NodeIndex node : IndexRange(run.first, run.count)) {
+      if (!stopped.nodes[node]) continue;
+      add(run, first, node - first);
+      first = node + 1;
+    }
+    add(run, first, run.first + run.count - first);
+  }
+}
+
+bool RoomLeft::fits_after(const Stopped& stopped, const model::CapacityGoal& goal) {
+  take_out(stopped);
+  const std::vector<LossLevel> levels = loss_levels(topology_, rest_);
+  const auto level = std::ranges::find(levels, goal.level, &LossLevel::level);
+  if (level == levels.end()) return true;
+  bool all = true;
+  int losses = 0;
+  each_loss_of_goal(topology_, rest_, *level, goal.count,
+                    [&](const Lost&, const std::vector<std::int64_t>& left, std::int64_t) {
+                      const bool given_up = ++losses > kStoppedLossesAtMost;
+                      undecided_ = undecided_ || given_up;
+                      all = !given_up && fits(left);
+                      return all;
+                    });
+  return all;
+}
+
+}  // namespace planner::capacity

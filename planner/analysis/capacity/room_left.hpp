@@ -1,0 +1,42 @@
+#pragma once
+// Judges whether every task has a place while nodes are stopped, and after a further loss.
+#include <map>
+#include <optional>
+
+#include "planner/analysis/capacity/capacity_model.hpp"
+
+namespace planner::capacity {
+
+/// True for stopped nodes and stopped autoscaled pools.
+struct Stopped {
+  IndexedVector<model::NodeIndex, bool> nodes;
+  IndexedVector<model::PoolIndex, bool> pools;
+};
+
+/// Judges many sets for one layout. Remembers the answers.
+class RoomLeft {
+ public:
+  /// Keeps references to both arguments and to the stack of the model.
+  RoomLeft(const model::Topology& topology, const CapacityModel& model);
+
+  /// Returns true if a placement of all tasks was found.
+  bool fits(const Stopped& stopped);
+
+  /// Returns true if this also holds after every loss that the goal names.
+  bool fits_after(const Stopped& stopped, const model::CapacityGoal& goal);
+
+  /// Returns true if some search was stopped by its limit. Then a result `false` may be wrong.
+  bool undecided() const { return undecided_; }
+
+ private:
+  bool fits(const std::vector<std::int64_t>& left);
+  void take_out(const Stopped& stopped);
+
+  const model::Topology& topology_;
+  const CapacityModel& model_;
+  CapacityModel rest_;  // without what is stopped
+  std::map<std::vector<std::int64_t>, bool> known_;
+  bool undecided_ = false;
+};
+
+}  // namespace planner::capacity

@@ -1,0 +1,221 @@
+#include "planner/analysis/capacity/stack_room.hpp"
+
+#include <algorithm>
+#include <limits>
+#include <map>
+
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+
+namespace planner::capacity {
+namespace {
+
+constexpr std::size_t kMostCompared = 200;  // services with the same name
+
+/// The Swarm's nodes by pool.
+struct Pools {
+  const model::Topology& topology;
+  std::vector<model::PoolIndex> indices = {};  // pools that have nodes or can get some
+  std::vector<docker::NodeAttributes> attributes = {};
+};
+
+Pools swarm_pools(const model::Topology& topology) {
+  Pools pools{topology};
+  const std::vector<std::string> levels = model::level_labels(topology);
+  for (const model::PoolIndex i : topology.pools.indices()) {
+    const model::Pool& pool = topology.pools[i];
+    if (!pool.in_swarm || (pool.count == 0 && !pool.scaling)) continue;
+    pools.indices.push_back(i);
+    pools.attributes.push_back(stackfile::pool_attributes(topology, pools.indices.back(), levels));
+  }
+  return pools;
+}
+
+struct Finder {
+  const Pools& pools;
+  std::vector<docker::Constraint> constraints = {};
+  bool names_nodes = false;
+  std::vector<bool> met = {};  // by constraint: some node meets it
+  StackRoom room = {};
+
+  bool meets(const docker::NodeAttributes& node);
+  void add(const model::Pool& pool, const RoomRun& run);
+  void look_at(model::PoolIndex index, docker::NodeAttributes node);
+};
+
+bool Finder::meets(const docker::NodeAttributes& node) {
+  bool all = true;
+  for (std::size_t i = 0; i < constraints.size(); ++i) {
+    const bool here = docker::matches(node, constraints[i]);
+    met[i] = met[i] || here;
+    all = all && here;
+  }
+  return all && docker::takes_images(node, constraints);
+}
+
+void Finder::add(const model::Pool& pool, const RoomRun& run) {
+  if (pool.availability != model::Availability::active) {
+    room.drained += run.count;
+    room.paused = room.paused || pool.availability == model::Availability::pause;
+    return;
+  }
+  room.may_grow = room.may_grow || pool.scaling;
+  room.nodes += run.count;
+  room.on_manager = room.on_manager || (pool.role == model::Role::manager && run.count > 0);
+  room.up += pool.down ? 0 : run.count;
+  room.most_cpus = std::max(room.most_cpus, pool.cpus.value_or(std::numeric_limits<double>::infinity()));
+  if (!room.runs.empty() && room.runs.back().pool == run.pool && !pool.scaling &&
+      room.runs.back().first + room.runs.back().count == run.first)
+    room.runs.back().count += run.count;
+  else
+    room.runs.push_back(run);
+}
+
+void Finder::look_at(model::PoolIndex index, docker::NodeAttributes node) {
+  const model::Pool& pool = pools.topology.pools[index];
+  if (pool.scaling || !names_nodes) {
+    const int count = pool.scaling ? pool.scaling->min : pool.node_count;
+    if (meets(node)) add(pool, {index, pool.first_node, count});
+    return;
+  }
+  for (const model::NodeIndex i : model::nodes_of(pool)) {
+    const model::Node& one = pools.topology.nodes[i];
+    node.host_name = one.id;
+    node.address = one.address.empty() ? std::nullopt : std::optional(one.address);
+    if (meets(node)) add(pool, {index, i, 1});
+  }
+}
+
+StackRoom room_of(const Pools& pools, const model::Service& service) {
+  Finder finder{pools};
+  for (const model::Text& text : service.constraints) {
+    std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
+    if (!constraint) return {.known = false};
+    finder.names_nodes = finder.names_nodes || docker::names_node(*constraint);
+    finder.constraints.push_back(std::move(*constraint));
+  }
+  finder.met.assign(finder.constraints.size(), false);
+  for (std::size_t i = 0; i < pools.indices.size(); ++i) finder.look_at(pools.indices[i], pools.attributes[i]);
+  const auto unmet = std::ranges::find(finder.met, false);
+  if (unmet != finder.met.end()) finder.room.unmet = static_cast<std::size_t>(unmet - finder.met.begin());
+  return std::move(finder.room);
+}
+
+bool holds_run(const model::Topology& topology, const model::FailureDomain& domain, const RoomRun& run) {
+  const model::Pool& pool = topology.pools[run.pool];
+  if (domain.place) {
+    const model::Place& place = topology.places[*domain.place];
+    return model::pools_of(place).contains(run.pool);
+  }
+  if (pool.scaling) return std::ranges::binary_search(domain.pools, run.pool);
+  const auto first = std::ranges::lower_bound(domain.nodes, run.first);
+  return domain.nodes.end() - first >= run.count && first[run.count - 1] == run.first + run.count - 1;
+}
+
+bool holds_all(const model::Topology& topology, const model::FailureDomain& domain, const std::vector<RoomRun>& runs) {
+  return std::ranges::all_of(runs, [&](const RoomRun& run) {
+    return (run.count == 0 && !topology.pools[run.pool].scaling) || holds_run(topology, domain, run);
+  });
+}
+
+struct Swarm {
+  const model::Topology& topology;
+  std::int64_t nodes = 0;
+  IndexedVector<model::DomainIndex, bool> whole = {};  // the domain contains all nodes
+};
+
+Swarm swarm_of(const Pools& pools) {
+  Swarm swarm{pools.topology};
+  std::vector<RoomRun> runs;
+  for (const model::PoolIndex index : pools.indices) {
+    const model::Pool& pool = pools.topology.pools[index];
+    runs.push_back({index, pool.first_node, pool.scaling ? pool.scaling->min : pool.node_count});
+    swarm.nodes += runs.back().count;
+  }
+  for (const model::FailureDomain& domain : pools.topology.domains)
+    swarm.whole.push_back(holds_all(pools.topology, domain, runs));
+  return swarm;
+}
+
+/// Tries places from the innermost to the outermost, which is from last to first, and then declared domains.
+const model::FailureDomain* sole_domain(const Swarm& swarm, const StackRoom& room) {
+  const IndexedVector<model::DomainIndex, model::FailureDomain>& domains = swarm.topology.domains;
+  const auto fits = [&](model::DomainIndex i) {
+    return !swarm.whole[i] && holds_all(swarm.topology, domains[i], room.runs);
+  };
+  for (model::DomainIndex i = domains.next() - 1; domains.has(i); --i)
+    if (domains[i].place && fits(i)) return &domains[i];
+  for (const model::DomainIndex i : domains.indices())
+    if (!domains[i].place && fits(i)) return &domains[i];
+  return nullptr;
+}
+
+bool is_one_node(const StackRoom& room) { return room.nodes == 1 && !room.may_grow; }
+
+/// Returns nullptr for a single node, too.
+const model::FailureDomain* find_sole(const Swarm& swarm, StackRoom& room) {
+  if (!room.known || room.runs.empty() || swarm.nodes < 2) return nullptr;
+  if (is_one_node(room)) {
+    room.sole = swarm.topology.nodes[room.runs.front().first].id;
+    room.sole_level = model::name_of(model::Level::node);
+    return nullptr;
+  }
+  const model::FailureDomain* sole = sole_domain(swarm, room);
+  if (sole == nullptr) return nullptr;
+  room.sole = sole->id;
+  room.sole_level = sole->level;
+  return sole;
+}
+
+/// True if `other` may run on a node that survives the loss of all nodes of `room`.
+bool runs_elsewhere(const model::Topology& topology, const StackRoom& other, const StackRoom& room,
+                    const model::FailureDomain* sole) {
+  if (!other.known || other.may_grow) return true;
+  if (sole != nullptr) return !holds_all(topology, *sole, other.runs);
+  return other.nodes > 1 || (other.nodes == 1 && other.runs.front().first != room.runs.front().first);
+}
+
+/// Returns the service's host names and aliases, each with its network.
+std::vector<std::pair<std::string, std::string>> names_of(const model::Service& service) {
+  std::vector<std::pair<std::string, std::string>> names;
+  for (const model::Attachment& network : service.networks) {
+    for (const model::Text& alias : network.aliases) names.emplace_back(*network.name, *alias);
+    names.emplace_back(*network.name, service.name);
+  }
+  if (service.networks.empty()) names.emplace_back("default", service.name);
+  return names;
+}
+
+}  // namespace
+
+std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services) {
+  const Pools pools = swarm_pools(topology);
+  const Swarm swarm = swarm_of(pools);
+  std::vector<StackRoom> rooms;
+  std::vector<const model::FailureDomain*> soles;
+  std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> by_name;
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    rooms.push_back(room_of(pools, services[i]));
+    soles.push_back(find_sole(swarm, rooms.back()));
+    for (auto& name : names_of(services[i])) by_name[std::move(name)].push_back(i);
+  }
+  for (const auto& [name, sharing] : by_name)
+    for (const std::size_t one : sharing) {
+      StackRoom& room = rooms[one];
+      if (room.sole.empty()) continue;
+      for (std::size_t i = 0; i < std::min(sharing.size(), kMostCompared) && !room.answered_elsewhere; ++i)
+        if (sharing[i] != one) room.answered_elsewhere = runs_elsewhere(topology, rooms[sharing[i]], room, soles[one]);
+    }
+  return rooms;
+}
+
+std::string only_idle_nodes(const StackRoom& room) {
+  if (room.paused && room.drained > 1)
+    return "only drained or paused nodes meet its constraints, and these take no new task";
+  if (room.paused) return "only one paused node meets its constraints, and paused nodes take no new task";
+  return room.drained == 1 ? "only one drained node meets its constraints, and drained nodes take no task"
+                           : "only drained nodes meet its constraints, and drained nodes take no task";
+}
+
+}  // namespace planner::capacity

@@ -1,0 +1,45 @@
+#pragma once
+// Finds the nodes of a layout on which the services of a user's stack file may run.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
+
+namespace planner::capacity {
+
+/// Consecutive nodes of one pool.
+struct RoomRun {
+  model::PoolIndex pool{};
+  model::NodeIndex first{};  // unused for an autoscaling pool
+  int count = 0;             // for an autoscaling pool its minimum
+};
+
+struct StackRoom {
+  bool known = true;                   // false if a constraint has a variable without a default, or is malformed
+  bool may_grow = false;               // an autoscaling pool also meets the constraints
+  std::int64_t nodes = 0;              // active nodes that meet all constraints
+  bool on_manager = false;             // one of them is a manager
+  std::int64_t up = 0;                 // those of them that are up; of a spec all
+  std::int64_t drained = 0;            // drained or paused nodes that meet them
+  bool paused = false;                 // some of these are paused
+  double most_cpus = 0;                // of one active node; infinite if a node's are not stated
+  std::optional<std::size_t> unmet{};  // the first constraint that no node meets, including drained ones
+  std::vector<RoomRun> runs{};         // the active nodes
+  // The smallest domain (node, place or declared domain) that contains all of these nodes but not the whole Swarm.
+  std::string sole{};
+  std::string sole_level{};         // "node", "zone", "provider"
+  bool answered_elsewhere = false;  // another service of the file has the same network name and survives its loss
+};
+
+/// Returns one entry per service. Assumes that constraints which a spec cannot decide (node.id, engine.labels …) are
+/// met.
+std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services);
+
+/// "only drained nodes meet its constraints, and drained nodes take no task"
+std::string only_idle_nodes(const StackRoom& room);
+
+}  // namespace planner::capacity

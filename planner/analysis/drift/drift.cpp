@@ -1,0 +1,113 @@
+#include "planner/analysis/drift/drift.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <tuple>
+
+#include "planner/analysis/drift/lost_quorum.hpp"
+#include "planner/analysis/drift/match_nodes.hpp"
+#include "planner/analysis/drift/node_differences.hpp"
+#include "planner/analysis/drift/service_differences.hpp"
+#include "planner/base/text/natural_order.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::drift {
+namespace {
+
+/// The earlier, the lower.
+int step_of(const Difference& difference) {
+  enum Step { constraints, labels, activate, lost, promote, demote, services, drain, tasks, remove, by_hand };
+  if (difference.mend.before_nodes) return constraints;
+  switch (difference.mend.act) {
+    case Mend::Act::by_hand: return by_hand;
+    case Mend::Act::update_node:
+      return difference.kind == Kind::label ? labels : difference.planned == "active" ? activate : drain;
+    case Mend::Act::demote_lost:
+    case Mend::Act::remove_lost: return lost;
+    case Mend::Act::promote: return promote;
+    case Mend::Act::demote: return demote;
+    case Mend::Act::update_service: return difference.kind == Kind::task ? tasks : services;
+    case Mend::Act::remove_node: return remove;
+  }
+  return by_hand;
+}
+
+bool goes_first(const Difference& a, const Difference& b) {
+  if (step_of(a) != step_of(b)) return step_of(a) < step_of(b);
+  if (a.kind != b.kind) return a.kind < b.kind;
+  if (a.node != b.node) return text::natural_less(a.node, b.node);
+  return std::tie(a.service, a.what) < std::tie(b.service, b.what);
+}
+
+/// Planned managers that have no vote and get none by a command of this list.
+std::vector<std::string> managers_missing(const model::Topology& planned, const live::Dump& dump,
+                                          const MatchedNodes& matched) {
+  const auto is_manager = [&](model::PoolIndex pool) { return planned.pools[pool].role == model::Role::manager; };
+  std::vector<std::string> names;
+  for (const model::NodeIndex node : matched.absent)
+    if (is_manager(planned.nodes[node].pool)) names.push_back(planned.nodes[node].id);
+  for (const RunningNode& node : matched.running)
+    if (node.pool && is_manager(*node.pool) && live::is_down(dump.nodes[node.number])) names.push_back(node.name);
+  return names;
+}
+
+/// A worker that was promoted in the place of a lost manager keeps its vote until the planned managers have theirs.
+void keep_stand_ins(std::vector<Difference>& differences, const std::vector<std::string>& missing) {
+  if (missing.empty()) return;
+  for (Difference& difference : differences)
+    if (difference.mend.act == Mend::Act::demote)
+      difference.mend = {Mend::Act::by_hand,
+                         {},
+                         fmt::format("when {} {} as manager{}: docker node demote {}", text::enumerate(missing),
+                                     missing.size() == 1 ? "votes" : "vote", missing.size() == 1 ? "" : "s",
+                                     text::shell_word(difference.node))};
+}
+
+/// A dump without the settings of the Swarm says nothing about the lock.
+std::vector<Difference> swarm_differences(const model::Cluster& planned, const live::Dump& dump) {
+  if (!dump.autolock || planned.autolock) return {};
+  return {
+      {Kind::swarm, "", "", "autolock", "off", "on", {Mend::Act::by_hand, {}, "docker swarm update --autolock=false"}}};
+}
+
+/// Services without a compose file and a section are placeholders.
+bool has_services(const model::Cluster& planned) {
+  return std::ranges::any_of(planned.services, [](const model::Service& service) { return !service.placeholder; });
+}
+
+}  // namespace
+
+std::string_view name_of(Kind kind) {
+  constexpr std::array<std::string_view, 10> names{"absent", "unknown", "role",    "availability", "label",
+                                                   "engine", "address", "service", "task",         "swarm"};
+  return names[static_cast<std::size_t>(kind)];
+}
+
+Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
+                 const std::string& spec) {
+  const MatchedNodes matched = match_nodes(planned.topology, dump);
+  Drift drift;
+  drift.no_quorum = lost_quorum(dump);
+  drift.differences = node_differences(planned.topology, dump, matched, spec);
+  keep_stand_ins(drift.differences, managers_missing(planned.topology, dump, matched));
+  std::ranges::move(swarm_differences(planned, dump), std::back_inserter(drift.differences));
+  if (some_pool_is_open(planned.topology))
+    drift.not_compared.emplace_back("workers that the spec does not name: a pool scales and has no match");
+  if (!has_services(planned)) {
+    drift.not_compared.emplace_back("services: the spec has none");
+  } else if (dump.services.empty() && dump.tasks.empty() && dump.networks.empty()) {
+    drift.not_compared.emplace_back("services: the dump has nodes only");
+  } else {
+    ServiceDifferences services = service_differences(planned, stack, dump, matched, drift.differences, spec);
+    std::ranges::move(services.differences, std::back_inserter(drift.differences));
+    std::ranges::move(services.not_compared, std::back_inserter(drift.not_compared));
+  }
+  std::ranges::stable_sort(drift.differences, goes_first);
+  return drift;
+}
+
+}  // namespace planner::drift

@@ -1,0 +1,288 @@
+#include "planner/analysis/drift/service_differences.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+#include <string_view>
+
+#include "planner/analysis/drift/setting_differences.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+
+namespace planner::drift {
+namespace {
+
+/// "node.role==worker" and "node.role == worker" are one constraint.
+std::string normal(const std::string& text) {
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
+  return constraint ? fmt::format("{} {} {}", constraint->key, constraint->equal ? "==" : "!=", constraint->value)
+                    : text;
+}
+
+/// Those of `texts` that `others` lacks.
+Texts missing_in(const Texts& texts, const Texts& others) {
+  Texts missing;
+  for (const std::string& text : texts)
+    if (std::ranges::none_of(others, [&](const std::string& other) { return normal(other) == normal(text); }))
+      missing.push_back(text);
+  return missing;
+}
+
+/// Keys of constraints whose values change when nodes get their planned labels and roles.
+std::set<std::string, std::less<>> changing_keys(const std::vector<Difference>& of_nodes) {
+  std::set<std::string, std::less<>> keys;
+  for (const Difference& difference : of_nodes) {
+    if (difference.kind == Kind::label) keys.insert("node.labels." + difference.what);
+    if (difference.kind == Kind::role) keys.insert("node.role");
+  }
+  return keys;
+}
+
+/// A planned image without a digest allows any. A running one has the digest that the client looked up.
+bool is_same_image(const std::string& planned, const std::string& live) {
+  const std::optional<docker::ImageName> a = docker::parse_image_name(planned), b = docker::parse_image_name(live);
+  if (!a || !b) return planned == live;
+  const auto tag = [](const docker::ImageName& name) {
+    return name.tag.empty() && name.digest.empty() ? std::string("latest") : name.tag;
+  };
+  return a->registry == b->registry && a->path == b->path && (a->digest.empty() || a->digest == b->digest) &&
+         (tag(*a) == tag(*b) || (!a->digest.empty() && a->tag.empty()));
+}
+
+std::string size_words(const model::Service& service) {
+  return service.is_global() ? "one on every node" : text::counted(service.count(), "replica");
+}
+
+/// Texts with a variable stay as they are written.
+Texts shown(const std::vector<model::Text>& values) {
+  Texts texts;
+  for (const model::Text& value : values) texts.push_back(value.has_variable() ? value.written : *value);
+  return texts;
+}
+
+std::string or_none(const Texts& texts) { return texts.empty() ? "none" : fmt::format("{}", fmt::join(texts, ", ")); }
+
+class ServiceComparison {
+ public:
+  ServiceComparison(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
+                    const std::vector<Difference>& of_nodes, const std::string& spec)
+      : planned_(planned), stack_(stack), dump_(dump), spec_(spec), changing_(changing_keys(of_nodes)) {
+    for (const live::DumpedService& service : dump.services) running_.emplace(service.name, &service);
+  }
+
+  void compare_all() {
+    for (const model::Service& service : stack_.services) {
+      const std::string name = stackfile::deployed_name(stack_.name, service.name);
+      auto live = running_.find(name);
+      if (live == running_.end()) live = running_.find(service.name);  // created without a stack
+      if (live == running_.end()) {
+        add(name, "", size_words(service), std::nullopt, by_deploy());
+        continue;
+      }
+      pairs_.emplace(live->second->id, std::pair(&service, live->second));
+      compare(service, *live->second);
+    }
+    for (Difference& difference : found)
+      if (difference.mend.by_deploy) difference.mend.words += deploy_words();
+  }
+
+  /// A spec alone cannot have jobs.
+  void add_unknown() {
+    for (const live::DumpedService& service : dump_.services)
+      if (!(service.is_job() && planned_.compose.empty()) && !service.stack.empty() && service.stack == stack_.name &&
+          !pairs_.contains(service.id))
+        add(service.name, "", std::nullopt, size_words(service),
+            by_hand(fmt::format("add it to {}, or remove it: docker service rm NAME", spec_)));
+  }
+
+  void add_tasks(const MatchedNodes& matched, const std::set<std::string, std::less<>>& differing_nodes);
+
+  std::vector<std::string> not_compared() const;
+
+  std::vector<Difference> found;
+
+ private:
+  static Mend by_hand(std::string words) { return {Mend::Act::by_hand, {}, std::move(words)}; }
+
+  void add(const std::string& service, std::string what, std::optional<std::string> planned,
+           std::optional<std::string> live, Mend mend) {
+    differing_.insert(service);
+    found.push_back(
+        {Kind::service, "", service, std::move(what), std::move(planned), std::move(live), std::move(mend)});
+  }
+
+  static Mend update(Texts options) { return {Mend::Act::update_service, std::move(options)}; }
+
+  std::string deploy_words() const;
+  bool will_break(const std::string& constraint) const {
+    const std::optional<docker::Constraint> parsed = docker::parse_constraint(constraint);
+    return parsed &&
+           std::ranges::any_of(changing_, [&](const std::string& key) { return text::same_word(key, parsed->key); });
+  }
+  void compare(const model::Service& planned, const live::DumpedService& live);
+  void compare_placement(const model::Service& planned, const live::DumpedService& live);
+  ComparedSettings compare_settings_of(const model::Service& planned, const live::DumpedService& live);
+
+  const model::Cluster& planned_;
+  const stackfile::Stack& stack_;
+  const live::Dump& dump_;
+  const std::string& spec_;
+  std::map<std::string_view, const live::DumpedService*> running_;
+  std::map<std::string_view, std::pair<const model::Service*, const live::DumpedService*>> pairs_;  // by id
+  std::set<std::string, std::less<>> differing_;  // names of services
+  std::set<std::string, std::less<>> changing_;   // keys of constraints
+  std::string stripped_;                          // a service of the stack that a deploy would take settings from
+  Texts taken_;                                   // these settings
+  bool has_variables_ = false, values_missing_ = false, networks_missing_ = false;
+};
+
+void ServiceComparison::compare(const model::Service& planned, const live::DumpedService& live) {
+  const bool global = planned.is_global();
+  const std::size_t first = found.size();
+  ComparedSettings settings = compare_settings_of(planned, live);
+  if (global != live.is_global() || planned.is_job() != live.is_job()) {
+    const std::string complete = settings.unstated.empty() || live.stack == stack_.name
+                                     ? ""
+                                     : fmt::format("add its {} to {}, ", text::enumerate(settings.unstated), spec_);
+    return add(live.name, "mode", size_words(planned), size_words(live),
+               by_deploy(fmt::format("Swarm cannot change the mode: {}remove the service, then ", complete)));
+  }
+  if (!planned.image->empty() && !planned.image.has_variable() && !is_same_image(*planned.image, *live.image))
+    add(live.name, "image", *planned.image, *live.image, update({"--image", *planned.image}));
+  if (!global && planned.count() != live.count() && !planned.replicas.has_variable())
+    add(live.name, "replicas", std::to_string(planned.count()), std::to_string(live.count()),
+        update({"--replicas", std::to_string(planned.count())}));
+  compare_placement(planned, live);
+  for (SettingDifference& each : settings.differences)
+    add(live.name, std::move(each.what), std::move(each.planned), std::move(each.live), std::move(each.mend));
+  // Between an update of some parts and the deploy of the others the service could be without its network or secret.
+  const std::span<Difference> parts = std::span(found).subspan(first);
+  if (std::ranges::none_of(parts, [](const Difference& part) { return part.mend.by_deploy; })) return;
+  for (Difference& part : parts)
+    if (part.mend.act == Mend::Act::update_service && !part.mend.before_nodes) part.mend = by_deploy();
+}
+
+/// The stack of a spec without compose files has only what the spec says.
+std::string ServiceComparison::deploy_words() const {
+  if (taken_.empty()) return fmt::format("deploy the stack: swarmplan stack {} prints it", spec_);
+  return fmt::format(
+      "make the change in the stack as it runs, which swarmplan stack --from-live {} prints, and deploy that: the "
+      "stack of {} would take the {} from {}",
+      stack_.name, spec_, text::enumerate(taken_), stripped_);
+}
+
+ComparedSettings ServiceComparison::compare_settings_of(const model::Service& planned,
+                                                        const live::DumpedService& live) {
+  ComparedSettings compared = compare_settings(stack_, planned, !planned_.compose.empty(), live, dump_, spec_);
+  has_variables_ = has_variables_ || compared.has_variables;
+  values_missing_ = values_missing_ || compared.values_missing;
+  networks_missing_ = networks_missing_ || compared.networks_missing;
+  if (taken_.empty() && !compared.unstated.empty() && live.stack == stack_.name) {
+    stripped_ = live.name;
+    taken_ = compared.unstated;
+  }
+  return compared;
+}
+
+std::vector<std::string> ServiceComparison::not_compared() const {
+  std::vector<std::string> parts;
+  if (planned_.compose.empty())
+    parts.emplace_back(
+        "commands, variables, mounts, networks, secrets, configs, labels, limits and policies that the spec omits");
+  if (values_missing_) parts.emplace_back("values of environment variables, which the snapshot leaves out");
+  if (has_variables_) parts.emplace_back("values with a variable, which the deploy replaces");
+  if (networks_missing_) parts.emplace_back("networks of services, which the dump leaves out");
+  parts.emplace_back("aliases in networks, options of mounts");
+  return parts;
+}
+
+void ServiceComparison::compare_placement(const model::Service& planned, const live::DumpedService& live) {
+  const Texts wanted = shown(planned.constraints), running = shown(live.constraints);
+  Texts options, early, constraints = running;
+  for (const std::string& text : missing_in(running, wanted)) {
+    if (will_break(text)) std::erase(constraints, text);
+    Texts& which = will_break(text) ? early : options;
+    which.insert(which.end(), {"--constraint-rm", text});
+  }
+  if (!early.empty())
+    add(live.name, "constraints", or_none(constraints), or_none(running),
+        {Mend::Act::update_service, std::move(early), "", true});
+  for (const std::string& text : missing_in(wanted, running)) options.insert(options.end(), {"--constraint-add", text});
+  if (!options.empty())
+    add(live.name, "constraints", or_none(wanted), or_none(constraints), update(std::move(options)));
+  options.clear();
+  const Texts spread = shown(planned.preferences);
+  Texts preferences = shown(live.preferences);
+  std::erase_if(preferences, [&](const std::string& text) {
+    const bool sayable = text.starts_with("node.labels.") && docker::is_label_key(text);
+    return !sayable && std::ranges::find(spread, text) == spread.end();
+  });
+  if (spread != preferences && !live.is_global()) {  // Swarm ignores those of a global service
+    for (const std::string& text : preferences)
+      options.insert(options.end(), {"--placement-pref-rm", "spread=" + text});
+    for (const std::string& text : spread) options.insert(options.end(), {"--placement-pref-add", "spread=" + text});
+    add(live.name, "spread", or_none(spread), or_none(preferences), update(std::move(options)));
+  }
+  const std::int64_t most = *planned.max_per_node;
+  if (live.max_per_node != most && !live.is_global() && !planned.max_per_node.has_variable())
+    add(live.name, "max_per_node", std::to_string(most), std::to_string(*live.max_per_node),
+        update({"--replicas-max-per-node", std::to_string(most)}));
+}
+
+/// Swarm moves tasks by itself when labels, roles or constraints change, so only services and nodes without any
+/// difference are asked.
+void ServiceComparison::add_tasks(const MatchedNodes& matched,
+                                  const std::set<std::string, std::less<>>& differing_nodes) {
+  const std::vector<std::string> levels = model::level_labels(planned_.topology);
+  std::map<std::string_view, const RunningNode*> nodes;
+  for (const RunningNode& node : matched.running) nodes.emplace(dump_.nodes[node.number].id, &node);
+  std::map<std::pair<std::string, std::string>, int> misplaced;  // service and node
+  for (const live::DumpedTask& task : dump_.tasks) {
+    const auto pair = pairs_.find(task.service);
+    const auto node = nodes.find(task.node);
+    if (task.desired != "running" || pair == pairs_.end() || node == nodes.end()) continue;
+    const auto& [service, live] = pair->second;
+    if (!node->second->pool || differing_.contains(live->name) || differing_nodes.contains(node->second->name))
+      continue;
+    docker::NodeAttributes attributes = stackfile::pool_attributes(planned_.topology, *node->second->pool, levels);
+    attributes.host_name = dump_.nodes[node->second->number].hostname;
+    attributes.id = dump_.nodes[node->second->number].id;
+    const bool allowed = std::ranges::all_of(shown(service->constraints), [&](const std::string& text) {
+      const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
+      return !constraint || docker::matches(attributes, *constraint);
+    });
+    if (!allowed) ++misplaced[{live->name, node->second->name}];
+  }
+  for (const auto& [where, count] : misplaced)
+    found.push_back({Kind::task,
+                     where.second,
+                     where.first,
+                     "",
+                     std::nullopt,
+                     text::counted(count, "task"),
+                     {Mend::Act::update_service, {"--force"}}});
+}
+
+}  // namespace
+
+ServiceDifferences service_differences(const model::Cluster& planned, const stackfile::Stack& stack,
+                                       const live::Dump& dump, const MatchedNodes& matched,
+                                       const std::vector<Difference>& of_nodes, const std::string& spec) {
+  std::set<std::string, std::less<>> differing_nodes;
+  for (const Difference& difference : of_nodes) differing_nodes.insert(difference.node);
+  ServiceComparison comparison(planned, stack, dump, of_nodes, spec);
+  comparison.compare_all();
+  comparison.add_tasks(matched, differing_nodes);
+  comparison.add_unknown();
+  return {std::move(comparison.found), comparison.not_compared()};
+}
+
+}  // namespace planner::drift

@@ -1,0 +1,46 @@
+#pragma once
+// What the comparisons of a service's settings share: the plan, what runs, and what they have found.
+#include <optional>
+#include <string>
+
+#include "planner/analysis/drift/setting_differences.hpp"
+
+namespace planner::drift {
+
+struct Comparison {
+  const stackfile::Stack& stack;
+  const model::Service& written;  // as it is in the stack
+  model::Service planned;         // as the client sends it to the Swarm
+  bool from_compose;              // the plan is complete: what it does not name must not be there
+  const live::DumpedService& service;
+  const live::Dump& dump;
+  const std::string& spec;  // the name of its file
+  ComparedSettings found = {};
+
+  /// The value of a text of the plan. Returns nullopt, and notes that, if the deploy replaces a variable in it.
+  std::optional<std::string> known(const model::Text& text);
+  void add(std::string what, std::optional<std::string> plan, std::optional<std::string> live, Mend mend);
+
+  /// Something of `part` runs that the spec leaves out. Compose files are complete.
+  void leave_out(const char* part);
+
+  /// Of ports or reservations that run. Who plans with a spec may have left them out, so only a person removes them.
+  Mend removal(Texts options) const;
+};
+
+/// By `docker service update` with these options.
+inline Mend by_update(Texts options) { return {Mend::Act::update_service, std::move(options)}; }
+
+/// Quoted, with a space between them.
+std::string in_shell(const Texts& words);
+
+// Lists whose entries have names: `docker service update` adds and removes them one by one.
+
+void compare_environment(Comparison& in);
+void compare_ports(Comparison& in);
+void compare_mounts(Comparison& in);
+void compare_networks(Comparison& in);
+void compare_secrets_and_configs(Comparison& in);
+void compare_labels(Comparison& in);
+
+}  // namespace planner::drift

@@ -1,0 +1,260 @@
+// Question: what does a failure do to the services, and what must the operator do when it is over?
+// Model: the stack is deployed on the planned Swarm, and the failure happens when all tasks run. Services are placed
+// one after another in random order, because `docker stack deploy` iterates over a Go map. In a running Swarm the tasks
+// are where they are.
+//
+// Idea: simulate the scheduler with up to a thousand seeds. Each run deploys the stack; loses all failed nodes at once;
+// in a second copy loses them one by one, returns them one by one, and force-updates skewed services. It records the
+// tasks per zone after each phase. If the first seed never chose between different nodes or branches, every seed gives
+// the same result, and one is enough.
+//
+// Example: three zones of three workers, nine replicas, zone c dies. 3/3/3, then 5/4/0 or 4/5/0; c comes back empty,
+// and a force-update gives 3/3/3 again.
+//
+// Cost: seeds × moved tasks × nodes, up to a fixed number of steps.
+// Source: swarmkit, as in planner/analysis/placement; for when Swarm notices dead nodes, its dispatcher:
+// planner/base/docker/timing.hpp.
+#include "planner/analysis/failure/forecast.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <limits>
+#include <numeric>
+#include <set>
+
+#include "planner/analysis/failure/swarm_layout.hpp"
+#include "planner/analysis/failure/zone_tally.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
+
+namespace planner::failure {
+namespace {
+
+constexpr int kSeeds = 1000;
+constexpr int kFewestSeeds = 10;
+constexpr std::size_t kManyServices = 50;           // a stack with more gets a quarter of the runs
+constexpr std::int64_t kStepsOfService = 60;        // to count the tasks of a service at each moment
+constexpr std::int64_t kSteps = 14'000'000;         // nodes and tasks visited; about a quarter of a second
+constexpr std::int64_t kStepsAtMost = 40 * kSteps;  // even if that leaves only two runs
+
+// The heartbeats of a zone expire within five to six seconds, and the scheduler runs at most one second after the first
+// change. If more than kOneByOne nodes fail, it therefore sees them in kGroups groups instead of one by one.
+constexpr std::size_t kOneByOne = 100;
+constexpr std::size_t kGroups = 6;
+
+/// How many runs, where nobody says how many: as many as the steps allow.
+struct Effort {
+  std::int64_t steps = kSteps;
+  int fewest = kFewestSeeds;
+  int most = kSeeds;
+  bool hangs = true;                                                // look for them
+  std::int64_t mending = std::numeric_limits<std::int64_t>::max();  // steps of one run for force-updates
+};
+
+constexpr Effort kBrief{500'000, 1, 20, false, 2'000'000};
+
+using NodeList = std::vector<placement::NodeIndex>;
+
+struct Event {
+  placement::NodeIndex node{};
+  bool drained = false;
+};
+
+class SeedRuns {
+ public:
+  SeedRuns(const SwarmLayout& swarm, ZoneTally& tally, bool rescheduled, const Effort& effort)
+      : swarm_(swarm),
+        tally_(tally),
+        rescheduled_(rescheduled),
+        effort_(effort),
+        replicated_(std::ranges::count(swarm.layout.services, false, &placement::Service::global)) {
+    for (const placement::NodeIndex node : swarm.down) events_.push_back({node, false});
+    for (const placement::NodeIndex node : swarm.drained) events_.push_back({node, true});
+  }
+
+  /// Simulates one seed. Returns true if the result depended on a random choice.
+  bool run_seed(std::uint64_t seed);
+
+  std::int64_t steps = 0;
+  int hung = 0;
+
+ private:
+  void deploy(placement::State& state);
+  void lose_one_by_one(placement::State& state);
+  void come_back(placement::State& state);
+  void mend(placement::State& state);
+  bool hangs_later(const placement::State& now) const;
+  void record_unchanged(const placement::State& state);
+
+  const SwarmLayout& swarm_;
+  ZoneTally& tally_;
+  bool rescheduled_;
+  Effort effort_;
+  std::ptrdiff_t replicated_;  // services
+  std::vector<Event> events_;
+};
+
+template <class Act>
+void in_turn(std::vector<Event> events, placement::Random& random, const Act& act) {
+  random.shuffle(events);
+  const std::size_t size = events.size() > kOneByOne ? (events.size() + kGroups - 1) / kGroups : 1;
+  for (std::size_t i = 0; i < events.size(); i += size) {
+    NodeList nodes, drained;
+    for (std::size_t j = i; j < std::min(i + size, events.size()); ++j)
+      (events[j].drained ? drained : nodes).push_back(events[j].node);
+    act(nodes, drained);
+  }
+}
+
+void SeedRuns::deploy(placement::State& state) {
+  if (!swarm_.running.empty()) {
+    for (const placement::ServiceIndex service : state.services.indices())
+      resume_service(state, service, swarm_.running[service]);
+    return;
+  }
+  std::vector<placement::ServiceIndex> services(state.services.size());
+  std::iota(services.begin(), services.end(), placement::ServiceIndex());
+  state.random.shuffle(services);
+  for (const placement::ServiceIndex service : services) create_service(state, service);
+  if (replicated_ > 1) state.chose = true;
+}
+
+void SeedRuns::lose_one_by_one(placement::State& state) {
+  if (replicated_ > 0 && events_.size() > 1) state.chose = true;
+  in_turn(events_, state.random,
+          [&](const NodeList& down, const NodeList& drained) { lose_nodes(state, down, drained); });
+}
+
+void SeedRuns::come_back(placement::State& state) {
+  in_turn(events_, state.random, [&](const NodeList& down, const NodeList& drained) {
+    if (!down.empty()) nodes_return(state, down);
+    if (!drained.empty()) set_availability(state, drained, placement::Availability::active);
+  });
+}
+
+/// An update evens out a service that spreads its tasks, nearly always: those beyond the limit are not tried.
+void SeedRuns::mend(placement::State& state) {
+  const std::int64_t before = state.steps;
+  for (const placement::ServiceIndex service : tally_.skewed(state))
+    if (state.steps - before < effort_.mending)
+      force_update(state, service, placement::Order::stop_first);
+    else
+      tally_.assume_evened(service);
+}
+
+/// An affected engine can hang when it adds tasks to a spread tree that a loss left uneven: the next time a service is
+/// scaled up.
+bool SeedRuns::hangs_later(const placement::State& now) const {
+  if (swarm_.layout.guards_convergence || !effort_.hangs) return false;
+  for (const int more : {1, 2})
+    for (const placement::ServiceIndex service : now.services.indices()) {
+      placement::State later = now;
+      scale_service(later, service, now.services[service].replicas + more);
+      if (later.hung) return true;
+    }
+  return false;
+}
+
+/// Without a quorum Swarm moves no task; tasks on dead nodes do not run.
+void SeedRuns::record_unchanged(const placement::State& state) {
+  const NodeList nothing;
+  tally_.note(Phase::after, state, swarm_.dead);
+  tally_.note(Phase::after_staggered, state, swarm_.dead);
+  tally_.note(Phase::returned, state, nothing);
+  tally_.note(Phase::mended, state, nothing);
+}
+
+bool SeedRuns::run_seed(std::uint64_t seed) {
+  placement::State state = placement::start(swarm_.layout, seed);
+  steps += static_cast<std::int64_t>(state.services.size()) * (kStepsOfService + 6 * std::ssize(state.nodes));
+  deploy(state);
+  tally_.note(Phase::before, state, {});
+  tally_.note_lost(state, rescheduled_);
+  if (!rescheduled_) {
+    record_unchanged(state);
+    steps += state.steps;
+    return state.chose;
+  }
+  placement::State together = state;
+  lose_nodes(together, swarm_.down, swarm_.drained);
+  tally_.note(Phase::after, together, {});
+  lose_one_by_one(state);
+  tally_.note(Phase::after_staggered, state, {});
+  come_back(state);
+  tally_.note(Phase::returned, state, {});
+  const bool hangs = hangs_later(state);
+  mend(state);
+  tally_.note(Phase::mended, state, {});
+  hung += hangs || state.hung || together.hung ? 1 : 0;
+  steps += state.steps + together.steps;
+  return state.chose || together.chose;
+}
+
+int seeds_for(std::optional<int> asked, std::int64_t steps_of_one, const Effort& effort) {
+  if (asked) return *asked;
+  const std::int64_t steps = std::max<std::int64_t>(1, steps_of_one);
+  const std::int64_t wanted = std::clamp<std::int64_t>(effort.steps / steps, effort.fewest, effort.most);
+  return static_cast<int>(std::min(wanted, std::max<std::int64_t>(2, kStepsAtMost / steps)));
+}
+
+std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile::Stack& stack, const Failure& failure,
+                                 const Simulation& simulation, std::optional<int> seeds, const Effort& effort) {
+  if (cluster.control == model::Control::decentralized || cluster.services.empty() || !simulation.quorum)
+    return std::nullopt;
+  const SwarmLayout swarm = swarm_layout(cluster, stack, failure, simulation);
+  ZoneTally tally(swarm, stack);
+  SeedRuns runs(swarm, tally, simulation.quorum->kept, effort);
+  const bool chance = runs.run_seed(1);
+  const int count = chance ? seeds_for(seeds, runs.steps * (stack.services.size() > kManyServices ? 4 : 1), effort) : 1;
+  for (int seed = 2; seed <= count; ++seed) runs.run_seed(static_cast<std::uint64_t>(seed));
+  Forecast forecast = tally.forecast(count);
+  forecast.rescheduled = simulation.quorum->kept;
+  forecast.hangs = 1.0 * runs.hung / count;
+  return forecast;
+}
+
+}  // namespace
+
+ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) {
+  const model::Service& deployed = stack.services[service];
+  const std::string data = stackfile::data_left_behind(stack, deployed);
+  return {stackfile::deployed_name(stack.name, deployed.name),
+          stackfile::update_policy(deployed).order == "start-first",
+          data.empty() ? "" : data + ": a task that moves leaves the data behind, unless all nodes share it"};
+}
+
+std::vector<std::string> words_of(const ForceUpdate& update) {
+  std::vector<std::string> words{"docker", "service", "update", "--force"};
+  if (update.changes_order) words.insert(words.end(), {"--update-order", "stop-first"});
+  words.push_back(update.service);
+  return words;
+}
+
+std::string command_of(const ForceUpdate& update) { return text::shell_command(words_of(update)); }
+
+std::vector<const ServiceForecast*> services_gone(const model::Cluster& cluster, const Forecast& forecast) {
+  std::vector<const ServiceForecast*> gone;
+  for (const ServiceForecast& service : forecast.services) {
+    if (service.replicas == 0 || std::min(service.after.running.min, service.after_staggered.running.min) > 0) continue;
+    const auto spec = std::ranges::find(cluster.services, service.name, &model::Service::name);
+    if (spec == cluster.services.end() || !spec->is_job()) gone.push_back(&service);
+  }
+  return gone;
+}
+
+std::optional<Forecast> forecast_services(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                          const Failure& failure, const Simulation& simulation,
+                                          std::optional<int> seeds) {
+  return forecast(cluster, stack, failure, simulation, seeds, {});
+}
+
+std::optional<Forecast> forecast_briefly(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                         const Failure& failure, const Simulation& simulation) {
+  return forecast(cluster, stack, failure, simulation, std::nullopt, kBrief);
+}
+
+}  // namespace planner::failure

@@ -1,0 +1,218 @@
+// Question: how many domains or nodes may be stopped at once?
+// Idea: each domain of the level that is still up is a member of a search (stop_search.hpp). Single nodes are searched
+// in two steps: managers first, then as many other nodes as the services allow.
+#include "planner/analysis/failure/maintenance.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "planner/analysis/failure/promise.hpp"
+#include "planner/analysis/failure/reach.hpp"
+#include "planner/analysis/failure/stop_others.hpp"
+#include "planner/analysis/failure/stop_search.hpp"
+#include "planner/base/text/index.hpp"
+
+namespace planner::failure {
+namespace {
+
+/// Groups managers by their zone or rack and their declared domains.
+void add_nodes(StopSearch& plan) {
+  std::map<std::pair<model::PlaceIndex, std::vector<int>>, std::size_t> known;
+  const model::Topology& topology = plan.cluster.topology;
+  for (std::size_t i = 0; i < plan.managers.size(); ++i) {
+    if (!plan.before.up[i]) continue;
+    std::vector<int> declared;
+    for (std::size_t d = 0; d < plan.domains.size(); ++d)
+      if (!topology.domains[model::DomainIndex(d)].place &&
+          std::ranges::binary_search(plan.domains[d].managers, static_cast<int>(i)))
+        declared.push_back(static_cast<int>(d));
+    if (plan.needs != nullptr) declared.push_back(-1 - static_cast<int>(i));  // constraints may tell them apart
+    const auto [found, fresh] =
+        known.emplace(std::pair(model::place_of(topology, plan.managers[i]), declared), plan.kinds.size());
+    if (fresh) plan.kinds.emplace_back();
+    plan.kinds[found->second].members.push_back(
+        {topology.nodes[plan.managers[i]].id, {static_cast<int>(i)}, {}, {plan.managers[i]}});
+  }
+}
+
+/// True if every node and every scaling pool of the domain is down. For a domain without nodes: if every zone is down.
+bool all_down(const StopSearch& plan, const model::FailureDomain& domain, const Failure& failure) {
+  const model::Topology& topology = plan.cluster.topology;
+  const std::vector<model::NodeIndex> nodes = model::nodes_of(topology, domain);
+  std::vector<model::PoolIndex> pools = domain.pools;
+  if (domain.place) {
+    const model::Place& place = topology.places[*domain.place];
+    for (const model::PoolIndex pool : model::pools_of(place))
+      if (topology.pools[pool].scaling) pools.push_back(pool);
+  }
+  const std::vector<int> parts = links::parts_down(plan.map, topology, domain);
+  if (nodes.empty() && pools.empty())
+    return !parts.empty() && std::ranges::all_of(parts, [&](int part) { return plan.before.down_parts[at(part)]; });
+  return std::ranges::all_of(nodes, [&](model::NodeIndex node) { return failure.down[node]; }) &&
+         std::ranges::all_of(pools, [&](model::PoolIndex pool) { return failure.down_pools[pool]; });
+}
+
+/// Adds the nodes and pools of the domain that services or clients need.
+void add_concerned(const ServiceNeeds& needs, const model::Topology& topology, const model::FailureDomain& domain,
+                   Stoppable& one) {
+  for (const model::NodeIndex node : model::nodes_of(topology, domain))
+    if (needs.concern(node) && !needs.before().nodes[node]) one.nodes.push_back(node);
+  std::vector<model::PoolIndex> pools = domain.pools;
+  if (domain.place)
+    for (const model::PoolIndex pool : model::pools_of(topology.places[*domain.place])) pools.push_back(pool);
+  for (const model::PoolIndex pool : pools)
+    if (topology.pools[pool].scaling && needs.concern(pool) && !needs.before().pools[pool]) one.pools.push_back(pool);
+}
+
+void add_domains(StopSearch& plan, const Failure& failure, std::string_view level, int& count) {
+  const model::Topology& topology = plan.cluster.topology;
+  for (std::size_t i = 0; i < plan.domains.size(); ++i) {
+    const model::FailureDomain& domain = topology.domains[model::DomainIndex(i)];
+    if (domain.level != level || all_down(plan, domain, failure)) continue;
+    Stoppable one{domain.id, plan.domains[i].managers, {}};
+    if (!plan.cluster.links.empty()) one.parts = links::parts_down(plan.map, topology, domain);
+    std::erase_if(one.managers, [&](int manager) { return !plan.before.up[at(manager)]; });
+    std::erase_if(one.parts, [&](int part) { return plan.before.down_parts[at(part)]; });
+    if (plan.needs != nullptr) add_concerned(*plan.needs, topology, domain, one);
+    ++count;
+    if (one.managers.empty() && one.parts.empty() && one.nodes.empty() && one.pools.empty())
+      ++plan.free;
+    else
+      plan.kinds.push_back({{std::move(one)}});
+  }
+}
+
+/// Ignores goals that are not met with `now`, and lists them in `missed`.
+void count_goals(StopSearch& plan, const links::StateBefore& now, std::vector<std::string>& missed) {
+  for (const model::SurvivalGoal& goal : plan.cluster.goals.survive) {
+    if (plan.goal_holds(goal, now))
+      plan.counted.push_back(&goal);
+    else
+      missed.push_back(name_of(goal));
+  }
+}
+
+/// Counts managers as stopped that may be in a stopped place.
+StopSearch make_plan(const model::Cluster& cluster, Failure failure, std::int64_t steps, std::string_view level) {
+  for (const model::NodeIndex manager : managers_in_doubt(cluster, failure, level)) failure.down[manager] = true;
+  const std::vector<model::NodeIndex> managers = model::managers_of(cluster.topology);
+  const links::SiteMap map = links::map_sites(cluster, managers);
+  StopSearch plan{cluster, map,  managers, quorum::domains_of(cluster.topology, managers), links::all_up(map), {},
+                  0,       true, steps};
+  for (std::size_t i = 0; i < managers.size(); ++i) plan.before.up[i] = !failure.down[managers[i]];
+  plan.before.down_parts = parts_down(map, cluster.topology, failure);
+  return plan;
+}
+
+LargestStop stop_domains(StopSearch plan, const Failure& failure, std::string_view level, bool goals, int& domains) {
+  bool overlapping = false;
+  for (const quorum::LevelDomains& each :
+       quorum::by_level(plan.cluster.topology, plan.domains, static_cast<int>(plan.managers.size())))
+    if (each.level == level) overlapping = !each.disjoint;
+  domains = 0;
+  add_domains(plan, failure, level, domains);
+  return find_largest(std::move(plan), goals, overlapping);
+}
+
+/// Chooses the managers first, then as many other nodes as the services allow.
+LargestStop stop_nodes(StopSearch plan, const Failure& failure, bool goals) {
+  const model::Topology& topology = plan.cluster.topology;
+  const auto others = static_cast<int>(
+      std::ranges::count(failure.down, false) -
+      std::ranges::count_if(plan.managers, [&](model::NodeIndex manager) { return !failure.down[manager]; }));
+  ServiceNeeds* const needs = plan.needs;
+  const bool shared = needs != nullptr &&
+                      std::ranges::any_of(plan.managers, [&](model::NodeIndex node) { return needs->concern(node); });
+  if (!shared) plan.needs = nullptr;
+  add_nodes(plan);
+  if (needs == nullptr) {
+    plan.free = others;
+    return find_largest(std::move(plan), goals, false);
+  }
+  if (!plan.quorum_holds(plan.before)) return {};
+  const std::int64_t steps = plan.steps;
+  LargestStop result = find_largest(plan, goals, false);
+  capacity::Stopped stopped = needs->before();
+  for (const model::NodeIndex manager : plan.managers)
+    if (std::ranges::binary_search(result.set, topology.nodes[manager].id)) stopped.nodes[manager] = true;
+  for (const model::NodeIndex node : topology.nodes.indices())
+    if (failure.down[node]) stopped.nodes[node] = true;
+  const OthersStopped more = stop_others(plan.cluster, *needs, stopped, goals, steps);
+  for (const model::NodeIndex node : more.nodes) result.others.push_back(topology.nodes[node].id);
+  result.without_managers = static_cast<int>(more.nodes.size());
+  result.largest += result.without_managers;
+  result.at_most += shared ? others : more.at_most;
+  return result;
+}
+
+/// Judging the services visits every node. The limit takes about half a second.
+std::int64_t steps_with_services(const model::Topology& topology) {
+  return std::clamp<std::int64_t>(
+      1'000'000 / std::max<std::int64_t>(1, static_cast<std::int64_t>(topology.nodes.size())), 100, 2'000);
+}
+
+}  // namespace
+
+Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
+                         std::int64_t steps, ServiceNeeds* needs) {
+  StopSearch plan = make_plan(cluster, failure, steps, level);
+  Maintenance result{std::string(level), 0, {}, {}, {}, {}};
+  count_goals(plan, plan.before, result.missed);
+  const auto stop = [&](bool goals, ServiceNeeds* asked) {
+    plan.needs = asked;
+    plan.steps = asked == nullptr ? steps : std::min(steps, steps_with_services(cluster.topology));
+    return level == model::name_of(model::Level::node) ? stop_nodes(plan, failure, goals)
+                                                       : stop_domains(plan, failure, level, goals, result.domains);
+  };
+  result.with_goals = stop(true, needs);
+  result.quorum_only = stop(false, nullptr);
+  if (needs != nullptr) {
+    result.with_services = stop(false, needs);
+    result.reserves = needs->model().reserves;
+    result.unsized = needs->model().unsized;
+    result.missed.insert(result.missed.end(), needs->missed().begin(), needs->missed().end());
+  }
+  if (level == model::name_of(model::Level::node))
+    result.domains = static_cast<int>(std::ranges::count(failure.down, false));
+  return result;
+}
+
+StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, ServiceNeeds* needs) {
+  StopSearch plan = make_plan(cluster, failure, 0, model::name_of(model::Level::node));
+  std::vector<std::string> missed;
+  count_goals(plan, links::all_up(plan.map), missed);
+  StopJudged judged;
+  judged.quorum = plan.quorum_holds(plan.before);
+  for (const model::SurvivalGoal* goal : plan.counted)
+    if (!plan.goal_holds(*goal, plan.before)) judged.goals.push_back(name_of(*goal));
+  if (needs != nullptr) judged.needs = needs->broken(without_tasks(failure));
+  return judged;
+}
+
+std::string covering_goal(const model::Cluster& cluster, const Failure& failure) {
+  const model::Topology& topology = cluster.topology;
+  const capacity::Stopped stopped = without_tasks(failure);
+  std::vector<model::NodeIndex> nodes;
+  for (const model::NodeIndex node : topology.nodes.indices())
+    if (stopped.nodes[node]) nodes.push_back(node);
+  std::vector<model::PlaceIndex> places;
+  for (const model::PoolIndex pool : topology.pools.indices())
+    if (topology.pools[pool].scaling && stopped.pools[pool]) places.push_back(topology.pools[pool].place);
+  for (const model::SurvivalGoal& goal : cluster.goals.survive)
+    if (promised(topology, goal, nodes, places)) return name_of(goal);
+  for (const model::CapacityGoal& goal : cluster.goals.capacity)
+    if (promised(topology, {{{goal.level, goal.count}}, false, goal.where}, nodes, places))
+      return "capacity." + goal.level;
+  return "";
+}
+
+capacity::Stopped without_tasks(const Failure& failure) {
+  capacity::Stopped stopped{failure.down, failure.down_pools};
+  for (const model::NodeIndex node : failure.drained.indices())
+    if (failure.drained[node]) stopped.nodes[node] = true;
+  for (const model::PoolIndex pool : failure.drained_pools.indices())
+    if (failure.drained_pools[pool]) stopped.pools[pool] = true;
+  return stopped;
+}
+
+}  // namespace planner::failure

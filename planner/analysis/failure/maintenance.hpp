@@ -1,0 +1,73 @@
+#pragma once
+// Finds how many domains of a level may be stopped at once for upgrades, moves or patches.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/analysis/failure/failure.hpp"
+#include "planner/analysis/failure/service_needs.hpp"
+#include "planner/analysis/failure/stop_risks.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::failure {
+
+/// One step tries one set. This limit takes about half a second for ordinary layouts.
+constexpr std::int64_t kMaintenanceSteps = 20'000;
+
+struct LargestStop {
+  int largest = 0;
+  std::vector<std::string> set;          // ids of the members with managers
+  int without_managers = 0;              // how many of `largest` have no manager
+  int at_most = 0;                       // upper bound; equals `largest` if that is proved optimal
+  std::vector<std::string> others = {};  // ids of the members without managers; only if services are counted
+};
+
+struct Maintenance {
+  std::string level;
+  int domains = 0;          // domains of the level that the failure left up
+  LargestStop with_goals;   // keeps the quorum, the needs of the services and every goal that is met now
+  LargestStop quorum_only;  // keeps only the quorum
+  std::optional<LargestStop> with_services;  // keeps the quorum and the needs of the services; nullopt without `needs`
+  std::vector<std::string> missed;           // goals and needs that are missed already; the answers ignore them
+  bool reserves = false;                     // some service reserves resources; if not, any node has room for all
+  std::vector<std::string> unsized = {};     // reserved resources that some node gives no size for
+  StopRisks risks = {};
+};
+
+/// Applies in addition to `failure`, whose cuts are ignored. Needs at least one manager. `needs` must start from the
+/// same failure; without it only the managers are judged.
+Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
+                         std::int64_t steps = kMaintenanceSteps, ServiceNeeds* needs = nullptr);
+
+/// What a failure breaks that holds without it.
+struct StopJudged {
+  bool quorum = true;              // the quorum is kept
+  std::vector<std::string> goals;  // survival goals that are no longer met: "survive.zone"
+  NeedsBroken needs;
+  std::vector<std::string> edges = {};  // "no home serves pop.ams"; whoever knows the edges adds them
+  // From a forecast: services that the stop leaves without a replica, and networks without addresses for new tasks.
+  std::vector<std::string> gone = {}, networks = {};
+  /// A goal that plans for this loss: "survive.zone". The stop may then use up the goals: none promises a second loss.
+  std::string covered_by = {};
+  std::vector<std::string> broken = {};  // goals that the stop itself breaks, each with its reason; from a simulation
+
+  bool uses_up_goals() const { return !goals.empty() || !needs.goals.empty(); }
+  bool allowed() const {
+    return quorum && !needs.room && !needs.traffic && needs.interrupted.empty() && edges.empty() && gone.empty() &&
+           networks.empty() && broken.empty() && (!uses_up_goals() || !covered_by.empty());
+  }
+};
+
+/// Judges whether everything in `failure` may be stopped together. `needs` must start with nothing stopped; without it
+/// only the managers are judged.
+StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, ServiceNeeds* needs);
+
+/// The first survival or capacity goal whose losses hold everything that fails or is drained; empty if there is none.
+std::string covering_goal(const model::Cluster& cluster, const Failure& failure);
+
+/// Returns the nodes and pools that fail or are drained.
+capacity::Stopped without_tasks(const Failure& failure);
+
+}  // namespace planner::failure

@@ -1,0 +1,37 @@
+#pragma once
+// Finds which places still reach each other after a failure, and the sides into which it partitions the Swarm.
+#include <vector>
+
+#include "planner/analysis/failure/failure.hpp"
+#include "planner/analysis/links/site_map.hpp"
+
+namespace planner::failure {
+
+/// Zones and racks that are connected, directly or through others.
+struct Side {
+  model::RoleCounts nodes;                // Swarm nodes that are up
+  std::vector<model::PlaceIndex> places;  // zones and racks with nodes that are up, in place order
+};
+
+struct Reach {
+  std::vector<Side> sides;     // those with nodes that are up; most managers first, then by place
+  std::vector<bool> may_lead;  // by manager: it is up and reaches a majority, itself included
+  int managers_up = 0;
+};
+
+/// `managers` must be the result of model::managers_of.
+Reach reach_after(const model::Cluster& cluster, const links::SiteMap& map, std::span<const model::NodeIndex> managers,
+                  const Failure& failure);
+
+/// Which zones and racks reach each other, directly or along links.
+struct Reachability {
+  IndexedVector<model::PlaceIndex, int> class_of_place;  // by place; −1 if no Swarm node is up there
+  std::vector<std::vector<bool>> reaches;                // class by class
+};
+
+Reachability reachability(const model::Cluster& cluster, const links::SiteMap& map, const Failure& failure);
+
+/// Returns for each part whether the failure takes it, or a place around it, entirely.
+std::vector<bool> parts_down(const links::SiteMap& map, const model::Topology& topology, const Failure& failure);
+
+}  // namespace planner::failure

@@ -1,0 +1,38 @@
+#pragma once
+// Which services of a running Swarm to update so that their tasks are spread evenly again.
+#include <string>
+#include <vector>
+
+#include "planner/analysis/failure/forecast.hpp"
+
+namespace planner::failure {
+
+/// The tasks on nodes with one value of a service's first spread label; of a service without a spread, those on one
+/// node.
+struct Share {
+  std::string value;  // empty: nodes without the label
+  int now = 0;
+  int then = 0;  // after all updates, in one of the runs
+};
+
+struct Rebalancing {
+  ForceUpdate update;
+  std::string over;  // "node.labels.zone"; empty: nodes
+  std::vector<Share> shares;
+  int tasks = 0;    // all of them restart
+  int at_once = 1;  // 0: all
+  int runs = 0;     // of the scheduler's model
+  int even = 0;     // those after which the tasks are spread evenly: where tasks go one by one, some of it is chance
+};
+
+struct Rebalance {
+  std::vector<Rebalancing> updates;  // in this order; each service once
+  std::vector<std::string> stuck;    // services that are uneven afterwards: too few nodes have room
+  int services = 0;                  // with several replicas
+  std::string no_quorum;             // why nothing can be updated now; empty if it can
+};
+
+/// `running` is the layout of a running Swarm with managers, `stack` its own.
+Rebalance find_rebalance(const model::Cluster& running, const stackfile::Stack& stack);
+
+}  // namespace planner::failure

@@ -1,0 +1,182 @@
+// Question: in which order can every node be rebooted while the Swarm and its services go on?
+// Idea: managers reboot one at a time, because each takes a vote with it. The other nodes follow zone by zone, as many
+// at once as the services allow. A batch never contains nodes of two zones, so services that are spread over zones keep
+// tasks in the others. The scheduler then runs through the order. Tasks of a drained node move away and do not return:
+// with two zones all tasks are in the second one when its turn comes. Such services need a forced update in between.
+//
+// Example: zones a and b, two replicas. Draining a moves both to b, and draining b stops both at once. A forced update
+// after a spreads them again, so that one keeps running.
+//
+// Cost: a few sets for each batch, and a few runs of the scheduler over all batches. Source: docs/placement.md.
+#include "planner/analysis/failure/reboot_order.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <set>
+
+#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/failure/swarm_layout.hpp"
+#include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/base/text/index.hpp"
+
+namespace planner::failure {
+namespace {
+
+using placement::NodeIndex;
+using placement::ServiceIndex;
+
+constexpr std::uint64_t kOrderSeeds = 20;
+constexpr std::int64_t kOrderSteps = 10'000'000;  // nodes and tasks looked at by the scheduler
+
+Failure nothing_fails(const model::Topology& topology) { return read_failure(topology, {}).failure; }
+
+RebootBatch manager_batch(const model::Cluster& cluster, model::NodeIndex manager, ServiceNeeds* needs) {
+  Failure failure = nothing_fails(cluster.topology);
+  if (!failure.down[manager])  // those that are down come first, so they are back
+    for (const model::NodeIndex other : model::managers_down(cluster.topology)) failure.down[other] = false;
+  failure.down[manager] = true;
+  const StopJudged judged = judge_stop(cluster, failure, needs);
+  const NeedsBroken& broken = judged.needs;
+  return {{manager},
+          judged.quorum,
+          !broken.room && !broken.traffic && broken.interrupted.empty(),
+          judged.goals.empty() && broken.goals.empty()};
+}
+
+struct ZoneBatches {
+  ServiceNeeds& needs;
+  std::vector<RebootBatch>& batches;
+
+  /// Returns how many of the nodes from `first` on may stop together.
+  int most_together(const std::vector<model::NodeIndex>& nodes, std::size_t first, bool goals) {
+    int least = 0, most = static_cast<int>(nodes.size() - first);
+    while (least < most) {
+      const int middle = least + (most - least + 1) / 2;
+      capacity::Stopped stopped = needs.before();
+      for (int i = 0; i < middle; ++i) stopped.nodes[nodes[first + at(i)]] = true;
+      if (needs.met(stopped, goals))
+        least = middle;
+      else
+        most = middle - 1;
+    }
+    return least;
+  }
+
+  void add(const std::vector<model::NodeIndex>& nodes) {
+    for (std::size_t first = 0; first < nodes.size();) {
+      RebootBatch batch;
+      int count = most_together(nodes, first, true);
+      batch.goals = count > 0;
+      if (count == 0) count = most_together(nodes, first, false);
+      batch.services = count > 0;
+      for (int i = 0; i < std::max(count, 1); ++i) batch.nodes.push_back(nodes[first++]);
+      batches.push_back(std::move(batch));
+    }
+  }
+};
+
+/// Runs the scheduler through the order.
+class Rehearsed {
+ public:
+  Rehearsed(const SwarmLayout& swarm, const std::vector<RebootBatch>& batches, const model::Topology& topology)
+      : swarm_(swarm) {
+    std::map<std::string, NodeIndex> nodes;
+    for (const NodeIndex node : swarm.layout.nodes.indices())
+      if (const std::optional<std::string>& name = swarm.layout.nodes[node].attributes.host_name)
+        nodes.emplace(*name, node);
+    for (const RebootBatch& batch : batches) {
+      std::vector<NodeIndex>& together = batches_.emplace_back();
+      for (const model::NodeIndex node : batch.nodes)
+        if (const auto found = nodes.find(topology.nodes[node].id); found != nodes.end())
+          together.push_back(found->second);
+    }
+  }
+
+  /// Returns the services whose tasks all run on the next batch at some point, but on no single batch at the start.
+  std::set<ServiceIndex> gathered() {
+    std::set<ServiceIndex> found;
+    std::int64_t steps = 0;
+    for (std::uint64_t seed = 1; seed <= kOrderSeeds && steps < kOrderSteps; ++seed) {
+      placement::State state = placement::start(swarm_.layout, seed);
+      for (const ServiceIndex service : state.services.indices()) placement::create_service(state, service);
+      const std::set<ServiceIndex> from_start = all_in_some_batch(state);
+      for (const std::vector<NodeIndex>& batch : batches_) {
+        for (const ServiceIndex service : all_in(state, batch))
+          if (!from_start.contains(service)) found.insert(service);
+        placement::set_availability(state, batch, placement::Availability::drain);
+        placement::set_availability(state, active_of(batch), placement::Availability::active);
+      }
+      steps += state.steps;
+    }
+    return found;
+  }
+
+ private:
+  std::vector<NodeIndex> active_of(const std::vector<NodeIndex>& batch) const {
+    std::vector<NodeIndex> nodes;
+    for (const NodeIndex node : batch)
+      if (swarm_.layout.nodes[node].availability == placement::Availability::active) nodes.push_back(node);
+    return nodes;
+  }
+  std::vector<ServiceIndex> all_in(const placement::State& state, const std::vector<NodeIndex>& batch) const {
+    std::vector<ServiceIndex> services;
+    for (const ServiceIndex service : state.services.indices()) {
+      int all = 0, inside = 0;
+      state.services[service].on_node.for_each([&](NodeIndex, int tasks) { all += tasks; });
+      for (const NodeIndex node : batch) inside += state.services[service].on_node[node];
+      if (!swarm_.layout.services[service].global && all > 1 && inside == all) services.push_back(service);
+    }
+    return services;
+  }
+  std::set<ServiceIndex> all_in_some_batch(const placement::State& state) const {
+    std::set<ServiceIndex> services;
+    for (const std::vector<NodeIndex>& batch : batches_)
+      for (const ServiceIndex service : all_in(state, batch)) services.insert(service);
+    return services;
+  }
+
+  const SwarmLayout& swarm_;
+  std::vector<std::vector<NodeIndex>> batches_;
+};
+
+/// Nodes without a manager by zone, in node order.
+std::map<model::PlaceIndex, std::vector<model::NodeIndex>> others_by_zone(const model::Topology& topology) {
+  std::map<model::PlaceIndex, std::vector<model::NodeIndex>> zones;
+  for (const model::NodeIndex node : topology.nodes.indices()) {
+    if (!topology.pools[topology.nodes[node].pool].in_swarm) continue;
+    if (model::role_of(topology, node) == model::Role::manager) continue;
+    const model::PlaceIndex place = model::place_of(topology, node);
+    zones[model::ancestor(topology, place, model::Level::zone).value_or(place)].push_back(node);
+  }
+  return zones;
+}
+
+}  // namespace
+
+RebootOrder reboot_order(const model::Cluster& cluster, const stackfile::Stack& stack, ServiceNeeds* needs,
+                         std::string_view leader) {
+  const model::Topology& topology = cluster.topology;
+  RebootOrder order;
+  std::vector<model::NodeIndex> managers = model::managers_of(topology);
+  std::stable_partition(managers.begin(), managers.end(),
+                        [&](model::NodeIndex manager) { return topology.nodes[manager].id != leader; });
+  std::stable_partition(managers.begin(), managers.end(),
+                        [&](model::NodeIndex manager) { return topology.pools[topology.nodes[manager].pool].down; });
+  if (needs != nullptr) needs->expect_moves();
+  for (const model::NodeIndex manager : managers) order.batches.push_back(manager_batch(cluster, manager, needs));
+  for (const auto& [zone, nodes] : others_by_zone(topology)) {
+    if (needs != nullptr)
+      ZoneBatches{*needs, order.batches}.add(nodes);
+    else
+      order.batches.push_back({nodes});
+  }
+  if (needs == nullptr) return order;
+  const Failure none = nothing_fails(topology);
+  const SwarmLayout swarm = swarm_layout(cluster, stack, none, simulate_failure(cluster, {}, none));
+  for (const ServiceIndex service : Rehearsed(swarm, order.batches, topology).gathered())
+    order.spread_again.push_back(force_update_of(stack, at(service.value())));
+  return order;
+}
+
+}  // namespace planner::failure

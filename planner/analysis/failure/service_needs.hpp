@@ -1,0 +1,92 @@
+#pragma once
+// What services and clients need from the remaining nodes while others are stopped.
+#include <compare>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/capacity/room_left.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::failure {
+
+/// What a stop breaks that was not broken before.
+struct NeedsBroken {
+  bool room = false;                     // not every task has a place
+  bool traffic = false;                  // no load balancer is left
+  std::vector<std::string> interrupted;  // services with several replicas that may all stop at the same moment
+  std::vector<std::string> goals;        // "capacity.zone"
+};
+
+/// Judges many sets of nodes. If the needs are met for a set, they are met for every subset.
+class ServiceNeeds {
+ public:
+  /// `before` is what is stopped already. Needs that are not met then are listed in `missed` and ignored. Keeps
+  /// references to the cluster and the model.
+  ServiceNeeds(const model::Cluster& cluster, const capacity::CapacityModel& model, capacity::Stopped before);
+
+  /// Returns true if a service may run there or if it is a load balancer.
+  bool concern(model::NodeIndex node) const { return concerned_.nodes[node]; }
+  bool concern(model::PoolIndex pool) const { return concerned_.pools[pool]; }
+
+  /// Numbers of the services that are known to run on the node. Nodes that differ in them are not interchangeable.
+  const std::vector<int>& running_on(model::NodeIndex node) const { return running_on_[node]; }
+
+  /// From now on the tasks of a running Swarm may also be wherever the scheduler would put them, as after a drain.
+  void expect_moves() { only_where_seen_ = false; }
+
+  /// `stopped` must include `before`. Without `goals` the capacity goals are ignored.
+  bool met(const capacity::Stopped& stopped, bool goals);
+  NeedsBroken broken(const capacity::Stopped& stopped);
+
+  const capacity::Stopped& before() const { return before_; }
+  const capacity::CapacityModel& model() const { return model_; }
+  const std::vector<std::string>& missed() const { return missed_; }  // "capacity.zone", "room for all tasks"
+  bool undecided() const { return room_.undecided(); }
+
+ private:
+  /// A service, or its part in one zone. The scheduler divides its tasks evenly among the branches of the spread.
+  struct Part {
+    bool global = false;
+    int replicas = 0;
+    std::vector<std::vector<int>> branches;  // runs of the capacity model
+
+    friend auto operator<=>(const Part&, const Part&) = default;
+  };
+  struct Running {
+    std::vector<std::string> names;  // services with the same parts
+    std::vector<Part> parts;
+  };
+
+  /// A service of a running Swarm with several replicas.
+  struct Seen {
+    std::string name;
+    std::vector<model::NodeIndex> nodes;
+  };
+
+  void add_services();
+  void add_seen();
+  std::vector<std::string> interrupted(const capacity::Stopped& stopped) const;
+  Part part_of(std::size_t task, const std::vector<std::string>& levels) const;
+  int tasks_of(const Running& service) const;
+  std::vector<int> stopped_of_runs(const capacity::Stopped& stopped) const;
+  bool may_stop_whole(const Part& part, const std::vector<int>& stopped) const;
+  bool interrupted(const Running& service, const std::vector<int>& stopped) const;
+  bool no_balancer(const capacity::Stopped& stopped) const;
+
+  const model::Cluster& cluster_;
+  const capacity::CapacityModel& model_;
+  capacity::RoomLeft room_;
+  capacity::Stopped before_;
+  capacity::Stopped concerned_;
+  std::vector<int> stopped_before_;  // by run
+  std::vector<Running> services_;    // those with two or more tasks
+  std::vector<Seen> seen_;
+  IndexedVector<model::NodeIndex, std::vector<int>> running_on_;
+  bool only_where_seen_ = false;
+  std::vector<const model::CapacityGoal*> goals_;
+  bool asks_room_ = true;
+  bool asks_traffic_ = true;
+  std::vector<std::string> missed_;
+};
+
+}  // namespace planner::failure

@@ -1,0 +1,50 @@
+#pragma once
+// Applies one failure to a cluster: surviving nodes, quorum, possible leaders, goals.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/failure/failure.hpp"
+#include "planner/analysis/failure/partial_cut.hpp"
+#include "planner/analysis/failure/reach.hpp"
+
+namespace planner::failure {
+
+struct QuorumAfter {
+  int managers = 0;  // members of the Raft group, dead ones included
+  int majority = 0;
+  int up = 0;
+  int left = 0;              // managers up on the side with most of them
+  std::optional<int> spare;  // left − majority; nullopt if negative
+  bool kept = true;
+  std::vector<model::NodeIndex> leaders;     // managers that can lead, in node order
+  std::vector<UnderLeaders> by_leader = {};  // after a cut that leaves places connected through a third
+};
+
+struct PlaceAfter {
+  model::PlaceIndex place{};
+  model::RoleCounts before, left;
+};
+
+struct GoalAfter {
+  std::string goal;  // "survive.region", "survive_together", "commit_latency"
+  bool met = true;   // this failure did not break the goal
+  std::string why;   // the reason if not met
+};
+
+struct Simulation {
+  FailureQuestion asked;
+  std::optional<QuorumAfter> quorum;  // nullopt if the plan is decentralized or has no manager
+  model::RoleCounts nodes;            // nodes of the whole spec that are up, on any side
+  model::RoleCounts drained;          // how many of `nodes` the question drains
+  std::vector<Side> sides;            // more than one if the Swarm is partitioned
+  std::vector<PlaceAfter> places;     // every group, region, zone and rack
+  std::vector<GoalAfter> goals;
+
+  /// True if the quorum is kept and no goal is broken.
+  bool holds() const;
+};
+
+Simulation simulate_failure(const model::Cluster& cluster, const FailureQuestion& question, const Failure& failure);
+
+}  // namespace planner::failure

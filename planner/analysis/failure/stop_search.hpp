@@ -1,0 +1,56 @@
+#pragma once
+// Searches for the largest set of domains or nodes that may be stopped together.
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/links/parting_loss.hpp"
+#include "planner/analysis/quorum/domains.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::failure {
+
+struct Stoppable {
+  std::string id;
+  std::vector<int> managers;  // only those that are up
+  std::vector<int> parts;
+  std::vector<model::NodeIndex> nodes = {};  // where services are counted
+  std::vector<model::PoolIndex> pools = {};  // that scale by themselves
+};
+
+/// Interchangeable members: only the number of stopped ones matters.
+struct StopKind {
+  std::vector<Stoppable> members;
+};
+
+/// What may be stopped, and what must hold meanwhile.
+struct StopSearch {
+  const model::Cluster& cluster;
+  links::SiteMap map;
+  std::vector<model::NodeIndex> managers;
+  std::vector<quorum::Domain> domains;
+  links::StateBefore before;
+  std::vector<StopKind> kinds;
+  int free = 0;  // domains without managers or routing: stopping them is always safe
+  bool goals = true;
+  std::int64_t steps = 0;
+  ServiceNeeds* needs = nullptr;
+  std::vector<const model::SurvivalGoal*> counted = {};  // goals that hold while nothing more is stopped
+  std::vector<int> taken = {}, best_taken = {};
+  int best = -1;
+
+  int majority() const { return quorum::majority_of(static_cast<int>(managers.size())); }
+  links::StateBefore state() const;
+  capacity::Stopped stopped() const;
+  bool quorum_holds(const links::StateBefore& now) const;
+  bool holds() const;
+  bool goal_holds(const model::SurvivalGoal& goal, const links::StateBefore& now) const;
+};
+
+/// With `goals` every survival and capacity goal in `counted` and `needs` must hold too. `overlapping`: a manager may
+/// be in two members.
+LargestStop find_largest(StopSearch search, bool goals, bool overlapping);
+
+}  // namespace planner::failure

@@ -1,0 +1,25 @@
+#pragma once
+// Which region answers each country after a failure.
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "planner/analysis/failure/failure.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::geodns {
+
+struct CountryServed {
+  std::string_view country;                 // "FR"
+  std::optional<model::PlaceIndex> before;  // while everything works; nullopt: no answer
+  std::optional<model::PlaceIndex> serves;  // nullopt: no load balancer is left
+};
+
+/// All countries, by code. Returns nothing if the spec has no [dns], or no region with a load balancer and a location.
+std::vector<CountryServed> countries_after(const model::Cluster& cluster, const failure::Failure& failure);
+
+/// The same for the networks of [dns].overrides, in their order; `country` is the network. Keeps references to the
+/// cluster.
+std::vector<CountryServed> networks_after(const model::Cluster& cluster, const failure::Failure& failure);
+
+}  // namespace planner::geodns

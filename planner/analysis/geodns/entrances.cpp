@@ -1,0 +1,70 @@
+#include "planner/analysis/geodns/entrances.hpp"
+
+#include <algorithm>
+
+#include "planner/analysis/geodns/balancers.hpp"
+#include "planner/analysis/links/measured_rtts.hpp"
+#include "planner/base/docker/address.hpp"
+
+namespace planner::geodns {
+namespace {
+
+std::optional<model::Coordinates> location_inside(const model::Topology& topology, model::PlaceIndex place) {
+  if (topology.places[place].location) return topology.places[place].location;
+  for (const model::PlaceIndex child : topology.places[place].children)
+    if (const std::optional<model::Coordinates> found = location_inside(topology, child)) return found;
+  return std::nullopt;
+}
+
+/// Where some load balancers have a public address, clients are outside the private network of the others. Without any,
+/// the zone may be an internal one.
+std::vector<Balancer> reached_by_clients(const model::Topology& topology, std::vector<Balancer> balancers) {
+  const bool outside = std::ranges::any_of(topology.nodes, [&](const model::Node& node) {
+    return topology.pools[node.pool].role == model::Role::loadbalancer && !node.public_address.empty();
+  });
+  std::erase_if(balancers, [&](const Balancer& balancer) {
+    if (!outside || !balancer.node || !topology.nodes[*balancer.node].public_address.empty()) return false;
+    const std::optional<docker::Subnet> address = docker::parse_subnet(balancer.address);
+    return address && docker::is_private(*address);
+  });
+  return balancers;
+}
+
+}  // namespace
+
+std::optional<model::Coordinates> location_of(const model::Topology& topology, model::PlaceIndex place) {
+  const std::optional<model::Coordinates> inside = location_inside(topology, place);
+  return inside ? inside : links::location_of(topology, place);
+}
+
+int weight_of(const Entrances& entrances, const std::string& address) {
+  const auto found = entrances.weights.find(address);
+  return found == entrances.weights.end() ? 1 : found->second;
+}
+
+Entrances find_entrances(const model::Topology& topology, const failure::Failure& failure) {
+  Entrances entrances;
+  const std::vector<Balancer> balancers = reached_by_clients(topology, find_balancers(topology, failure));
+  for (auto first = balancers.begin(); first != balancers.end();) {
+    const model::PlaceIndex region = first->region;
+    std::vector<std::string> addresses;
+    for (; first != balancers.end() && first->region == region; ++first) {
+      for (const std::string& address :
+           {first->address, first->node ? topology.nodes[*first->node].second_public : ""}) {
+        if (address.empty()) continue;
+        addresses.push_back(address);
+        if (const int weight = first->pool ? topology.pools[*first->pool].weight : 1; weight != 1)
+          entrances.weights.emplace(address, weight);
+      }
+    }
+    if (const std::optional<model::Coordinates> location = location_of(topology, region))
+      entrances.regions.push_back({region, *location, std::move(addresses)});
+    else
+      entrances.without_location.push_back(region);
+  }
+  std::ranges::sort(entrances.regions, {},
+                    [&](const Entrance& entrance) { return std::string_view(topology.places[entrance.region].id); });
+  return entrances;
+}
+
+}  // namespace planner::geodns

@@ -1,0 +1,31 @@
+#pragma once
+// Decides which nodes can take a task of a service, and explains in the engine's words why others cannot.
+#include <array>
+#include <string>
+
+#include "planner/analysis/placement/state.hpp"
+
+namespace planner::placement {
+
+/// swarmkit's filters in its order: ready, resources, constraints, platform, host ports, replicas per node. The filters
+/// for plugins and CSI volumes are left out, since specs have neither. Like the engine, it counts the failures of each
+/// filter since a node last passed, and builds the explanation from these counts.
+class Filters {
+ public:
+  Filters(const State& state, ServiceIndex service) : state_(state), service_(service) {}
+
+  bool pass(NodeIndex node);
+
+  /// "insufficient resources on 2 nodes; 1 node not available for new tasks"; the most frequent first.
+  std::string explain() const;
+
+ private:
+  enum Filter { ready, resources, constraint, platform, host_port, max_replicas, passed };
+  Filter first_failed(NodeIndex node) const;
+
+  const State& state_;
+  ServiceIndex service_;
+  std::array<int, passed> failures_{};
+};
+
+}  // namespace planner::placement

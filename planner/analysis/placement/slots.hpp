@@ -1,0 +1,22 @@
+#pragma once
+// The replicas of a service and the tasks that fill them.
+#include "planner/analysis/placement/state.hpp"
+
+namespace planner::placement {
+
+/// Creates a task for the slot with this number and adds it to the scheduler's queue. A task of a global service waits
+/// for its own node.
+TaskIndex new_task(State& state, ServiceIndex service, int slot);
+
+/// Replaces the task of the slot with a new one.
+void fill_slot(State& state, ServiceIndex service, Slot& slot);
+
+Slot* find_slot(ServiceState& service, int number);
+
+/// Stops tasks that are no longer wanted and frees their resources, if their node can confirm it.
+void stop_abandoned(State& state, NodeIndex node);
+
+/// The same for single tasks.
+void stop(State& state, const std::vector<TaskIndex>& tasks);
+
+}  // namespace planner::placement

@@ -1,0 +1,49 @@
+#pragma once
+// The tree of a service's spread preferences. Like the scheduler, builds a new one for every group of tasks.
+#include <vector>
+
+#include "planner/analysis/placement/filters.hpp"
+
+namespace planner::placement {
+
+/// Returns whether node a is better for another task: first without repeated failures of the service, then with fewer
+/// of its tasks, then with fewer tasks in total.
+bool node_less(const State& state, ServiceIndex service, NodeIndex a, NodeIndex b);
+
+/// Returns whether two nodes differ only in name: same kind, same tasks and resources.
+bool alike(const State& state, NodeIndex a, NodeIndex b);
+
+/// The best nodes of a leaf, at most as many as there are tasks to place, with the worst on top. A plain binary heap,
+/// since its order among equal nodes is the order in which the engine fills them.
+class NodeHeap {
+ public:
+  /// Returns false if nothing changed.
+  bool offer(State& state, ServiceIndex service, NodeIndex node, std::size_t most, Filters& filters);
+
+  /// Nodes with this number of tasks, or more, would not be kept.
+  int bar(const State& state, ServiceIndex service, std::size_t most) const;
+
+  /// Returns the nodes, best first. Later calls drop the nodes that no longer pass and sort again.
+  std::vector<NodeIndex>& ordered(State& state, ServiceIndex service, Filters& filters);
+
+ private:
+  void up(const State& state, ServiceIndex service);
+  void down(const State& state, ServiceIndex service, std::size_t from, std::size_t size);
+  void note_choice(State& state, ServiceIndex service, NodeIndex kept, NodeIndex dropped);
+
+  std::vector<NodeIndex> nodes_;
+  bool sorted_ = false;
+};
+
+struct SpreadTree {
+  explicit SpreadTree(std::size_t branches = 0) : tasks(branches, 0), children(branches), heaps(branches) {}
+
+  IndexedVector<BranchIndex, int> tasks;                          // when the tree was built, never updated
+  IndexedVector<BranchIndex, std::vector<BranchIndex>> children;  // in the order of creation
+  IndexedVector<BranchIndex, MapOrder> order;                     // of the children
+  IndexedVector<BranchIndex, NodeHeap> heaps;                     // used at leaves
+};
+
+SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters);
+
+}  // namespace planner::placement

@@ -1,0 +1,70 @@
+#include "planner/base/catalogue/database_engines.hpp"
+
+#include <algorithm>
+
+namespace planner::catalogue {
+namespace {
+
+constexpr std::string_view kOneRegion =
+    "the document lists it; its primary lies in one region, and other regions hold copies to read";
+
+constexpr DatabaseEngine kEngines[] = {
+    {.name = "mariadb",
+     .product = "MariaDB",
+     .adapter = "mariadb",
+     .port = 3306,
+     .image = "mariadb",
+     .note = "the document says that Appwrite supports MariaDB only: since 1.9.0 _APP_DB_ADAPTER chooses"},
+    {.name = "mysql", .product = "MySQL", .adapter = "mysql", .port = 3306, .image = "mysql", .since = "1.9.0"},
+    {.name = "planetscale",
+     .product = "PlanetScale (MySQL)",
+     .region_free = true,
+     .adapter = "mysql",
+     .port = 3306,
+     .since = "1.9.0",
+     .note = kOneRegion},
+    {.name = "postgresql",
+     .product = "PostgreSQL",
+     .adapter = "postgresql",
+     .port = 5432,
+     .image = "postgres",
+     .since = "1.9.0"},
+    {.name = "cockroachdb",
+     .product = "CockroachDB (PostgreSQL)",
+     .region_free = true,
+     .adapter = "postgresql",
+     .port = 26257,
+     .image = "cockroach",
+     .since = "1.9.0"},
+    {.name = "neon",
+     .product = "Neon (PostgreSQL)",
+     .region_free = true,
+     .adapter = "postgresql",
+     .port = 5432,
+     .since = "1.9.0",
+     .note = kOneRegion},
+    {.name = "mongodb", .product = "MongoDB", .adapter = "mongodb", .port = 27017, .image = "mongo", .since = "1.9.0"},
+};
+
+constexpr std::string_view kEngineNames[] = {"mariadb",     "mysql", "planetscale", "postgresql",
+                                             "cockroachdb", "neon",  "mongodb"};
+
+}  // namespace
+
+std::span<const std::string_view> database_engine_names() { return kEngineNames; }
+
+std::span<const DatabaseEngine> database_engines() { return kEngines; }
+
+const DatabaseEngine* find_database_engine(std::string_view name) {
+  const auto found = std::ranges::find(kEngines, name, &DatabaseEngine::name);
+  return found == std::end(kEngines) ? nullptr : found;
+}
+
+const DatabaseEngine* find_database_image(std::string_view name) {
+  const auto found = std::ranges::find_if(kEngines, [&](const DatabaseEngine& engine) {
+    return !engine.image.empty() && (engine.image == name || engine.name == name);
+  });
+  return found == std::end(kEngines) ? nullptr : found;
+}
+
+}  // namespace planner::catalogue

@@ -1,0 +1,84 @@
+#include "planner/base/docker/address.hpp"
+
+#include <arpa/inet.h>
+
+#include <algorithm>
+#include <charconv>
+#include <string>
+
+#include "planner/base/text/shell_word.hpp"
+
+namespace planner::docker {
+
+std::optional<Subnet> parse_subnet(std::string_view text) {
+  const std::size_t slash = text.find('/');
+  const std::string address(text.substr(0, slash));
+  Subnet subnet;
+  subnet.v4 = address.find(':') == std::string::npos;
+  if (inet_pton(subnet.v4 ? AF_INET : AF_INET6, address.c_str(), subnet.address.data()) != 1) return std::nullopt;
+  const int most = subnet.v4 ? 32 : 128;
+  subnet.bits = most;
+  if (slash != std::string_view::npos) {
+    const std::string_view bits = text.substr(slash + 1);
+    const auto [end, error] = std::from_chars(bits.data(), bits.data() + bits.size(), subnet.bits);
+    if (error != std::errc() || end != bits.data() + bits.size() || subnet.bits < 0 || subnet.bits > most)
+      return std::nullopt;
+  }
+  constexpr std::array<unsigned char, 12> mapped{0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0xFF, 0xFF};
+  if (subnet.v4 || !std::equal(mapped.begin(), mapped.end(), subnet.address.begin())) return subnet;
+  Subnet v4;
+  std::copy(subnet.address.begin() + mapped.size(), subnet.address.end(), v4.address.begin());
+  v4.bits = std::max(subnet.bits - 96, 0);
+  return v4;
+}
+
+Subnet without_host_bits(Subnet subnet) {
+  for (std::size_t bit = static_cast<std::size_t>(subnet.bits); bit < 8 * subnet.address.size(); ++bit)
+    subnet.address[bit / 8] = static_cast<unsigned char>(subnet.address[bit / 8] & ~(0x80 >> bit % 8));
+  return subnet;
+}
+
+std::string address_text(const Subnet& subnet) {
+  char text[INET6_ADDRSTRLEN] = "";
+  inet_ntop(subnet.v4 ? AF_INET : AF_INET6, subnet.address.data(), text, sizeof text);
+  return text;
+}
+
+bool inside(const Subnet& subnet, const Subnet& address) {
+  if (subnet.v4 != address.v4) return false;
+  for (int bit = 0; bit < subnet.bits; ++bit) {
+    const std::size_t byte = static_cast<std::size_t>(bit / 8);
+    if (((subnet.address[byte] ^ address.address[byte]) >> (7 - bit % 8) & 1) != 0) return false;
+  }
+  return true;
+}
+
+std::string manager_endpoint(std::string_view address) {
+  const bool v6 = address.find(':') != std::string_view::npos;
+  return (v6 ? "[" : "") + std::string(address) + (v6 ? "]" : "") + ":2377";
+}
+
+std::vector<std::string> force_words(std::string_view address) {
+  return {"docker",
+          "swarm",
+          "init",
+          "--force-new-cluster",
+          "--advertise-addr",
+          manager_endpoint(address.empty() ? "ITS-IP" : address)};
+}
+
+std::string force_command(std::string_view address) { return text::shell_command(force_words(address)); }
+
+bool is_private(const Subnet& address) {
+  constexpr std::array<std::string_view, 9> kPrivate{"10.0.0.0/8",    "172.16.0.0/12", "192.168.0.0/16",
+                                                     "100.64.0.0/10", "127.0.0.0/8",   "169.254.0.0/16",
+                                                     "fc00::/7",      "fe80::/10",     "::1/128"};
+  return std::ranges::any_of(kPrivate, [&](std::string_view range) { return inside(*parse_subnet(range), address); });
+}
+
+bool is_ipv6(std::string_view text) {
+  const std::optional<Subnet> address = parse_subnet(text);
+  return address && !address->v4;
+}
+
+}  // namespace planner::docker

@@ -1,0 +1,75 @@
+// A hash is a row of parts, each after a dollar sign: its method, settings, the salt, the hash itself. The last part
+// has a fixed length, except for argon2. Source: man 5 crypt;
+// https://httpd.apache.org/docs/2.4/misc/password_encryptions.html
+#include "planner/base/docker/password_hash.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::docker {
+namespace {
+
+struct Method {
+  std::string_view name;
+  std::size_t least_parts, most_parts;  // after the name
+  std::size_t last;                     // characters of the last part; 0: any number
+};
+
+constexpr std::array<Method, 11> kMethods{{{"1", 2, 2, 22},
+                                           {"apr1", 2, 2, 22},
+                                           {"2a", 2, 2, 53},
+                                           {"2b", 2, 2, 53},
+                                           {"2x", 2, 2, 53},
+                                           {"2y", 2, 2, 53},
+                                           {"5", 2, 3, 43},
+                                           {"6", 2, 3, 86},
+                                           {"argon2i", 3, 4, 0},
+                                           {"argon2d", 3, 4, 0},
+                                           {"argon2id", 3, 4, 0}}};
+
+bool in_part(char c) { return text::is_ascii_alnum(c) || c == '.' || c == '/' || c == '+'; }
+
+/// Only settings (v=19, m=65536,t=3,p=4, rounds=5000) have more than letters, digits and . / +
+std::size_t end_of_part(std::string_view text, std::size_t at) {
+  const std::size_t dollar = std::min(text.find('$', at), text.size());
+  const bool settings = text.substr(at, dollar - at).find('=') != std::string_view::npos;
+  while (at < text.size() && (in_part(text[at]) || (settings && (text[at] == '=' || text[at] == ',')))) ++at;
+  return at;
+}
+
+/// The dollar signs of the hash that begins at `at`; empty if none does.
+std::vector<std::size_t> hash_at(std::string_view text, std::size_t at) {
+  const std::size_t name_end = end_of_part(text, at + 1);
+  const auto* method = std::ranges::find(kMethods, text.substr(at + 1, name_end - at - 1), &Method::name);
+  if (method == kMethods.end()) return {};
+  std::vector<std::size_t> dollars{at};
+  std::size_t end = name_end;
+  while (dollars.size() <= method->most_parts && end < text.size() && text[end] == '$') {
+    dollars.push_back(end);
+    end = end_of_part(text, end + 1);
+    if (end == dollars.back() + 1) return {};
+  }
+  const std::size_t last = end - dollars.back() - 1;
+  const bool whole = dollars.size() > method->least_parts && (method->last == 0 || last == method->last);
+  return whole ? dollars : std::vector<std::size_t>();
+}
+
+}  // namespace
+
+std::vector<std::size_t> dollars_of_hashes(std::string_view text) {
+  std::vector<std::size_t> dollars;
+  for (std::size_t at = text.find('$'); at != std::string_view::npos; at = text.find('$', at)) {
+    const std::vector<std::size_t> hash = hash_at(text, at);
+    dollars.insert(dollars.end(), hash.begin(), hash.end());
+    if (!hash.empty())
+      at = hash.back() + 1;
+    else
+      at += text.substr(at, 2) == "$$" ? 2U : 1U;
+  }
+  return dollars;
+}
+
+}  // namespace planner::docker

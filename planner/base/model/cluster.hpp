@@ -1,0 +1,150 @@
+#pragma once
+// The content of a spec, checked and resolved: references are indices, defaults are filled in.
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/base/model/compose.hpp"
+#include "planner/base/model/data_plane.hpp"
+#include "planner/base/model/engine_group.hpp"
+#include "planner/base/model/link.hpp"
+#include "planner/base/model/service.hpp"
+#include "planner/base/model/topology.hpp"
+#include "planner/base/text/allowances.hpp"
+
+namespace planner::model {
+
+enum class Control { centralized, decentralized };
+
+std::string_view name_of(Control control);
+
+/// "Any `count` domains of `level`"; several together when the goal is joint.
+struct SurvivalGoal {
+  std::vector<std::pair<std::string, int>> losses;  // level, count ≥ 1; of a joint goal the domains are disjoint
+  bool together = false;
+  text::SourceRange where;
+};
+
+/// "Every task still has a place after the loss of any `count` domains of `level`."
+struct CapacityGoal {
+  std::string level;
+  int count = 1;
+  text::SourceRange where;
+};
+
+/// "Every edge is served after the loss of any `count` domains of `level`."
+struct EdgeGoal {
+  std::string level;
+  int count = 1;
+  text::SourceRange where;
+};
+
+struct MaxManagers {
+  int count = 0;
+  text::SourceRange where;
+};
+
+/// A duration that the spec states.
+struct StatedTime {
+  double seconds = 0;
+  text::SourceRange where;
+};
+
+struct Goals {
+  std::vector<SurvivalGoal> survive;
+  bool levels_stated = false;  // `survive` is written
+  std::vector<CapacityGoal> capacity;
+  std::optional<MaxManagers> max_managers;
+  std::optional<StatedTime> commit_latency;  // of one change, with the worst leader
+  std::optional<StatedTime> downtime;        // expected minutes a year without a quorum
+  std::vector<EdgeGoal> edges;
+  std::optional<StatedTime> edge_rtt;  // round trip from each edge to the home that serves it
+};
+
+/// How the nodes reach each other. What `docker swarm init` sets is fixed from then on.
+struct Network {
+  std::vector<std::string> address_pools;  // CIDR; empty only if no network is free
+  bool address_pool_written = false;
+  bool address_pool_is_swarms_default = true;  // the flag is then unnecessary
+  std::optional<int> mask;
+  std::optional<int> data_path_port;
+  std::optional<int> mtu;                          // bytes, of the underlay
+  std::optional<int> wireguard_port;               // UDP; nullopt: no tunnels are planned
+  std::vector<std::string> ssh_from;               // CIDR; empty: every address
+  std::optional<StatedTime> dispatcher_heartbeat;  // nullopt: Swarm's default
+  double heartbeat_rtts = 10;  // how many of the worst round trips must fit into a heartbeat; our threshold
+};
+
+/// Where one service may keep data, instead of where all others may.
+struct ServiceResidency {
+  std::string service;
+  std::vector<PlaceIndex> places;
+  std::string because;  // may be empty
+  text::SourceRange where;
+};
+
+/// The places where data may be, with all that is inside them.
+struct Residency {
+  std::vector<PlaceIndex> places;
+  std::vector<std::string> users;  // countries whose users' requests stay in `places`; sorted
+  std::vector<PlaceIndex> logs;    // where logs may be; empty: in `places`, and those on the nodes are not judged
+  std::vector<ServiceResidency> services;
+  text::SourceRange where;
+  std::vector<ServiceResidency> volumes = {};  // `service` is the name of the volume
+  bool only_named = false;                     // all other data may be anywhere; `places` has all
+};
+
+/// Which sections the spec has. Reports list those that had no effect.
+struct WrittenSections {
+  bool availability = false;  // for any place, or for all
+  bool dns = false;
+  bool storage = false;
+  bool database = false;
+  bool lint = false;
+};
+
+/// A task of a running Swarm that should run and has a node.
+struct RunningTask {
+  std::size_t service = 0;  // index in Cluster::services
+  NodeIndex node{};
+};
+
+/// What is known only of a running Swarm.
+struct Live {
+  std::vector<std::pair<std::string, std::string>> placed_by;  // level and the label that gives it, outermost first
+  std::vector<NodeIndex> unplaced;                             // nodes without such a label
+  std::vector<RunningTask> tasks;
+};
+
+struct Cluster {
+  std::string name;
+  Control control = Control::centralized;
+  std::vector<EngineGroup> engines;  // of the members of the Swarm, by version
+  bool autolock = false;             // managers ask for the unlock key after a restart
+  text::SourceRange where;           // [cluster], else line 1
+  Topology topology;
+  Goals goals;
+  Network network;
+  std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other
+  std::vector<MeasuredRtt> measured_rtts;  // [latency], in the order of the spec
+  std::optional<double> node_p;            // unavailability of each node alone; nullopt: not stated
+  std::vector<Service> services;           // as declared; placeholders if the spec has none
+  std::vector<ComposeFile> compose;        // the services come from these files, in this order
+  ComposeObjects objects;                  // defined in them
+  ComposeSource compose_source;            // their content
+  DotEnv dot_env;
+  std::vector<EnvPassword> env_passwords;
+  bool has_env_values = false;  // the services hold values of env files or given variables; any may be a password
+  std::vector<ComposeChange> changes;  // differences between the files and the services, by file and line
+  std::optional<Storage> storage;      // where files are stored; nullopt: not stated
+  std::optional<Database> database;    // where records are stored; nullopt: not stated
+  std::optional<Dns> dns;              // nullopt: not stated
+  std::optional<Residency> residency;  // nullopt: data may be anywhere
+  WrittenSections written;
+  std::vector<text::Allowance> allowances;  // comments that silence a rule, as written
+  std::optional<Live> live = {};            // nullopt: the layout is planned
+};
+
+}  // namespace planner::model

@@ -1,0 +1,55 @@
+#pragma once
+// What a plan takes from compose files in addition to the services.
+#include <string>
+#include <vector>
+
+#include "planner/base/text/allowances.hpp"
+#include "planner/base/text/source_range.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
+
+namespace planner::model {
+
+/// One of [stack] compose.
+struct ComposeFile {
+  std::string name;  // as written, relative to the spec's folder
+  text::SourceRange where;
+};
+
+/// The top-level objects, in the form that `docker stack deploy` accepts.
+struct ComposeObjects {
+  std::vector<yaml::YamlField> networks, volumes, secrets, configs;
+};
+
+/// The files merged into one tree, in the form that deploy accepts, with the position of every value.
+struct ComposeSource {
+  std::vector<std::string>
+      files;  // names for messages: the spec, then the compose files. SourceRange::file is an index
+  std::vector<std::vector<text::Allowance>> allowances;  // of each of these files; none of the spec
+  yaml::YamlValue root;
+};
+
+/// Variables that Compose reads from the .env file next to the compose files, and `docker stack deploy` does not.
+struct DotEnv {
+  std::string file;                // name for messages; empty: there is none
+  std::vector<std::string> names;  // of variables in the compose files; sorted
+};
+
+/// A password in an env file, which conversion writes into the stack.
+struct EnvPassword {
+  std::string service, name;
+  std::string env_file;     // as the compose file names it
+  std::string file;         // the compose file, as messages show it
+  text::SourceRange where;  // of env_file there
+};
+
+/// A difference between a compose file and the resulting stack.
+struct ComposeChange {
+  enum class Kind { rewritten, left_out };  // same meaning in another form; meaning lost
+  Kind kind = Kind::rewritten;
+  std::string file;  // name for messages
+  text::SourceRange where;
+  std::string path;         // services.api.restart
+  std::string explanation;  // what changed and why; no capital, no full stop
+};
+
+}  // namespace planner::model

@@ -1,0 +1,172 @@
+#pragma once
+// A service, whether it comes from a spec, a compose file, a stack file or a running Swarm.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/base/model/topology.hpp"
+#include "planner/base/model/value.hpp"
+#include "planner/base/text/source_range.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
+
+namespace planner::model {
+
+/// An environment variable, a label or an option. The value is missing if only the name is given.
+struct Pair {
+  Text name{}, value{};
+};
+
+struct PortMapping {
+  Value<int> target{};
+  Value<int> published{};                // missing: Swarm chooses one
+  Text protocol = Text::usually("tcp");  // tcp, udp, sctp
+  Text mode = Text::usually("ingress");  // ingress, host
+  int count = 1;                         // of published ports: more than one for a range, which starts at `published`
+  text::SourceRange where{};
+
+  bool is_host() const { return mode == "host"; }
+  int last_published() const { return *published + count - 1; }
+  /// True if it depends on the default of a variable which ports of the nodes are taken.
+  bool is_assumed() const { return published.is_assumed() || protocol.is_assumed() || mode.is_assumed(); }
+  bool has_variable() const;
+};
+
+struct Mount {
+  Text type = Text::usually("volume");  // volume, bind, tmpfs, npipe, cluster
+  Text source{};                        // a volume or a path on the node; empty for a tmpfs or an anonymous volume
+  Text target{};
+  Value<bool> read_only{};
+  std::string short_form{};                   // the whole entry, if it is written as "data:/var/lib/data:ro"
+  std::vector<std::string> options{};         // of the short form: "ro", "nocopy"
+  std::vector<yaml::YamlField> other_keys{};  // of the long form: bind, volume, tmpfs and consistency
+  text::SourceRange where{};
+};
+
+/// A secret or config that a service uses.
+struct FileGrant {
+  Text source{};
+  Text target{};  // missing: the source
+  Text uid{}, gid{};
+  Value<int> mode{};  // permission bits
+  text::SourceRange where{};
+};
+
+/// A network that a service joins.
+struct Attachment {
+  Text name{};
+  std::vector<Text> aliases{};
+};
+
+struct Healthcheck {
+  std::vector<Text> test{};                    // ["CMD", …], ["CMD-SHELL", …] or ["NONE"]
+  Text interval{}, timeout{}, start_period{};  // Docker durations
+  Value<int> retries{};
+};
+
+struct GenericResource {
+  Text kind{};
+  Count amount{};
+};
+
+struct Resources {
+  Value<double> cpus{};
+  Count memory{};                          // bytes
+  Count pids{};                            // limits only
+  std::vector<GenericResource> generic{};  // reservations only
+
+  std::int64_t nano_cpus() const;
+  /// The generic resources whose kind and amount are known.
+  std::vector<std::pair<std::string, std::int64_t>> generic_amounts() const;
+  bool has_variable() const;
+};
+
+struct RestartPolicy {
+  Text condition{};  // none, on-failure, any
+  Text delay{}, window{};
+  Count max_attempts{};  // has the position of its key
+  text::SourceRange where{};
+};
+
+/// Also of a rollback.
+struct UpdatePolicy {
+  Count parallelism{};
+  Text delay{}, failure_action{}, monitor{}, order{};
+  Value<double> max_failure_ratio{};
+  text::SourceRange where{};
+};
+
+struct Service {
+  std::string name{};
+  text::SourceRange where{};
+
+  // What runs.
+  Text image{};
+  std::vector<Text> command{}, entrypoint{};
+  bool command_is_shell = false;  // given as one string
+  bool entrypoint_is_shell = false;
+  std::vector<Pair> env{};
+  std::optional<Healthcheck> healthcheck{};
+  Text stop_grace_period{};
+  std::vector<PortMapping> ports{};
+  std::vector<Attachment> networks{};  // empty: the stack's default network
+  std::vector<Mount> volumes{};
+  std::vector<FileGrant> secrets{}, configs{};
+  /// The keys of a stack file that have no field here, such as `user` and `logging`: a mapping, or null. A key that has
+  /// a field is never in it. The services of a StackFile leave it null, because the file has their keys.
+  yaml::YamlValue other_keys{};
+
+  // How Swarm runs it: the keys below `deploy`.
+  Text mode = Text::usually("replicated");  // replicated, global, replicated-job, global-job
+  Count replicas = Count::usually(1);       // has the position of its key
+  std::vector<Text> constraints{};
+  std::vector<Text> preferences{};  // "node.labels.zone", outermost first
+  Count max_per_node{};             // 0: no limit
+  std::optional<Resources> reserve{}, limit{};
+  std::optional<RestartPolicy> restart{};
+  std::optional<UpdatePolicy> update{}, rollback{};
+  Text endpoint_mode{};
+  std::vector<Pair> labels{};
+
+  // What only a spec can say. stackfile/swarm_terms.hpp converts it to constraints, preferences and parts.
+  std::vector<Role> on{};           // runs on nodes of any of these roles
+  std::vector<std::string> arch{};  // amd64, arm64 …; empty: any
+  bool on_written = false;          // false: `on` is the default
+  bool spread_written = false;      // false: `preferences` is the default
+  bool per_zone = false;            // `replicas` counts in each zone
+  bool strict_zone = false;
+  bool edge = false;         // also runs at every edge
+  bool placeholder = false;  // ours, because the spec has no services; never linted
+
+  // Of a part of a service that is split into zones.
+  std::string part_of{};   // the name of that service, which the part has as an alias
+  bool per_place = false;  // others answer for it: the tasks of a lost place need not be replaced
+
+  bool is_global() const { return mode->starts_with("global"); }
+  bool is_job() const { return mode->ends_with("-job"); }
+  /// The number of replicas that the analysis uses: 1 if it is not known.
+  int count() const;
+  /// The name that the user wrote.
+  const std::string& declared_name() const { return part_of.empty() ? name : part_of; }
+  /// The node labels of `preferences`: "zone".
+  std::vector<std::string> spread() const;
+
+  // Each of these is empty if the part that holds it is missing.
+  const Resources& reserved() const;
+  const Text& restart_condition() const;
+  const Text& update_order() const;
+};
+
+/// The value of `deploy.mode`.
+std::string mode_of(bool global, bool job);
+
+/// The preference that spreads tasks over the values of a node label.
+Text spread_over(const std::string& label, text::SourceRange where = {});
+
+/// The number as an int, or the largest int if it does not fit.
+int bounded(std::int64_t number);
+
+std::vector<std::string> values_of(const std::vector<Text>& texts);
+
+}  // namespace planner::model

@@ -1,0 +1,41 @@
+#pragma once
+// Parses YAML into its nodes as written: an alias is the index of its anchor's node.
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/text/mistake.hpp"
+
+namespace planner::yaml {
+
+struct YamlNode {
+  enum class Kind { null, scalar, sequence, mapping };
+
+  Kind kind = Kind::null;
+  std::size_t at = 0;        // offset of its first byte, which may be that of its anchor or tag
+  std::size_t bytes = 1;     // to underline
+  std::size_t end = 0;       // offset after its last character, without blanks and comments
+  bool is_text = false;      // a scalar in quotes, in a block, or tagged !!str
+  bool in_brackets = false;  // a collection in [] or {}
+  std::string tag = {};      // "tag:yaml.org,2002:int" for !!int, "!reset"; empty without a tag
+  std::string text = {};
+  std::vector<std::size_t> children = {};  // indices of nodes: the items, or key, value, key, value
+
+  bool is_scalar() const { return kind == Kind::scalar; }
+  bool is_sequence() const { return kind == Kind::sequence; }
+  bool is_mapping() const { return kind == Kind::mapping; }
+};
+
+struct YamlNodes {
+  std::vector<YamlNode> nodes;             // of the first document, starting with its root; null without a document
+  std::optional<text::Mistake> mistake;    // the reason if the text is invalid
+  std::optional<std::size_t> version_1_2;  // offset of the directives if they contain %YAML 1.2
+  std::optional<std::size_t> more;         // offset of the line that ends the first document, if another one follows
+};
+
+/// Parses the first document. The text has to be UTF-8. Refuses more than `deepest` levels.
+YamlNodes read_yaml_nodes(std::string_view yaml, std::size_t deepest);
+
+}  // namespace planner::yaml

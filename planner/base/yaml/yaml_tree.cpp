@@ -1,0 +1,287 @@
+// Turns nodes into values: replaces each alias by a copy of its anchor, and each merge key (<<) by the entries that it
+// brings. As in Docker's parser, own entries come first, and earlier merges before later ones. The copies are counted
+// before they are made, so that a few lines of nested aliases cost nothing.
+#include "planner/base/yaml/yaml_tree.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <tuple>
+#include <unordered_set>
+#include <utility>
+
+#include "planner/base/text/allowances.hpp"
+#include "planner/base/text/byte_order_mark.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/base/text/text_index.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/base/yaml/yaml_nodes.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
+
+namespace planner::yaml {
+namespace {
+
+constexpr std::size_t kMostRefusals = 1000;
+constexpr std::size_t kValueBytes = 64;  // longer strings count as several values, since aliases can repeat them
+constexpr std::size_t kDeepest = 100;
+
+/// Ends the parsing with a reason.
+struct Stop {
+  std::string rule, message, help;
+  text::SourceRange where;
+};
+
+using Keys = std::unordered_set<std::string_view>;  // views into the nodes
+
+/// The values of a node, each alias counted with its content; at most a little more than `text::kMostYamlValues`.
+class ExpandedSize {
+ public:
+  explicit ExpandedSize(const std::vector<YamlNode>& nodes) : nodes_(nodes), sizes_(nodes.size(), unknown) {}
+
+  std::size_t of(std::size_t index) {
+    if (sizes_[index] != unknown) return sizes_[index];
+    sizes_[index] = 0;  // an alias inside of its own anchor adds nothing; the reader refuses it
+    const YamlNode& node = nodes_[index];
+    std::size_t size = 1 + node.text.size() / kValueBytes;
+    for (const std::size_t child : node.children) size = std::min(size + of(child), text::kMostYamlValues + 1);
+    return sizes_[index] = size;
+  }
+
+ private:
+  static constexpr std::size_t unknown = static_cast<std::size_t>(-1);
+
+  const std::vector<YamlNode>& nodes_;
+  std::vector<std::size_t> sizes_;
+};
+
+/// From the first byte of a text in quotes or in a block to the byte after its last.
+struct TextPart {
+  std::size_t begin = 0, end = 0;
+};
+
+/// In order. What looks like a comment there is none.
+std::vector<TextPart> texts_of(std::string_view yaml, const std::vector<YamlNode>& nodes) {
+  std::vector<TextPart> texts;
+  for (const YamlNode& node : nodes) {
+    if (!node.is_scalar()) continue;
+    std::size_t begin = node.at;
+    while (begin < node.end && (yaml[begin] == '&' || yaml[begin] == '!'))  // an anchor, a tag
+      begin = std::min(yaml.find_first_not_of(" \t\r\n", yaml.find_first_of(" \t\r\n", begin)), node.end);
+    if (begin >= node.end) continue;
+    if (yaml[begin] == '|' || yaml[begin] == '>')
+      texts.push_back({std::min(yaml.find('\n', begin), node.end), node.end});  // its first line may have a comment
+    else if (yaml[begin] == '"' || yaml[begin] == '\'')
+      texts.push_back({begin, node.end});
+  }
+  return texts;
+}
+
+class Reader {
+ public:
+  explicit Reader(std::string_view yaml) : index_(text::index_text(yaml)) {}
+
+  YamlValue root(std::vector<YamlNode> nodes);
+  text::SourceRange line_from(std::size_t at) const { return text::range_at(index_, at, index_.text.size()); }
+  std::vector<text::Comment> comments(const std::vector<TextPart>& texts) const;
+
+  std::vector<text::Finding> refused;
+
+ private:
+  YamlValue value(const YamlNode& node);
+  const YamlNode& child(const YamlNode& node, std::size_t i) const { return nodes_[node.children[i]]; }
+  void enter(const YamlNode& node);
+  void refuse(const YamlNode& at, std::string message);
+  void own_entries(const YamlNode& map, Keys& keys, std::vector<YamlField>& out);
+  void merged_entries(const YamlNode& map, Keys& keys, std::vector<YamlField>& out);
+  void merge(const YamlNode& from, Keys& keys, std::vector<YamlField>& out);
+  text::SourceRange range_of(const YamlNode& node) const { return text::range_at(index_, node.at, node.bytes); }
+
+  text::TextIndex index_;
+  std::vector<YamlNode> nodes_;
+  std::vector<const YamlNode*> around_;  // the nodes around the current value
+};
+
+void Reader::enter(const YamlNode& node) {
+  if (std::ranges::find(around_, &node) != around_.end())
+    throw Stop{"invalid-syntax", "this anchor contains an alias of itself, so it has no end",
+               "repeat what is meant instead of its anchor", range_of(node)};
+  around_.push_back(&node);
+  if (around_.size() > kDeepest)
+    throw Stop{"invalid-syntax", "this YAML is nested too deep to be read",
+               "take out what is nested: a stack file has about ten levels", range_of(node)};
+}
+
+void Reader::refuse(const YamlNode& at, std::string message) {
+  if (refused.size() < kMostRefusals) refused.push_back({.message = std::move(message), .where = range_of(at)});
+}
+
+bool is_merge(const YamlNode& key) { return key.is_scalar() && key.text == "<<" && !key.is_text; }
+
+YamlValue scalar_of(const YamlNode& node) {
+  YamlValue value;
+  value.kind = YamlValue::Kind::scalar;
+  value.text = node.text;
+  value.is_text = node.is_text;
+  return value;
+}
+
+/// Docker's parser refuses duplicate keys and keys that are not strings: gopkg.in/yaml.v3, and
+/// convertToStringKeysRecursive in github.com/docker/cli/blob/master/cli/compose/loader/loader.go
+void Reader::own_entries(const YamlNode& map, Keys& keys, std::vector<YamlField>& out) {
+  Keys own;
+  for (std::size_t i = 0; i < map.children.size(); i += 2) {
+    const YamlNode& key = child(map, i);
+    if (is_merge(key)) continue;
+    if (!key.is_scalar()) {
+      refuse(key, "a key that is no text: docker stack deploy refuses the file");
+      continue;
+    }
+    const ScalarType type = type_of(scalar_of(key));
+    if (type != ScalarType::text && type != ScalarType::old_boolean)
+      refuse(key, fmt::format("the key {0} is no text but a {1}: docker stack deploy refuses the file; write \"{0}\"",
+                              key.text.substr(0, 100), type == ScalarType::boolean ? "boolean" : "number"));
+    if (!own.insert(key.text).second)
+      refuse(key, fmt::format("{} is written twice: docker stack deploy refuses the file", key.text.substr(0, 100)));
+    if (keys.insert(key.text).second) out.push_back({key.text, range_of(key), value(child(map, i + 1))});
+  }
+}
+
+void Reader::merge(const YamlNode& from, Keys& keys, std::vector<YamlField>& out) {
+  if (!from.is_mapping()) return refuse(from, "<< merges what is no mapping: docker stack deploy refuses the file");
+  enter(from);
+  own_entries(from, keys, out);
+  merged_entries(from, keys, out);
+  around_.pop_back();
+}
+
+void Reader::merged_entries(const YamlNode& map, Keys& keys, std::vector<YamlField>& out) {
+  bool merged = false;
+  for (std::size_t i = 0; i < map.children.size(); i += 2) {
+    if (!is_merge(child(map, i))) continue;
+    if (std::exchange(merged, true))
+      refuse(child(map, i), "<< is written twice: docker refuses the file from 28 on; write <<: [*ONE, *OTHER]");
+    const YamlNode& from = child(map, i + 1);
+    if (!from.is_sequence()) {
+      merge(from, keys, out);
+      continue;
+    }
+    enter(from);
+    for (const std::size_t item : from.children) merge(nodes_[item], keys, out);
+    around_.pop_back();
+  }
+}
+
+YamlValue Reader::value(const YamlNode& node) {
+  YamlValue value;
+  if (node.is_scalar()) value = scalar_of(node);
+  value.where = range_of(node);
+  if (node.tag.size() > 1 && node.tag[0] == '!') value.tag = node.tag;
+  if (!node.is_sequence() && !node.is_mapping()) return value;
+  enter(node);
+  value.kind = node.is_mapping() ? YamlValue::Kind::mapping : YamlValue::Kind::sequence;
+  if (node.is_mapping()) {
+    Keys keys;
+    own_entries(node, keys, value.entries);
+    merged_entries(node, keys, value.entries);
+  } else {
+    for (const std::size_t item : node.children) value.items.push_back(this->value(nodes_[item]));
+  }
+  around_.pop_back();
+  return value;
+}
+
+YamlValue Reader::root(std::vector<YamlNode> nodes) {
+  nodes_ = std::move(nodes);
+  if (nodes_.size() > text::kMostYamlValues || ExpandedSize(nodes_).of(0) > text::kMostYamlValues)
+    throw Stop{"too-large",
+               fmt::format("this file expands to more than {} values, each alias counted with its content",
+                           text::kMostYamlValues),
+               "write fewer aliases of aliases, or split the stack",
+               {}};
+  return value(nodes_.front());
+}
+
+/// Searches the text, since libyaml drops comments.
+std::vector<text::Comment> Reader::comments(const std::vector<TextPart>& texts) const {
+  std::vector<text::Comment> comments;
+  auto text = texts.begin();
+  const auto in_text = [&](std::size_t offset) {
+    while (text != texts.end() && text->end <= offset) ++text;
+    return text != texts.end() && text->begin <= offset;
+  };
+  for (std::size_t i = 0; i < index_.lines.size(); ++i) {
+    const std::string_view line = text::line_at(index_, static_cast<int>(i) + 1);
+    std::size_t at = line.find('#');
+    while (at != std::string_view::npos &&
+           ((at > 0 && line[at - 1] != ' ' && line[at - 1] != '\t') || in_text(index_.lines[i] + at)))
+      at = line.find('#', at + 1);
+    if (at == std::string_view::npos) continue;
+    comments.push_back({planner::text::range_at(index_, index_.lines[i] + at, 1), line.substr(at)});
+  }
+  return comments;
+}
+
+/// Removes duplicates: an alias repeats a finding at the same position.
+void report_once(std::vector<text::Finding>& findings) {
+  const auto key = [](const text::Finding& finding) { return std::tie(finding.where, finding.message); };
+  std::ranges::stable_sort(findings, {}, key);
+  const auto same = [&key](const text::Finding& a, const text::Finding& b) { return key(a) == key(b); };
+  findings.erase(std::unique(findings.begin(), findings.end(), same), findings.end());
+}
+
+YamlReading refused(std::string_view file, Stop stop) {
+  YamlReading reading;
+  reading.findings.push_back({.rule = std::move(stop.rule),
+                              .message = std::move(stop.message),
+                              .file = std::string(file),
+                              .where = stop.where,
+                              .help = std::move(stop.help)});
+  return reading;
+}
+
+YamlReading read(std::string_view yaml, std::string_view file) {
+  YamlNodes nodes = read_yaml_nodes(yaml, kDeepest);
+  YamlReading reading;
+  if (nodes.mistake) {
+    reading.findings.push_back(text::syntax_finding(yaml, file, *nodes.mistake));
+    return reading;
+  }
+  Reader reader(yaml);
+  const std::vector<TextPart> texts = texts_of(yaml, nodes.nodes);
+  try {
+    reading.root = reader.root(std::move(nodes.nodes));
+  } catch (Stop& stop) {
+    return refused(file, std::move(stop));
+  }
+  reading.refused = std::move(reader.refused);
+  if (nodes.version_1_2)
+    reading.refused.push_back(
+        {.message = "Docker reads %YAML 1.1 alone: docker stack deploy refuses the file; take the line out",
+         .where = reader.line_from(*nodes.version_1_2)});
+  report_once(reading.refused);
+  reading.allowances = text::read_allowances(reader.comments(texts));
+  if (nodes.more) reading.more = reader.line_from(*nodes.more);
+  return reading;
+}
+
+}  // namespace
+
+YamlReading read_yaml(std::string_view yaml, std::string_view file) {
+  if (yaml.size() > text::kLargestYaml)
+    return refused(file,
+                   {"too-large",
+                    fmt::format("{} bytes of YAML, at most {} MiB are read", yaml.size(), text::kLargestYaml >> 20),
+                    "split the stack, or take what is no configuration out of it",
+                    {}});
+  yaml = text::without_byte_order_mark(yaml);
+  if (const std::optional<std::size_t> at = text::first_byte_not_utf8(yaml)) {
+    YamlReading reading;
+    reading.findings.push_back(
+        text::syntax_finding(yaml, file, {*at, 1, "this file is not UTF-8", "save it as UTF-8"}));
+    return reading;
+  }
+  return read(yaml, file);
+}
+
+}  // namespace planner::yaml

@@ -1,0 +1,29 @@
+#pragma once
+// Converts a layout to the engines that a rehearsal boots, with names and addresses.
+#include <map>
+#include <string>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
+
+namespace planner::drills {
+
+/// The layout with these nodes alone, and no pool that scales.
+model::Cluster keep_nodes(const model::Cluster& cluster, const IndexedVector<model::NodeIndex, bool>& kept);
+
+/// An address from 198.18.0.0/15, the range for network tests (RFC 2544), which no machine should have. `number`: from
+/// 0.
+std::string made_up_address(int number);
+
+/// Returns the layout with at most the given number of nodes per zone and role. Removes the nodes of autoscaling pools,
+/// because they have no names.
+model::Cluster shrink(const model::Cluster& cluster, const std::map<model::Role, int>& at_most);
+
+/// Returns one engine per Swarm node, in node order.
+RehearsedEngines engines_of(const model::Cluster& cluster);
+
+/// Returns the zones with an engine, in place order.
+std::vector<std::string> zones_of(const RehearsedEngines& engines);
+
+}  // namespace planner::drills

@@ -1,0 +1,24 @@
+#pragma once
+// Compares the prediction of a drill with the observation.
+#include <string>
+#include <vector>
+
+#include "planner/commands/drills/rehearsal.hpp"
+
+namespace planner::drills {
+
+/// Returns the nodes that the side with the quorum must mark Down: all that it cannot reach. Sorted.
+/// After a partial cut they depend on the leader.
+std::vector<EngineIndex> predicted_down(const RehearsalPlan& plan, const Drill& drill,
+                                        std::optional<EngineIndex> leader = {});
+
+/// Whether the drill predicts which nodes are Down.
+bool predicts_down(const Drill& drill);
+
+/// Returns one sentence per difference, and an empty list if the prediction was right.
+std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+
+/// Returns the number of drills that differ or did not take place.
+std::size_t count_differing(const RehearsalPlan& plan, const RehearsalSeen& seen);
+
+}  // namespace planner::drills

@@ -1,0 +1,53 @@
+// A rehearsal as JUnit XML for CI servers: one test case per drill.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/commands/drills/drill_verdict.hpp"
+#include "planner/commands/drills/rehearsal_report.hpp"
+#include "planner/output/languages/languages.hpp"
+
+namespace planner::drills {
+namespace {
+
+double seconds_of(const DrillSeen& seen) { return seen.noticed.value_or(0) + seen.recovered.value_or(0); }
+
+double seconds_of(const NetworkDrillSeen& seen) {
+  double longest = 0;
+  for (const EdgeSeen& edge : seen.edges) longest = std::max(longest, edge.after.value_or(0));
+  return longest + seen.recovered.value_or(0);
+}
+
+template <class Plan, class Seen>
+Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
+  const auto& drill = plan.drills[number];
+  const Xml head = Xml("  <testcase classname=\"{}\" name=\"{}\"", plan.name, drill.title);
+  if (number >= seen.drills.size()) return head + "><error message=\"was not tried\"/></testcase>\n";
+  const std::vector<std::string> wrong = differences(plan, drill, seen.drills[number]);
+  const Xml start = Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
+  if (wrong.empty()) return start + "/>\n";
+  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(), Xml::join(wrong, "; "));
+}
+
+template <class Plan, class Seen>
+Xml suite_of(const Plan& plan, const Seen& seen) {
+  std::size_t failures = 0;
+  const std::size_t tried = std::min(plan.drills.size(), seen.drills.size());
+  Xml cases;
+  for (std::size_t i = 0; i < plan.drills.size(); ++i) {
+    cases += case_of(plan, i, seen);
+    if (i < tried && !differences(plan, plan.drills[i], seen.drills[i]).empty()) ++failures;
+  }
+  return Xml(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+      "<testsuite name=\"swarmplan rehearse {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n{}</testsuite>\n",
+      plan.file, plan.drills.size(), failures, plan.drills.size() - tried, cases);
+}
+
+}  // namespace
+
+Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen) { return suite_of(plan, seen); }
+
+Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen) { return suite_of(plan, seen); }
+
+}  // namespace planner::drills

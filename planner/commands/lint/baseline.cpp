@@ -1,0 +1,84 @@
+#include "planner/commands/lint/baseline.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/output/report/finding_keys.hpp"
+#include "planner/rules/form_errors.hpp"
+
+namespace planner::lint {
+namespace {
+
+/// Lines with the number of times that each is there.
+std::map<std::string, int> read_lines(std::string_view text) {
+  std::map<std::string, int> lines;
+  while (!text.empty()) {
+    std::string_view line = text.substr(0, text.find('\n'));
+    text.remove_prefix(std::min(line.size() + 1, text.size()));
+    if (line.ends_with('\r')) line.remove_suffix(1);
+    if (!line.empty() && !line.starts_with('#')) ++lines[std::string(line)];
+  }
+  return lines;
+}
+
+std::string_view file_of(std::string_view line) {
+  line.remove_prefix(std::min(line.find('\t') + 1, line.size()));
+  return line.substr(0, line.find('\t'));
+}
+
+}  // namespace
+
+bool may_be_known(const text::Finding& finding) { return rules::find_form_error(finding.rule) == nullptr; }
+
+int wrong_line(std::string_view baseline) {
+  for (int number = 1; !baseline.empty(); ++number) {
+    const std::string_view line = baseline.substr(0, baseline.find('\n'));
+    baseline.remove_prefix(std::min(line.size() + 1, baseline.size()));
+    if (!line.empty() && line != "\r" && !line.starts_with('#') && std::ranges::count(line, '\t') != 2) return number;
+  }
+  return 0;
+}
+
+std::string print_baseline(std::span<const text::Finding> findings, const text::Sources& sources) {
+  std::vector<std::string> lines = report::finding_keys(findings, sources);
+  for (std::size_t i = findings.size(); i-- > 0;)
+    if (!may_be_known(findings[i])) lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(i));
+  std::ranges::sort(lines);
+  std::string text =
+      "# Findings that swarmplan lint --baseline passes over: rule, file, place. --write-baseline writes them anew.\n";
+  for (const std::string& line : lines) text += line + "\n";
+  return text;
+}
+
+Compared compare_with_baseline(std::span<const text::Finding> findings, const text::Sources& sources,
+                               std::string_view baseline, std::span<const std::string> folders) {
+  std::map<std::string, int> left = read_lines(baseline);
+  const std::vector<std::string> keys = report::finding_keys(findings, sources);
+  Compared compared;
+  for (std::size_t i = 0; i < findings.size(); ++i) {
+    const auto line = left.find(keys[i]);
+    if (line != left.end() && line->second > 0 && may_be_known(findings[i])) {
+      --line->second;
+      ++compared.known;
+    } else {
+      compared.fresh.push_back(i);
+    }
+  }
+  std::set<std::string, std::less<>> judged;
+  for (const auto& [name, text] : sources) judged.insert(text::visible_text(text::path_from("", name)));
+  const auto is_judged = [&](std::string_view file) {
+    return judged.contains(file) ||
+           std::ranges::any_of(folders, [&](const std::string& folder) { return file.starts_with(folder); });
+  };
+  for (const auto& [line, count] : left)
+    if (is_judged(file_of(line))) compared.mended.insert(compared.mended.end(), static_cast<std::size_t>(count), line);
+  return compared;
+}
+
+}  // namespace planner::lint

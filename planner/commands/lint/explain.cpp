@@ -1,0 +1,33 @@
+#include "planner/commands/lint/explain.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/rules/engines_page.hpp"
+#include "planner/rules/explain_rule.hpp"
+
+namespace planner::lint {
+
+Explained explain_by_name(std::string_view rule, std::string_view format, std::optional<int> columns) {
+  const bool markdown = format == "markdown";
+  if (rule.empty()) return {true, markdown ? rules::rules_page() : rules::list_rules(columns)};
+  if (rule == "engines")
+    return {true, markdown ? rules::engines_page() : rules::list_engine_facts(columns.value_or(text::kPageWidth))};
+  if (const rules::Rule* known = rules::find_rule(rule); known != nullptr && markdown)
+    return {true, rules::rule_section(*known)};
+  if (std::optional<std::string> text = rules::explain(rule, columns.value_or(text::kPageWidth)))
+    return {true, std::move(*text)};
+  const std::string_view near = rules::nearest_rule(rule);
+  return {false,
+          fmt::format("there is no rule {}{}", rule, near.empty() ? "" : fmt::format("; did you mean {}?", near))};
+}
+
+std::vector<NamedRule> named_rules() {
+  std::vector<NamedRule> named;
+  for (const rules::Rule* rule : rules::all_rules()) named.push_back({rule->name, rule->page.summary});
+  std::ranges::sort(named, {}, &NamedRule::name);
+  return named;
+}
+
+}  // namespace planner::lint

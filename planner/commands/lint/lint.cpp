@@ -1,0 +1,190 @@
+// Reads each file by its kind, then judges specs and dumps one by one, and stack files together.
+#include "planner/commands/lint/lint.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+#include <utility>
+
+#include "planner/analysis/drift/match_nodes.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/join_dumps.hpp"
+#include "planner/commands/lint/lint_found.hpp"
+#include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/commands/lint/merge_stacks.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
+#include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/input/live/free_resources.hpp"
+#include "planner/input/stackfile/env_files.hpp"
+#include "planner/input/stackfile/object_sizes.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/output/report/story.hpp"
+#include "planner/rules/run_rules.hpp"
+
+namespace planner::lint {
+namespace {
+
+void append(std::vector<text::Finding>& to, std::vector<text::Finding> from) {
+  to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+}
+
+void append(Linted& linted, rules::Checked checked) {
+  append(linted.findings, std::move(checked.findings));
+  linted.allowed += static_cast<int>(checked.allowed.size());
+}
+
+/// "nodes.json: 3 managers, 4 workers, 2 services with 6 tasks; zone from the node label zone"
+std::string looked_at(const model::Cluster& cluster, const live::Dump& dump) {
+  const model::RoleCounts counts = model::count_roles(cluster.topology);
+  std::string words = fmt::format("{}: {}, {}", dump.file, text::counted(counts.manager, "manager"),
+                                  text::counted(counts.worker + counts.loadbalancer, "worker"));
+  if (!dump.services.empty())
+    words += fmt::format(", {} with {}", text::counted(static_cast<int>(dump.services.size()), "service"),
+                         text::counted(static_cast<int>(dump.tasks.size()), "task"));
+  const std::string places = report::places_words(*cluster.live);
+  return words + "; " + (places.empty() ? "no node has a label for its zone" : places);
+}
+
+struct Reader {
+  Linted linted{};
+  const model::InputFiles& inputs;
+  std::string today{};
+  StackJudge layouts;
+  std::vector<stackfile::StackFile> stacks{};  // those that were named
+  std::vector<std::string> used{};             // compose files of the specs
+  std::string spec{};                          // the name of the last valid one
+  std::optional<live::Dump> dump{};            // the last one
+  std::optional<model::Cluster> running{};     // its layout
+  int specs = 0, dumps = 0;
+
+  /// Returns the names of the stack files among them.
+  std::vector<std::string> read_named(const text::Sources& sources, const std::vector<std::string>& names,
+                                      const JoinedDump& joined) {
+    std::vector<std::string> stack_names;
+    for (const std::string& name : names) {
+      if (name == joined.name) read_dump(name, joined.text);
+      if (name == joined.name || is_part_of(joined, name)) continue;
+      const std::string& text = sources.find(name)->second;
+      switch (pipeline::kind_of(name, text)) {
+        case pipeline::FileKind::stack: stack_names.push_back(name); break;
+        case pipeline::FileKind::dump: read_dump(name, text); break;
+        case pipeline::FileKind::unknown: refuse(name); break;
+        case pipeline::FileKind::spec: read_spec(name, text); break;
+      }
+    }
+    std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
+    for (stackfile::StackReading& reading : readings) read_stack(std::move(reading));
+    return stack_names;
+  }
+  void refuse(const std::string& name) {
+    linted.invalid = true;
+    linted.findings.push_back({"unknown-file",
+                               text::Severity::error,
+                               "this is neither a spec nor a stack file nor a node dump",
+                               name,
+                               {},
+                               "",
+                               "name specs *.toml, stack files *.yml or *.yaml, and node dumps *.json"});
+  }
+  void read_spec(const std::string& name, const std::string& text) {
+    ++specs;
+    layouts.add_spec(name, judge(pipeline::open_layout(text, name, inputs), name));
+  }
+  void read_dump(const std::string& name, const std::string& text) {
+    ++dumps;
+    running = judge(pipeline::open_dump(text, name, inputs), name);
+  }
+  /// Returns the layout; nullopt if it is invalid.
+  std::optional<model::Cluster> judge(pipeline::Opened opened, const std::string& name) {
+    pipeline::Assessed assessed = pipeline::assess(std::move(opened), name, inputs, {.chance = false, .within = {}, .today = today});
+    linted.invalid = linted.invalid || !assessed.report;
+    linted.allowed += assessed.allowed;
+    if (assessed.report && assessed.report->facts.dump)
+      linted.looked_at.push_back(looked_at(assessed.report->facts.cluster, *assessed.report->facts.dump));
+    if (assessed.report) {
+      const std::vector<std::string>& of_spec = assessed.report->facts.cluster.compose_source.files;
+      used.insert(used.end(), of_spec.begin(), of_spec.end());
+    }
+    if (assessed.report && !assessed.report->facts.dump) spec = name;
+    if (assessed.report && assessed.report->facts.dump) dump = std::move(assessed.report->facts.dump);
+    append(linted.findings, assessed.report ? std::move(assessed.report->findings) : std::move(assessed.errors));
+    append(linted.findings, std::move(assessed.compose));
+    if (!assessed.report) return std::nullopt;
+    return std::move(assessed.report->facts.cluster);
+  }
+  void read_stack(stackfile::StackReading reading) {
+    linted.invalid = linted.invalid || !reading.stack;
+    append(linted.findings, std::move(reading.findings));
+    if (!reading.stack) return;
+    stackfile::look_up_sizes(*reading.stack, inputs.size);
+    append(linted.findings, stackfile::look_up_env_files(*reading.stack, inputs));
+    stacks.push_back(std::move(*reading.stack));
+  }
+  void compare_nodes() {
+    const model::Cluster& layout = *layouts.layout_of(spec);
+    const std::vector<model::NodeIndex> nodes = drift::match_nodes(layout.topology, *dump).absent;
+    const rules::AbsentNodes absent{spec, layout.topology, nodes};
+    rules::Checked checked{rules::run_rules({.absent = &absent}), {}};
+    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, today);
+    append(linted, std::move(checked));
+    linted.looked_at.emplace_back(
+        "Only the host names of the spec and the Swarm were compared: swarmplan drift SPEC DUMP lists all "
+        "differences.");
+  }
+  /// The stack files get what the running services leave free.
+  void take_reserved() {
+    std::set<std::string> services;
+    for (const stackfile::StackFile& stack : stacks)
+      for (const model::Service& service : stack.services) services.insert(service.name);
+    if (services.empty() || dump->tasks.empty()) return;
+    const std::string stack = live::stack_with(*dump, services);
+    pipeline::Opened rest = pipeline::open_dump(live::with_free_resources(*dump, stack, services), inputs);
+    if (rest.cluster) running = std::move(rest.cluster);
+    linted.looked_at.push_back(
+        fmt::format("The stack files were judged as {}, on the resources that other tasks have not reserved.",
+                    stack.empty() ? "a new stack" : "an update of the stack " + text::visible_text(stack)));
+  }
+};
+
+}  // namespace
+
+Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
+  Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input)};
+  const JoinedDump joined = join_dumps(sources, input.order);
+  std::vector<std::string> stack_names = reader.read_named(sources, input.order, joined);
+  FoundFiles found(sources, input.found);
+  for (const std::string& name : found.specs) reader.read_spec(name, sources.find(name)->second);
+  for (const std::string& name : found.dumps) reader.read_dump(name, sources.find(name)->second);
+  if (!input.merged.empty()) reader.read_stack(merge_stacks(sources, input.merged));
+  if (reader.dump && reader.dumps == 1 && reader.specs == 1 && !reader.spec.empty()) reader.compare_nodes();
+  if (reader.dump && reader.dumps == 1 && reader.specs == 0) reader.take_reserved();
+  if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
+  for (rules::Checked& checked : reader.layouts.check({&reader.stacks, 1})) append(reader.linted, std::move(checked));
+  name_origins(reader.linted.findings, input.merged);
+  name_parts(reader.linted.findings, joined);
+  if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout
+  for (std::string& name :
+       found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input.today, reader.linted))
+    stack_names.push_back(std::move(name));
+  if (std::string line = reader.layouts.without_layout(std::move(stack_names)); !line.empty())
+    reader.linted.looked_at.push_back(std::move(line));
+  std::vector<std::string> all = input.order;
+  all.insert(all.end(), input.merged.begin(), input.merged.end());
+  all.insert(all.end(), input.found.begin(), input.found.end());
+  std::map<std::string_view, std::size_t> ranks;
+  for (const std::string& name : all) ranks.emplace(name, ranks.size());
+  const auto rank = [&](const text::Finding& finding) {
+    const auto at = ranks.find(finding.file);
+    return std::tuple(at == ranks.end() ? ranks.size() : at->second, std::string_view(finding.file), finding.where.line,
+                      finding.where.column);
+  };
+  std::ranges::stable_sort(reader.linted.findings, {}, rank);
+  pipeline::cut_many_findings(reader.linted.findings);
+  return std::move(reader.linted);
+}
+
+}  // namespace planner::lint

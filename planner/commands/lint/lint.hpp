@@ -1,0 +1,51 @@
+#pragma once
+// Returns all findings in specs, stack files and node dumps.
+#include <string>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/sources.hpp"
+
+namespace planner::lint {
+
+/// What a file that was found in a folder was taken for, or why it was left alone.
+struct FoundFile {
+  std::string file;
+  std::string words;  // "a stack file: services.web has deploy.placement"
+  bool left_alone = false;
+};
+
+struct Linted {
+  std::vector<text::Finding> findings;  // in the order of the files, then by position
+  bool invalid = false;                 // some file could not be read: exit code 2
+  std::vector<std::string> looked_at;   // what was judged and what was not, so that silence means something
+  std::vector<FoundFile> found;         // in the order of LintInput::found
+  int as_compose = 0;                   // compose files that were found, and are judged as such
+  int allowed = 0;                      // findings that comments silence
+};
+
+struct LintInput {
+  /// With exactly one spec, or with one dump and no spec, all stack files are judged on its layout too. With several
+  /// specs, each on the only one in its folder or in the nearest folder above. Stack files of this list are one
+  /// deployment. Parts of one dump are judged together: see join_dumps.hpp.
+  std::vector<std::string> order{};
+  /// Stack files that are one deployment, after all others: they are judged as docker merges them.
+  std::vector<std::string> merged{};
+  /// Files of folders, which may be anything. Those of one folder may be one deployment. Compose files that no spec and
+  /// no Swarm uses are judged as such: what Swarm would refuse is no mistake in them.
+  std::vector<std::string> found{};
+  bool practice = false;         // give advice on stack files too
+  std::string today{};           // "2026-12-31", for comments with a last day; empty: none is over
+  std::string working_folder{};  // where relative names begin, with a slash at its end; may be empty
+};
+
+/// Each file that `input` names is in `sources`.
+Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs = {});
+
+inline Linted lint(const text::Sources& sources, const std::vector<std::string>& order,
+                   const model::InputFiles& inputs = {}, const std::vector<std::string>& merged = {}) {
+  return lint(sources, {.order = order, .merged = merged}, inputs);
+}
+
+}  // namespace planner::lint

@@ -1,0 +1,283 @@
+#include "planner/commands/lint/lint_found.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "planner/base/docker/image_name.hpp"
+#include "planner/commands/lint/found_files.hpp"
+#include "planner/commands/lint/merge_stacks.hpp"
+#include "planner/commands/lint/on_all_cores.hpp"
+#include "planner/input/stackfile/env_files.hpp"
+#include "planner/input/stackfile/object_sizes.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/rules/allow.hpp"
+#include "planner/rules/ports_taken.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::lint {
+namespace {
+
+/// A deployment as far as it is certain: one file, or a file with the one that adds to it.
+struct Found {
+  std::vector<std::string> names{};
+  stackfile::StackFile stack{};
+  bool compose = false;
+};
+
+void add_to(std::vector<text::Finding>& to, std::vector<text::Finding> from) {
+  to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+}
+
+std::string folder_of(const std::string& name) { return name.substr(0, name.rfind('/') + 1); }
+
+/// Mistakes for docker compose too. All others speak of Swarm.
+bool holds_for_compose(const Found& found, const text::Finding& finding) {
+  if (rules::group_of(*rules::find_rule(finding.rule)).name == "comments") return true;
+  if (finding.rule == "dollar-unescaped")  // it takes $( and the like
+    return finding.severity == text::Severity::error && finding.message.find("\"${") != std::string::npos;
+  if (finding.rule == "object-undefined") return found.stack.root.find("include") == nullptr;
+  return finding.rule == "stack-key-unknown";
+}
+
+bool is_refused_by_parser(const Found& found, const text::Finding& finding) {
+  return std::ranges::any_of(found.stack.refused,
+                             [&](const text::Finding& refused) { return refused.where == finding.where; });
+}
+
+/// Files with examples repeat their services, and one is deployed instead of the other.
+bool may_be_same(const model::Service& a, const model::Service& b) {
+  if (!a.image || !b.image) return a.name == b.name;
+  const auto one = docker::parse_image_name(*a.image), other = docker::parse_image_name(*b.image);
+  return one && other ? one->path == other->path : a.name == b.name;
+}
+
+struct FolderReader {
+  const text::Sources& sources;
+  const std::vector<std::string>& used;
+  const model::InputFiles& inputs;
+  Linted& linted;
+  std::map<std::string_view, FoundFile> words{};
+  std::map<std::string, std::vector<Found>> folders{};
+
+  void read_all(const std::vector<std::string>& names) {
+    std::vector<stackfile::StackReading> readings = read_stack_files(sources, names);
+    for (std::size_t i = 0; i < names.size(); ++i) take(names[i], std::move(readings[i]));
+  }
+  void take(const std::string& name, stackfile::StackReading reading) {
+    if (std::ranges::find(used, name) != used.end()) {
+      words[name].words = "a compose file of the spec, judged with it";
+      return;
+    }
+    if (!reading.stack) {
+      linted.invalid = true;
+      words[name].words = "no YAML";
+      return add_to(linted.findings, std::move(reading.findings));
+    }
+    Recognized recognized = recognize_services(*reading.stack);
+    const bool compose = recognized.kind == FoundKind::compose;
+    if (recognized.kind == FoundKind::other) {
+      words[name] = {name, recognized.why, true};
+      return;
+    }
+    words[name].words = (compose ? "a compose file: " : "a stack file: ") + recognized.why;
+    linted.as_compose += compose ? 1 : 0;
+    folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
+  }
+
+  /// docker compose reads both. A stack may be deployed without the override, unless that too is for a Swarm.
+  void merge_override(std::vector<Found>& found) {
+    std::vector<std::string> names;
+    for (const Found& one : found) names.push_back(one.names.front());
+    for (std::size_t i = 0; i < found.size(); ++i) {
+      const std::string more = override_of(found[i].names.front(), names);
+      const auto other = std::ranges::find(names, more);
+      if (other == names.end()) continue;
+      const std::size_t at = static_cast<std::size_t>(other - names.begin());
+      if (found[at].compose != found[i].compose) continue;
+      return merge(found, i, at);
+    }
+  }
+
+  /// stack.yml and stack.prod.yml. With several additions to one file, or several files for one addition, it is unknown
+  /// which are deployed together.
+  void merge_addition(std::vector<Found>& found) {
+    std::vector<std::pair<std::size_t, std::size_t>> pairs;
+    for (std::size_t more = 0; more < found.size(); ++more) {
+      if (std::ranges::all_of(found[more].stack.services, [](const auto& service) { return service.image.is_given(); }))
+        continue;
+      for (std::size_t base = 0; base < found.size(); ++base)
+        if (!found[more].compose && found[base].names.size() + found[more].names.size() == 2 &&
+            adds_to(found[more].stack, found[base].stack))
+          pairs.emplace_back(base, more);
+    }
+    if (pairs.size() == 1) merge(found, pairs[0].first, pairs[0].second);
+  }
+
+  void merge(std::vector<Found>& found, std::size_t base, std::size_t more) {
+    const std::vector<std::string> both{found[base].names.front(), found[more].names.front()};
+    stackfile::StackReading merged = merge_stacks(sources, both);
+    if (!merged.stack) return;
+    words.at(both[1]).words += "; merged into " + both[0];
+    if (found[base].compose && !found[more].compose) --linted.as_compose;
+    found[base] = {both, std::move(*merged.stack), found[more].compose};
+    found.erase(found.begin() + static_cast<std::ptrdiff_t>(more));
+  }
+};
+
+/// For each published port the files that have it, one of each image: a folder may repeat a service a thousand times.
+class Publishers {
+ public:
+  /// Returns the earlier files whose ports may clash with those of this one.
+  std::set<std::size_t> add(std::size_t file, const stackfile::StackFile& stack) {
+    std::set<std::size_t> earlier;
+    for (const model::Service& service : stack.services)
+      for (const model::PortMapping& port : service.ports) {
+        if (!port.published) continue;
+        const std::string& image = service.image.is_given() ? *service.image : service.name;
+        for (auto other = known_.lower_bound({*port.published - widest_, 0, false, "", ""});
+             other != known_.end() && other->first.first <= port.last_published(); ++other)
+          if (other->second != file && other->first.last >= *port.published && !(other->first.host && port.is_host()))
+            earlier.insert(other->second);
+        known_.try_emplace({*port.published, port.last_published(), port.is_host(), *port.protocol, image}, file);
+        widest_ = std::max(widest_, port.last_published() - *port.published);
+      }
+    return earlier;
+  }
+
+ private:
+  struct Ports {
+    int first, last;
+    bool host;
+    std::string protocol, image;
+    auto operator<=>(const Ports&) const = default;
+  };
+  std::map<Ports, std::size_t> known_;
+  int widest_ = 0;
+};
+
+/// Compares each found stack file with those before it, of any folder. The first `named` ones were given by name.
+rules::Checked clashes(const std::vector<Found>& stacks, std::size_t named, const std::string& today) {
+  rules::Checked checked;
+  Publishers publishers;
+  for (std::size_t i = 0; i < stacks.size(); ++i) {
+    const std::set<std::size_t> earlier = publishers.add(i, stacks[i].stack);
+    if (i < named) continue;
+    std::vector<text::Finding> of_file;
+    for (const std::size_t other : earlier)
+      add_to(of_file, rules::ports_taken(stacks[i].stack, stacks[other].stack, may_be_same));
+    std::vector<text::SourceRange> reported;  // a port may be taken many times: one finding is enough
+    std::erase_if(of_file, [&](const text::Finding& finding) {
+      const bool again = std::ranges::find(reported, finding.where) != reported.end();
+      reported.push_back(finding.where);
+      return again;
+    });
+    for (text::Finding& finding : of_file) {
+      finding.rule = "port-clash";
+      finding.file = stacks[i].stack.file;
+    }
+    std::ranges::move(rules::silence(of_file, stacks[i].stack.file, stacks[i].stack.allowances, today),
+                      std::back_inserter(checked.allowed));
+    for (text::Finding& finding : of_file)
+      finding.file = stacks[i].names[static_cast<std::size_t>(std::max(finding.where.file, 1) - 1)];
+    add_to(checked.findings, std::move(of_file));
+  }
+  return checked;
+}
+
+/// Takes the findings out, and counts those that comments silence.
+std::vector<text::Finding> counted(rules::Checked checked, Linted& linted) {
+  linted.allowed += static_cast<int>(checked.allowed.size());
+  return std::move(checked.findings);
+}
+
+/// Those findings that hold for the kind of the file, each with the name of the file that it is in.
+std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Finding> findings) {
+  std::erase_if(findings, [&](const text::Finding& finding) {
+    return finding.file != one.stack.file ||
+           (one.compose && !holds_for_compose(one, finding) && !is_refused_by_parser(one, finding));
+  });
+  if (one.names.size() > 1) name_origins(findings, one.names);
+  return findings;
+}
+
+/// Judges the files of each folder as one deployment, and appends those that are stack files to `stacks`.
+void judge_folders(FolderReader& reader, const StackJudge& judge, std::vector<Found>& stacks) {
+  std::vector<std::vector<stackfile::StackFile>> deployments;  // they borrow the stacks: a copy takes long
+  for (auto& [folder, found] : reader.folders) {
+    reader.merge_override(found);
+    reader.merge_addition(found);
+    deployments.emplace_back().reserve(found.size());
+    for (Found& one : found) {
+      stackfile::look_up_sizes(one.stack, reader.inputs.size);
+      add_to(reader.linted.findings, stackfile::look_up_env_files(one.stack, reader.inputs));
+      one.stack.found = true;
+      deployments.back().push_back(std::move(one.stack));
+    }
+  }
+  std::vector<rules::Checked> checked = judge.check(deployments);
+  auto result = checked.begin();
+  auto deployment = deployments.begin();
+  for (auto& [folder, found] : reader.folders) {
+    auto stack = (deployment++)->begin();
+    for (Found& one : found) {
+      one.stack = std::move(*stack++);
+      add_to(reader.linted.findings, own_findings(one, counted(std::move(*result++), reader.linted)));
+      one.stack.file = one.names.front();
+      if (!one.compose) stacks.push_back(std::move(one));
+    }
+  }
+}
+
+}  // namespace
+
+std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,
+                                                      const std::vector<std::string>& names) {
+  std::vector<stackfile::StackReading> readings(names.size());
+  on_all_cores(names.size(), [&](std::size_t i) {
+    readings[i] = stackfile::read_stack_file(sources.find(names[i])->second, names[i]);
+  });
+  return readings;
+}
+
+FoundFiles::FoundFiles(const text::Sources& of, const std::vector<std::string>& found) : sources(of), files(found) {
+  for (const std::string& name : found) {
+    const Recognized recognized = recognize_text(name, of.find(name)->second);
+    if (recognized.kind == FoundKind::stack) {
+      services.push_back(name);
+      continue;
+    }
+    if (recognized.kind == FoundKind::spec) specs.push_back(name);
+    if (recognized.kind == FoundKind::dump) dumps.push_back(name);
+    words.push_back({name,
+                     recognized.kind == FoundKind::spec   ? "a spec"
+                     : recognized.kind == FoundKind::dump ? "a dump of a running Swarm"
+                                                          : recognized.why,
+                     recognized.kind == FoundKind::other});
+  }
+}
+
+std::vector<std::string> FoundFiles::judge_services(std::vector<stackfile::StackFile> named,
+                                                    const std::vector<std::string>& used,
+                                                    const model::InputFiles& inputs, const StackJudge& judge,
+                                                    const std::string& today, Linted& linted) {
+  FolderReader reader{sources, used, inputs, linted};
+  reader.read_all(services);
+  std::vector<Found> stacks;
+  for (stackfile::StackFile& stack : named) stacks.push_back({{stack.file}, std::move(stack)});
+  judge_folders(reader, judge, stacks);
+  add_to(linted.findings, counted(clashes(stacks, named.size(), today), linted));
+  for (const FoundFile& word : words) reader.words[word.file] = word;
+  for (const std::string& name : files) {
+    linted.found.push_back(std::move(reader.words[name]));
+    linted.found.back().file = name;
+  }
+  std::vector<std::string> names;
+  for (std::size_t i = named.size(); i < stacks.size(); ++i)
+    names.insert(names.end(), stacks[i].names.begin(), stacks[i].names.end());
+  return names;
+}
+
+}  // namespace planner::lint

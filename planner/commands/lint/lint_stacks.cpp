@@ -1,0 +1,67 @@
+#include "planner/commands/lint/lint_stacks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "planner/analysis/capacity/stack_on_layout.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/lint/found_files.hpp"
+#include "planner/commands/lint/on_all_cores.hpp"
+
+namespace planner::lint {
+
+void StackJudge::add_spec(const std::string& name, std::optional<model::Cluster> layout) {
+  specs_.push_back(text::path_from(input_.working_folder, name));
+  if (layout) layouts_.emplace(specs_.back(), std::move(*layout));
+}
+
+const model::Cluster* StackJudge::layout_of(const std::string& file) const {
+  if (specs_.empty()) return running_ ? &*running_ : nullptr;
+  const auto layout = layouts_.find(spec_of(text::path_from(input_.working_folder, file), specs_));
+  return layout == layouts_.end() ? nullptr : &layout->second;
+}
+
+std::vector<rules::Checked> StackJudge::check(std::span<const std::vector<stackfile::StackFile>> deployments) const {
+  const model::Cluster none;
+  std::vector<rules::FileAndLayout> files;
+  for (const std::vector<stackfile::StackFile>& deployment : deployments)
+    for (const stackfile::StackFile& stack : deployment) {
+      const model::Cluster* layout = layout_of(stack.file);
+      files.push_back({stack, nullptr, layout == nullptr ? none : *layout, deployment});
+    }
+  std::vector<rules::Checked> checked(files.size());
+  on_all_cores(files.size(), [&](std::size_t i) {
+    rules::FileAndLayout in = files[i];
+    std::optional<capacity::StackOnLayout> scheduled;
+    if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
+      in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));
+    const auto judge = [&](rules::RuleFilter filter) {
+      return rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = input_.today}, filter), in.stack,
+                                     input_.today, filter);
+    };
+    checked[i] = judge(rules::runs_by_default);
+    if (!input_.practice) return;
+    rules::Checked advice = judge(rules::is_practice);  // it follows the other findings at the same position
+    std::ranges::move(advice.findings, std::back_inserter(checked[i].findings));
+    std::ranges::move(advice.allowed, std::back_inserter(checked[i].allowed));
+  });
+  return checked;
+}
+
+std::string StackJudge::without_layout(std::vector<std::string> files) const {
+  constexpr std::size_t kMostNamed = 10;
+  if (specs_.size() < 2) return {};
+  std::erase_if(files, [&](const std::string& file) { return layout_of(file) != nullptr; });
+  if (files.empty()) return {};
+  return fmt::format(
+      "Judged without a layout, since their folder and those above have no single valid spec: {}. To judge a stack "
+      "file "
+      "on a layout, name it with one spec.",
+      text::folded(files, kMostNamed));
+}
+
+}  // namespace planner::lint

@@ -1,0 +1,220 @@
+#include "planner/commands/pipeline/assess.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+
+#include "planner/analysis/links/analyse_quorum.hpp"
+#include "planner/analysis/links/round_trips.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
+#include "planner/commands/pipeline/judge_stack.hpp"
+#include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/input/compose/read_compose.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/live/places.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/placeholder_services.hpp"
+#include "planner/input/stackfile/spread_labels.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/rules/allow.hpp"
+#include "planner/rules/run_rules.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+/// A service of a compose file has the position of the key that names the file; its findings belong to its own line.
+void move_to_compose_files(std::vector<text::Finding>& findings, const rules::Facts& facts) {
+  const model::ComposeSource& source = facts.cluster.compose_source;
+  const yaml::YamlField* services = source.root.find("services");
+  if (facts.cluster.compose.empty() || services == nullptr) return;
+  for (text::Finding& finding : findings) {
+    if (finding.file != facts.file || finding.where != facts.cluster.compose.front().where) continue;
+    const yaml::YamlField* service = services->value.find(finding.place);
+    if (service == nullptr) continue;
+    finding.where = service->where;
+    finding.file = source.files[static_cast<std::size_t>(service->where.file)];
+  }
+}
+
+/// Reports the allow comments of the spec that silenced nothing in `allowed`.
+std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<const rules::Allowed> allowed) {
+  const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
+  return rules::run_rules(
+      {.unused = rules::unused_allowances(facts.file, facts.cluster.allowances, allowed, facts.today, ran)});
+}
+
+/// Returns the errors in the compose files.
+std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
+                                         const model::InputFiles& inputs) {
+  if (!cluster.compose.empty()) return compose::read_compose(cluster, file, inputs);
+  if (cluster.services.empty()) cluster.services = stackfile::placeholder_services(cluster.topology);
+  return {};
+}
+
+}  // namespace
+
+Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
+  live::DumpReading reading = live::read_dump(text, file);
+  if (!reading.dump) return {std::nullopt, std::move(reading.findings), {}};
+  return open_dump(std::move(*reading.dump), inputs);
+}
+
+Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
+  const std::string file = dump.file;
+  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &dump}, rules::voids_dump); !mixed.empty())
+    return {std::nullopt, std::move(mixed), {}};
+  model::PlaceLabels request = inputs.places;
+  if (!request.file.empty()) {
+    model::FileReading table = inputs.read(request.file);
+    if (!table.text)
+      return {std::nullopt,
+              {{.rule = "invalid-value",
+                .message = fmt::format("--places {}: {}", request.file, table.why),
+                .file = std::string(file)}},
+              {}};
+    request.table = std::move(*table.text);
+  }
+  const live::Places places = live::find_places(dump, request);
+  if (!places.error.empty())
+    return {std::nullopt, {{.rule = "invalid-value", .message = places.error, .file = std::string(file)}}, {}};
+  Opened opened{live::make_cluster(dump, places), {}, {}, std::move(dump)};
+  opened.compose = load_services(*opened.cluster, file, inputs);
+  if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file, opened.dump->tasks.size()))
+    return {std::nullopt, {std::move(*refused)}, {}};
+  return opened;
+}
+
+std::optional<text::Finding> refuse_dump(std::string_view text, std::string_view file, std::string_view command) {
+  if (kind_of("-", text) != FileKind::dump) return std::nullopt;
+  return text::Finding{
+      .rule = "unknown-file",
+      .message = fmt::format("{} needs a spec, and this is a dump of a running Swarm", command),
+      .file = std::string(file),
+      .help = "report, lint, simulate, rehearse and diagram read dumps; swarmplan import makes a spec of one"};
+}
+
+Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
+  if (kind_of("-", text) == FileKind::dump) return open_dump(text, file, inputs);
+  layout::Reading reading = layout::read_cluster(text, file);
+  if (!reading.cluster) return {std::nullopt, std::move(reading.findings), {}};
+  return open_services(std::move(*reading.cluster), file, inputs);
+}
+
+Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs) {
+  Opened opened{std::move(cluster), {}, {}};
+  opened.compose = load_services(*opened.cluster, file, inputs);
+  if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
+    return {std::nullopt, {std::move(*refused)}, {}};
+  stackfile::add_spread_labels(*opened.cluster);
+  return opened;
+}
+
+namespace {
+
+model::Cluster all_up(model::Cluster cluster) {
+  for (model::Pool& pool : cluster.topology.pools) pool.down = false;
+  return cluster;
+}
+
+bool some_manager_down(const model::Topology& topology) {
+  return std::ranges::any_of(topology.pools,
+                             [](const model::Pool& pool) { return pool.down && pool.role == model::Role::manager; });
+}
+
+}  // namespace
+
+void judge_quorum(rules::Facts& facts, const Ask& ask) {
+  const model::Cluster& cluster = facts.cluster;
+  const bool damaged = some_manager_down(cluster.topology);
+  facts.quorum =
+      damaged ? links::analyse_quorum(all_up(cluster), ask.within) : links::analyse_quorum(cluster, ask.within);
+  if (!facts.quorum) return;
+  if (damaged) facts.now = quorum::count_quorum(cluster, ask.within);
+  if (ask.figures) {
+    const std::vector<model::NodeIndex> managers = model::managers_of(cluster.topology);
+    const links::SiteMap map = links::map_sites(cluster, managers);
+    facts.one_away = quorum::find_one_away(cluster, damaged ? *facts.now : *facts.quorum);
+    facts.partitions = links::name_partitions(cluster, map, ask.within);
+    facts.latency = links::judge_latency(cluster, map, managers);
+    if (ask.chance || cluster.goals.downtime) facts.loss = chance::judge_loss(cluster, map, managers);
+  }
+  facts.limits = failure::judge_limits(cluster.goals, *facts.quorum, facts.latency, facts.loss);
+}
+
+void judge_network(rules::Facts& facts) {
+  facts.edges = edges::judge_edges(facts.cluster);
+  facts.endpoints = edges::endpoints_of(facts.cluster);
+  if (!facts.cluster.dns) return;
+  facts.dns = geodns::make_decision_table(facts.cluster);
+  facts.dns_weaknesses = geodns::find_weaknesses(facts.cluster, *facts.dns);
+  facts.load = geodns::judge_load(facts.cluster, *facts.dns, facts.edges);
+}
+
+void judge_fitting(rules::Facts& facts) {
+  facts.mesh = edges::mesh_traffic(facts.cluster, facts.stack);
+  edges::follow_mesh(facts.endpoints, facts.mesh);
+  facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
+  if (facts.quorum) facts.capacity = capacity::judge_capacity(facts.cluster, facts.stack);
+}
+
+namespace {
+
+/// After the capacity, which knows the losses that leave too little room.
+std::vector<failure::ServiceLoss> judge_service_losses(const rules::Facts& facts) {
+  if (facts.dump && live::nothing_runs(*facts.dump)) return {};
+  std::vector<std::string> crowded;
+  if (facts.capacity)
+    for (const capacity::LevelCapacity& level : facts.capacity->levels)
+      if (level.failing > 0 && level.worst && !level.worst->lost.empty()) crowded.push_back(level.worst->lost.front());
+  return failure::worst_service_losses(facts.cluster, facts.stack, crowded);
+}
+
+}  // namespace
+
+Assessed assess(std::string_view text, std::string_view file, const model::InputFiles& inputs, const Ask& ask) {
+  return assess(open_layout(text, file, inputs), file, inputs, ask);
+}
+
+Assessed assess(Opened opened, std::string_view file, const model::InputFiles& inputs, const Ask& ask) {
+  if (!opened.cluster) return {std::nullopt, std::move(opened.errors), {}};
+  std::vector<text::Finding> compose = std::move(opened.compose);
+
+  report::Report report;
+  rules::Facts& facts = report.facts;
+  facts.file = file;
+  facts.spec_from_plan = inputs.spec_from_plan;
+  facts.today = ask.today;
+  facts.cluster = std::move(*opened.cluster);
+  facts.dump = std::move(opened.dump);
+  facts.services_unknown = !compose.empty();
+
+  if (ask.quorum) judge_quorum(facts, ask);  // facts only
+  if (ask.findings) judge_network(facts);
+  if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
+  if (ask.findings) judge_fitting(facts);
+  if (ask.services && facts.quorum && compose.empty()) report.services = judge_service_losses(facts);
+  if (ask.findings) report.findings = rules::run_rules({.facts = &facts});  // findings only
+  std::vector<rules::Allowed> allowed =
+      rules::silence(report.findings, facts.file, facts.cluster.allowances, facts.today);
+  move_to_compose_files(report.findings, facts);
+  rules::sort_findings(report.findings);
+  std::vector<stackfile::StackFile> comments;
+  if (ask.stack) comments = comments_of(facts.cluster.compose_source);
+  for (const stackfile::StackFile& each : comments)
+    std::ranges::move(rules::silence(report.findings, each.file, each.allowances, facts.today),
+                      std::back_inserter(allowed));
+  if (ask.stack && compose.empty()) {
+    StackJudged judged = judge_stack(report, comments, inputs.size, !ask.findings);
+    compose = std::move(judged.refused);
+    std::ranges::move(judged.kept, std::back_inserter(report.findings));
+    std::ranges::move(judged.allowed, std::back_inserter(allowed));
+  }
+  if (ask.findings && ask.stack && compose.empty())
+    std::ranges::move(unused_comments(facts, allowed), std::back_inserter(report.findings));
+  const int count = static_cast<int>(allowed.size());
+  return {std::move(report), {}, std::move(compose), count};
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,78 @@
+#pragma once
+// The stages that all commands on a layout share, in order. Each command runs those that it needs:
+//   1 read_cluster     spec → cluster: syntax, types, names, references
+//     read_dump        or dump of a running Swarm → cluster
+//   2 open_services    compose files or placeholders → the cluster's services, and the labels that spread them
+//   3 judge_quorum     what the managers survive, their latency, the probability of a loss
+//   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
+//   5 make_stack       services → what is deployed
+//   6 judge_fitting    whether the tasks fit, where their requests run, and whether their data stays where it may be
+//   7 run_rules        facts → findings
+//   8 judge_stack      stack → findings, as on a user's own stack file
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/output/report/report.hpp"
+
+namespace planner::pipeline {
+
+/// The stages that a command needs. The facts of other stages stay empty.
+struct Ask {
+  bool quorum = true;         // majority, cut sets, goals
+  bool figures = true;        // links and latency
+  bool chance = true;         // probability of losing the quorum; false: only if a goal needs it
+  bool stack = true;          // the stack, and what deploy refuses in it
+  bool findings = true;       // rules, edges, and whether all tasks fit; needs all of the above
+  bool services = false;      // what the worst losses do to the services, for who prints it
+  std::optional<int> within;  // largest cut sets to list; nullopt: any size
+  std::string today = {};     // "2026-12-31", for comments with a last day; empty: none is over
+};
+
+struct Opened {
+  std::optional<model::Cluster> cluster;  // nullopt if the spec or the dump is invalid
+  std::vector<text::Finding> errors;      // why it is invalid
+  std::vector<text::Finding> compose;     // errors in the compose files; the services are then unknown
+  std::optional<live::Dump> dump = {};    // nullopt for a spec
+};
+
+/// Stages 1 and 2 of a spec or, if the text is JSON, of a dump.
+Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs);
+
+/// Stages 1 and 2 of a dump.
+Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs);
+Opened open_dump(live::Dump dump, const model::InputFiles& inputs);
+
+/// Why `command` cannot work on this text: it is a dump, and the command needs a spec. Nullopt for any other text.
+std::optional<text::Finding> refuse_dump(std::string_view text, std::string_view file, std::string_view command);
+
+/// Stage 2 of a spec.
+Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs);
+
+/// Stage 3.
+void judge_quorum(rules::Facts& facts, const Ask& ask = {});
+
+/// Stage 4.
+void judge_network(rules::Facts& facts);
+
+/// Stage 6. Requires the quorum and the stack.
+void judge_fitting(rules::Facts& facts);
+
+struct Assessed {
+  std::optional<report::Report> report;  // nullopt if the spec is invalid
+  std::vector<text::Finding> errors;     // why it is invalid
+  std::vector<text::Finding> compose;    // errors in the compose files; the report then has no stack
+  int allowed = 0;                       // findings that comments silence
+};
+
+/// Runs all requested stages.
+Assessed assess(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
+                const Ask& ask = {});
+
+/// The same from stage 3 on.
+Assessed assess(Opened opened, std::string_view file, const model::InputFiles& inputs, const Ask& ask);
+
+}  // namespace planner::pipeline

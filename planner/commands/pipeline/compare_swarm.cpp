@@ -1,0 +1,43 @@
+#include "planner/commands/pipeline/compare_swarm.hpp"
+
+#include <utility>
+
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/output/report/drift_formats.hpp"
+#include "planner/output/scripts/script_files.hpp"
+#include "planner/rules/run_rules.hpp"
+
+namespace planner::pipeline {
+
+DriftAnswer find_drift(const NamedText& spec, const NamedText& dump, std::string_view format,
+                       const model::InputFiles& inputs, int columns) {
+  if (std::optional<text::Finding> refused = refuse_dump(spec.text, spec.name, "drift")) {
+    refused->help = "write the spec first: swarmplan drift cluster.toml swarm.json";
+    return {{std::move(*refused)}, {}};
+  }
+  Opened opened = open_layout(spec.text, spec.name, inputs);
+  if (!opened.cluster) return {std::move(opened.errors), {}};
+  if (!opened.compose.empty()) return {std::move(opened.compose), {}};
+  const model::Cluster& planned = *opened.cluster;
+  if (planned.control == model::Control::decentralized)
+    return {{{.rule = "unknown-file",
+              .message = "this plan is decentralized: it has no Swarm that could differ from it",
+              .file = std::string(spec.name)}},
+            {}};
+  const live::DumpReading reading = live::read_dump(dump.text, dump.name);
+  if (!reading.dump) return {reading.findings, {}};
+  if (std::vector<text::Finding> mixed = rules::run_rules({.dump = &*reading.dump}, rules::voids_dump); !mixed.empty())
+    return {std::move(mixed), {}};
+  const drift::Drift found =
+      drift::find_drift(planned, stackfile::make_stack(planned), *reading.dump, std::string(spec.name));
+  const report::Compared compared{planned.name, std::string(spec.name), std::string(dump.name)};
+  return {{},
+          format == "json" ? report::emit_drift_json(found).text()
+          : format == "sh" ? scripts::emit_drift_script(found, compared).text()
+                           : report::emit_drift_text(found, compared, columns).text(),
+          !found.differences.empty()};
+}
+
+}  // namespace planner::pipeline

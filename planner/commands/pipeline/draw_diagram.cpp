@@ -1,0 +1,21 @@
+#include "planner/commands/pipeline/draw_diagram.hpp"
+
+#include "planner/analysis/quorum/single_losses.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/output/diagram/diagram_formats.hpp"
+
+namespace planner::pipeline {
+
+DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const std::vector<std::string>& fail,
+                          std::string_view format, const model::InputFiles& inputs) {
+  Opened opened = open_layout(text, file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}};
+  const model::Cluster& cluster = *opened.cluster;
+  failure::FailureReading failure = failure::read_failure(cluster.topology, {fail, {}, {}});
+  if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}};
+  std::optional<quorum::Quorum> quorum;
+  if (fail.empty()) quorum = quorum::count_single_losses(cluster);
+  return {true, {}, {}, diagram::draw(diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, failure), format)};
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,23 @@
+#pragma once
+// Makes a spec of a running Swarm.
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+
+namespace planner::pipeline {
+
+/// The name of the printed spec in findings.
+constexpr std::string_view kImportedSpec = "<stdout>";
+
+struct Imported {
+  std::string spec;
+  std::vector<text::Finding> findings;      // errors in the dump; `spec` is then empty
+  std::vector<text::Finding> to_mend = {};  // errors in `spec`: values of the Swarm that a spec does not allow
+};
+
+Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,29 @@
+#pragma once
+// Judges the stack of a plan by the rules for a user's own stack file, before anything is printed; and the services of
+// a running Swarm by those of the rules that hold after a deploy.
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
+#include "planner/output/report/report.hpp"
+#include "planner/rules/allow.hpp"
+
+namespace planner::pipeline {
+
+struct StackJudged {
+  std::vector<text::Finding> refused;  // findings that make `docker stack deploy` or the engine refuse the stack
+  std::vector<text::Finding> kept;     // all other findings, of every severity
+  std::vector<rules::Allowed> allowed;
+};
+
+/// The allow comments in the compose files, each as a stack file without other content.
+std::vector<stackfile::StackFile> comments_of(const model::ComposeSource& source);
+
+/// Each finding has the position in the compose file or spec that causes it, one for each line. Allow comments there
+/// silence it. Empty for a plan without a Swarm or with placeholder services. `size_of` finds files of secrets and
+/// configs that are absent. It borrows the tree of the report's stack, which is too large to copy, and gives it back.
+StackJudged judge_stack(report::Report& report, const std::vector<stackfile::StackFile>& comments,
+                        const model::FileSize& size_of = {}, bool only_refused = false);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,118 @@
+#include "planner/commands/pipeline/plan.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/spread_labels.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/report/report_formats.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+bool fits(const emit::Emitter& emitter, model::Control control) {
+  return emitter.control == emit::For::both ||
+         (emitter.control == emit::For::centralized) == (control == model::Control::centralized);
+}
+
+Ask ask_for(emit::Needs needs, std::optional<int> within) {
+  const bool all = needs == emit::Needs::everything;
+  return {.quorum = all || needs == emit::Needs::quorum,
+          .figures = all,
+          .chance = all,
+          .stack = all || needs == emit::Needs::stack,
+          .findings = all,
+          .services = all,
+          .within = within};
+}
+
+/// Returns why this layout has no such artifact; empty if it has one.
+std::string refusal_of(const report::Report& report, const emit::Emitter& emitter) {
+  const model::Cluster& cluster = report.facts.cluster;
+  if (!fits(emitter, cluster.control))
+    return fmt::format("{}: the plan is {}: {}", report.facts.file, model::name_of(cluster.control),
+                       cluster.control == model::Control::decentralized
+                           ? "there is no Swarm to deploy to, to label or to bootstrap; every service host runs "
+                             "compose.yml by itself (swarmplan plan writes it)"
+                           : "the Swarm runs its services from stack.yml (swarmplan stack)");
+  if (const std::string why = emitter.missing == nullptr ? "" : emitter.missing(cluster); !why.empty())
+    return fmt::format("{}: {}", report.facts.file, why);
+  if (emitter.name == "compose-yaml" && !cluster.compose.empty())
+    return fmt::format(
+        "{0}: in a decentralized plan every service host runs {1} as it is: copy it there and run docker compose -f "
+        "{1} up -d; take compose out of [stack] to plan the hosts alone",
+        report.facts.file, cluster.compose.front().name);
+  return {};
+}
+
+/// Whether the services have values of env files, or passwords that are written in the spec or in a compose file.
+bool has_passwords(const model::Cluster& cluster) {
+  for (const model::Service& service : cluster.services)
+    for (const auto& [name, value] : service.env)
+      if (docker::holds_password(*name, docker::written_text(value))) return true;
+  return cluster.has_env_values || !cluster.env_passwords.empty();
+}
+
+std::string relabel_words(const rules::Facts& facts) {
+  constexpr std::size_t kLabelsAtOnce = 3;
+  const std::vector<std::string> keys = stackfile::derived_spread_labels(facts.cluster.topology, facts.stack);
+  if (keys.empty()) return "";
+  return fmt::format("the stack spreads over the node {} {}, which an earlier labels.sh may not have set",
+                     keys.size() == 1 ? "label" : "labels", text::folded(keys, kLabelsAtOnce));
+}
+
+}  // namespace
+
+Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, int columns) {
+  if (std::optional<text::Finding> refused = refuse_dump(text, file, "plan"))
+    return {false, {}, {std::move(*refused)}, {}, {}};
+  Assessed assessed = assess(text, file, inputs, {.services = true, .within = {}});
+  if (!assessed.report) return {false, {}, std::move(assessed.errors), {}, {}};
+  if (!assessed.compose.empty()) return {false, {}, std::move(assessed.compose), {}, {}};
+  report::Report& report = *assessed.report;
+  report.columns = columns;
+  Planned planned{true, {}, report.findings, report::emit_report_text(report), {}, relabel_words(report.facts)};
+  report.columns = text::kPageWidth;
+  for (const emit::Emitter& emitter : emit::all_emitters()) {
+    if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
+    if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;
+    planned.refusal = refusal_of(report, emitter);
+    if (!planned.refusal.empty()) return planned;
+    const bool lists_services = emitter.needs == emit::Needs::stack && !emitter.executable;
+    planned.artifacts.push_back({std::string(emitter.file), emitter.emit(report), emitter.executable,
+                                 lists_services && has_passwords(report.facts.cluster)});
+  }
+  return planned;
+}
+
+bool is_plan_file(std::string_view name) {
+  return !name.empty() &&
+         std::ranges::find(emit::all_emitters(), name, &emit::Emitter::file) != emit::all_emitters().end();
+}
+
+Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,
+              std::optional<int> within, int columns) {
+  const emit::Emitter& emitter = *emit::find_emitter(name);
+  const std::string_view command = name.substr(0, name.find('-'));
+  if (std::optional<text::Finding> refused = refuse_dump(text, file, command); refused && command != "report")
+    return {false, {}, {}, {std::move(*refused)}};
+  Assessed assessed = assess(text, file, inputs, ask_for(emitter.needs, within));
+  if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
+  if (emitter.name.starts_with("stack-") && !assessed.compose.empty())
+    return {false, {}, {}, std::move(assessed.compose)};
+  std::string refusal = refusal_of(*assessed.report, emitter);
+  assessed.report->columns = columns;
+  if (!refusal.empty()) return {true, {}, std::move(refusal), std::move(assessed.report->findings)};
+  return {true,
+          emitter.emit(*assessed.report),
+          {},
+          std::move(assessed.report->findings),
+          emitter.name == "stack-yaml" ? relabel_words(assessed.report->facts) : ""};
+}
+
+}  // namespace planner::pipeline

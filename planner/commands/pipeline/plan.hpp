@@ -1,0 +1,49 @@
+#pragma once
+// Turns the text of a spec into all artifacts.
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/artifact.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/text_layout.hpp"
+
+namespace planner::pipeline {
+
+struct Planned {
+  bool valid = false;                      // false: `findings` has only errors in the spec or in the compose files
+  std::vector<model::Artifact> artifacts;  // in the order of the emitters
+  std::vector<text::Finding> findings;
+  std::string summary;  // the text report
+  std::string refusal;  // why this layout cannot be planned completely; then write nothing
+  std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
+};
+
+/// `columns`: of the summary; the files have 80.
+Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
+             int columns = text::kPageWidth);
+
+/// Whether plans have a file of this name.
+bool is_plan_file(std::string_view name);
+
+/// People give the names of a plan's files to their own files too. Whether the content is as swarmplan prints a file of
+/// this name; false for all other names.
+bool has_plan_head(std::string_view name, std::string_view content);
+
+/// Prints one artifact, by the name of its emitter. `refusal` says why this layout has none.
+struct Printed {
+  bool valid = false;
+  std::string content;
+  std::string refusal;
+  std::vector<text::Finding> findings;  // of a report; other artifacts are printed without running the rules
+  std::string relabel = {};             // of a stack file; as in Planned
+};
+
+/// `within`: the largest cut sets to list. `columns`: the width of a text report.
+Printed print(std::string_view text, std::string_view file, std::string_view emitter,
+              const model::InputFiles& inputs = {}, std::optional<int> within = std::nullopt,
+              int columns = text::kPageWidth);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,36 @@
+#include "planner/commands/pipeline/rebalance_swarm.hpp"
+
+#include "planner/analysis/drift/lost_quorum.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/stopped_update.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/output/report/rebalance_formats.hpp"
+
+namespace planner::pipeline {
+
+RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::string_view format,
+                          const model::InputFiles& inputs, int columns) {
+  const Opened opened = open_dump(dump, file, inputs);
+  if (!opened.cluster) return {opened.errors, {}};
+  if (opened.dump->services.empty())
+    return {{{.rule = "unknown-file",
+              .message = "this dump has no services, so nothing can be spread",
+              .file = std::string(file),
+              .help = "swarmplan snapshot prints nodes, services and tasks"}},
+            {}};
+  if (opened.dump->tasks.empty() || live::nothing_runs(*opened.dump))
+    return {{{.rule = "unknown-file",
+              .message = "this dump has no tasks that run, so nothing shows how they are spread",
+              .file = std::string(file),
+              .help = "swarmplan snapshot prints nodes, services and tasks"}},
+            {}};
+  failure::Rebalance found = failure::find_rebalance(*opened.cluster, stackfile::make_stack(*opened.cluster));
+  found.no_quorum = drift::lost_quorum(*opened.dump);
+  for (failure::Rebalancing& each : found.updates) add_stopped_update(each.update, *opened.dump);
+  return {{},
+          format == "sh" ? report::emit_rebalance_script(found).text()
+                         : report::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,22 @@
+#pragma once
+// Which updates spread the tasks of a running Swarm evenly again.
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/text_layout.hpp"
+
+namespace planner::pipeline {
+
+struct RebalanceAnswer {
+  std::vector<text::Finding> findings;  // errors in the dump; then there is no answer
+  std::string content;
+};
+
+/// `format`: text, sh. `columns`: of the text.
+RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::string_view format,
+                          const model::InputFiles& inputs = {}, int columns = text::kPageWidth);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,203 @@
+#include "planner/commands/pipeline/rehearse.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/drills/booted.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
+#include "planner/commands/drills/drills.hpp"
+#include "planner/commands/drills/loss_for_good.hpp"
+#include "planner/commands/drills/rehearsal_report.hpp"
+#include "planner/commands/drills/scaled.hpp"
+#include "planner/commands/drills/zone_distances.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/file_kind.hpp"
+#include "planner/commands/pipeline/rehearsal_files.hpp"
+#include "planner/input/layout/read_cluster.hpp"
+#include "planner/input/live/import_spec.hpp"
+#include "planner/input/stackfile/rehearsable.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/output/report/outlook.hpp"
+#include "planner/output/runbook/quorum_lost.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+/// Returns why there is nothing to boot; empty if there is.
+std::string refusal(const model::Cluster& cluster, std::string_view file) {
+  if (cluster.control == model::Control::decentralized)
+    return fmt::format("{}: the plan is decentralized: there is no Swarm whose loss could be rehearsed", file);
+  if (model::managers_of(cluster.topology).empty())
+    return fmt::format("{}: there is no manager, so no Swarm can be made", file);
+  if (cluster.network.address_pools.empty())
+    return fmt::format("{}: no address pool is free for the Swarm's own networks: set address_pool under [network]",
+                       file);
+  return "";
+}
+
+std::vector<std::string> notes_on(const model::Cluster& whole, const model::Cluster& booted) {
+  std::vector<std::string> notes;
+  const model::RoleCounts before = model::count_roles(whole.topology), after = model::count_roles(booted.topology);
+  if (before.total() != after.total())
+    notes.push_back(fmt::format(
+        "Booted were {} of {} nodes: {} of {} workers, {} of {} load balancers, all managers; "
+        "predictions are for those.",
+        after.total(), before.total(), after.worker, before.worker, after.loadbalancer, before.loadbalancer));
+  const auto scaling = std::ranges::count_if(
+      whole.topology.pools, [](const model::Pool& pool) { return pool.scaling.has_value() && pool.in_swarm; });
+  if (scaling > 0)
+    notes.push_back(fmt::format("{} that scale by themselves were left out: their nodes have no names.",
+                                text::counted(static_cast<int>(scaling), "pool")));
+  return notes;
+}
+
+/// Replaces the CPUs and memory of the spec by those of this machine, since the engines report these.
+void take_machine(model::Topology& topology, const RehearsalMachine& machine) {
+  for (model::Pool& pool : topology.pools) {
+    pool.cpus = machine.cpus;
+    pool.memory = machine.memory;
+    pool.arch = machine.arch;
+    pool.generic.clear();
+  }
+}
+
+/// Removes services that cannot run with the placeholder image, and returns the reasons, one sentence each.
+void leave_out(model::Cluster& cluster, std::vector<std::string>& notes) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;
+  std::erase_if(cluster.services, [&](const model::Service& service) {
+    const std::string reason = stackfile::cannot_be_rehearsed(service);
+    if (reason.empty()) return false;
+    auto group = std::ranges::find(groups, reason, [](const auto& each) { return each.first; });
+    if (group == groups.end()) group = groups.insert(group, {reason, {}});
+    group->second.push_back(service.name);
+    return true;
+  });
+  for (const auto& [reason, names] : groups)
+    notes.push_back(names.size() == 1 ? fmt::format("Service {} was left out: {}.", names.front(), reason)
+                                      : fmt::format("{} services were left out, each because {}: {}.", names.size(),
+                                                    reason, text::join(names, " and ")));
+}
+
+std::map<model::Role, int> at_most_of(const std::vector<std::string>& scales,
+                                      std::vector<model::QuestionError>& errors) {
+  std::map<model::Role, int> at_most;
+  for (const std::string& scale : scales)
+    if (const std::optional<std::pair<model::Role, int>> read = drills::read_scale(scale))
+      at_most[read->first] = read->second;
+    else
+      errors.push_back(
+          {model::Asking::scale, scale, "write it as worker=N or loadbalancer=N; managers are never scaled"});
+  return at_most;
+}
+
+/// The runbook for the machines that are booted: they are reached without tunnels, and may lack the spec's address.
+std::string runbook_of(rules::Facts& facts, const drills::RehearsedEngines& engines) {
+  facts.cluster.network.wireguard_port.reset();
+  auto engine = engines.begin();
+  for (model::Node& node : facts.cluster.topology.nodes)
+    if (facts.cluster.topology.pools[node.pool].in_swarm && !(engine++)->address_given) node.address.clear();
+  return runbook::nothing_to_spare(facts.cluster, *facts.quorum) + runbook::quorum_lost_runbook(facts);
+}
+
+/// The drills, or the errors in the question.
+std::vector<drills::Drill> drills_of(const rules::Facts& facts, const RehearsalQuestion& question,
+                                     std::vector<model::QuestionError>& errors) {
+  drills::DrillsChosen chosen =
+      drills::choose_drills(facts.cluster, *facts.quorum, facts.stack,
+                            {question.fail, question.stop, question.drain, question.cut, question.all, question.one_way,
+                             question.slow, question.lossy, question.flap});
+  errors.insert(errors.end(), chosen.errors.begin(), chosen.errors.end());
+  if (errors.empty() && chosen.drills.empty())
+    errors.push_back(
+        {{}, "", "nothing to try: this layout has no part whose loss leaves anything", model::Asking::fail});
+  return std::move(chosen.drills);
+}
+
+/// The engines of a rehearsal all start, those that are down in the dump too.
+PlannedRehearsal plan_rehearsal_of_dump(std::string_view dump, std::string_view file, const RehearsalQuestion& question,
+                                        const model::InputFiles& inputs) {
+  const Opened opened = open_dump(dump, file, inputs);
+  if (!opened.cluster) return {false, opened.errors, {}, {}, {}};
+  PlannedRehearsal planned = plan_rehearsal(live::import_spec(*opened.dump, *opened.cluster), file, question, inputs);
+  std::vector<std::string> down;
+  for (const live::DumpedNode& node : opened.dump->nodes)
+    if (live::is_down(node)) down.push_back(live::name_of(node));
+  if (!down.empty())
+    planned.plan.notes.push_back(fmt::format("Every node was booted, also {}, which {} down in the dump.",
+                                             text::enumerate(down), down.size() == 1 ? "is" : "are"));
+  return planned;
+}
+
+}  // namespace
+
+// The stages are those of assess.hpp. After the first, the layout shrinks to the nodes that are booted.
+PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, const RehearsalQuestion& question,
+                                const model::InputFiles& inputs) {
+  if (kind_of("-", text) == FileKind::dump) return plan_rehearsal_of_dump(text, file, question, inputs);
+  layout::Reading reading = layout::read_cluster(text, file);
+  if (!reading.cluster) return {false, std::move(reading.findings), {}, {}, {}};
+  const model::Cluster& whole = *reading.cluster;
+  PlannedRehearsal planned;
+  planned.valid = true;
+  if (std::string reason = refusal(whole, file); !reason.empty()) {
+    planned.errors.push_back({{}, "", std::move(reason)});
+    return planned;
+  }
+  report::Report report;
+  rules::Facts& facts = report.facts;
+  facts.file = file;
+  Opened opened = open_services(drills::shrink(whole, at_most_of(question.scale, planned.errors)), file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, {}};
+  if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, {}};
+  facts.cluster = std::move(*opened.cluster);
+  drills::RehearsalPlan& plan = planned.plan;
+  plan.notes = notes_on(whole, facts.cluster);
+  plan.autolock = facts.cluster.autolock;
+  leave_out(facts.cluster, plan.notes);
+  if (question.machine) take_machine(facts.cluster.topology, *question.machine);
+  judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
+  facts.stack = stackfile::make_stack(facts.cluster);
+  plan.drills = drills_of(facts, question, planned.errors);
+  planned.errors = model::visible(std::move(planned.errors));
+  if (!planned.errors.empty()) return planned;
+  planned.smaller = drills::smaller_layouts(whole);
+  plan.name = facts.cluster.name;
+  plan.file = file;
+  plan.engines = drills::engines_of(facts.cluster);
+  if (question.distance) {
+    plan.distances = drills::distances_between(facts.cluster, drills::zones_of(plan.engines));
+    if (!plan.distances)
+      planned.errors.push_back({{},
+                                "",
+                                fmt::format("{}: the spec has no round trips: add [latency], rtt_ms to the links, or "
+                                            "location to the regions",
+                                            file)});
+  }
+  drills::add_losses_for_good(plan);
+  add_rehearsal_files(plan, report);
+  plan.runbook = runbook_of(facts, plan.engines);
+  return planned;
+}
+
+std::size_t wrong_predictions(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
+  return drills::count_differing(plan, seen);
+}
+
+std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen,
+                            std::string_view format, int columns) {
+  if (format == "json") return drills::emit_rehearsal_json(plan, seen);
+  if (format == "junit") return drills::emit_rehearsal_junit(plan, seen);
+  report::Story story = drills::rehearsal_story(plan, seen);
+  story.columns = columns;
+  story.in_full = "this command with --format json";
+  return terminal_lines(report::story_text(std::move(story)));
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,29 @@
+#pragma once
+// `dns resolve`: which load balancers a client gets.
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/question.hpp"
+#include "planner/base/text/finding.hpp"
+
+namespace planner::pipeline {
+
+struct ResolvedName {
+  bool valid = false;  // false: `findings` has the errors in the spec
+  std::vector<text::Finding> findings;
+  std::vector<model::QuestionError> errors;  // errors in the question; then there is no answer
+  std::string content;
+  bool answered = true;  // at least one region answers
+};
+
+struct AskedFrom {
+  std::string_view where;     // "FR", "48.9,2.3", or an address
+  std::string_view database;  // content of a file with the countries of addresses; may be empty
+};
+
+/// `down`: references as in a simulation. `format`: text or json.
+ResolvedName resolve_name(std::string_view text, std::string_view file, const AskedFrom& from,
+                          const std::vector<std::string>& down, std::string_view format);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,164 @@
+#include "planner/commands/pipeline/simulate.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/capacity/capacity_words.hpp"
+#include "planner/analysis/failure/capacity_goals.hpp"
+#include "planner/analysis/failure/unaddressed.hpp"
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/stopped_update.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/report/report_formats.hpp"
+#include "planner/output/report/simulation_report.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+std::vector<model::QuestionError> check_level(const model::Cluster& cluster, const std::string& level) {
+  const std::vector<std::string>& levels = cluster.topology.levels;
+  if (level.empty()) return {};
+  if (cluster.control == model::Control::decentralized || model::managers_of(cluster.topology).empty())
+    return {{model::Asking::max, "", "this plan has no managers, so nothing has to be kept up for a quorum"}};
+  if (std::ranges::find(levels, level) != levels.end()) return {};
+  const std::vector<std::string_view> names(levels.begin(), levels.end());
+  const std::string_view near = text::nearest(level, names);
+  return {{model::Asking::max, level,
+           fmt::format("this layout has no such level; {}it has {}",
+                       near.empty() ? "" : fmt::format("did you mean {}? ", near), fmt::join(levels, ", "))}};
+}
+
+/// Predicts what happens to the spec's own services, not to placeholders.
+void judge_services(const model::Cluster& cluster, const stackfile::Stack& stack, const failure::Failure& failure,
+                    std::optional<int> seeds, report::Simulated& simulated) {
+  failure::Simulation& simulation = simulated.simulation;
+  if (!simulation.quorum || std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
+  simulated.forecast = failure::forecast_services(cluster, stack, failure, simulation, seeds);
+  if (simulated.forecast)
+    simulated.short_networks = failure::withhold_addresses(cluster, stack, failure, *simulated.forecast);
+  for (const failure::CapacityGoalAfter& goal : failure::capacity_goals_after(cluster, stack, failure))
+    simulation.goals.push_back(
+        {goal.goal, goal.met,
+         goal.met ? "" : "it promises room for all after this loss: " + capacity::bottlenecks_words(goal.after)});
+}
+
+/// The name in the layout of the manager that leads; empty if the dump does not say it.
+std::string leader_of(const live::Dump& dump) {
+  const auto leader = std::ranges::find_if(
+      dump.nodes, [](const live::DumpedNode& node) { return node.manager && node.manager->leader; });
+  return leader == dump.nodes.end() ? ""
+                                    : live::node_names(dump)[static_cast<std::size_t>(leader - dump.nodes.begin())];
+}
+
+/// What the failure breaks for edges that stay up.
+std::vector<std::string> broken_for_edges(const model::Cluster& cluster, const report::Simulated& simulated) {
+  std::vector<std::string> broken;
+  for (const edges::EdgeAfter& edge : simulated.edges)
+    if (edge.up && edge.before && !edge.served.way)
+      broken.push_back("no home serves " + cluster.topology.places[edge.served.edge].id);
+  const auto missed = [](const std::vector<failure::GoalAfter>& goals) {
+    return std::ranges::find_if(goals,
+                                [](const failure::GoalAfter& goal) { return goal.goal == "edge_rtt" && !goal.met; });
+  };
+  const std::vector<failure::GoalAfter> before =
+      edges::edge_goals_after(cluster, failure::read_failure(cluster.topology, {}).failure);
+  const std::vector<failure::GoalAfter>& after = simulated.simulation.goals;
+  if (missed(before) == before.end() && missed(after) != after.end()) broken.push_back(missed(after)->why);
+  return broken;
+}
+
+/// What the forecast shows and the needs of services do not: restart policies and addresses.
+void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop) {
+  const failure::Forecast& forecast = *simulated.forecast;
+  for (const failure::ServiceForecast* service : failure::services_gone(simulated.cluster, forecast))
+    if (service->lost.max > 0) stop.gone.push_back(service->name);
+  if (std::ranges::any_of(forecast.services, [](const auto& service) { return service.lost.max > 0; }))
+    for (const capacity::Bottleneck& network : simulated.short_networks) stop.networks.push_back(network.what);
+}
+
+/// What `simulate` reports without --max: the answer is no for all of it. Call it after the edges are added.
+void add_simulation(const failure::Simulation& simulation, failure::StopJudged& stop) {
+  if (simulation.quorum && !simulation.quorum->kept) stop.quorum = false;
+  for (const failure::GoalAfter& goal : simulation.goals)
+    if (!goal.met && std::ranges::find(stop.edges, goal.why) == stop.edges.end())
+      stop.broken.push_back(goal.goal + ": " + goal.why);
+}
+
+/// How much may be stopped on top of the failure, whether the failure itself may, and an order for all nodes.
+void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& stack, const failure::Failure& failure,
+                       std::string_view level, std::string_view leader, report::Simulated& simulated) {
+  const std::optional<capacity::CapacityModel> model = capacity::model_capacity(cluster, stack);
+  std::optional<failure::ServiceNeeds> besides, needs;
+  if (model) besides.emplace(cluster, *model, failure::without_tasks(failure));
+  if (model)
+    needs.emplace(cluster, *model, failure::without_tasks(failure::read_failure(cluster.topology, {}).failure));
+  simulated.maintenance =
+      failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, besides ? &*besides : nullptr);
+  if (model) simulated.maintenance->risks = failure::stop_risks(stack, *model);
+  const failure::FailureQuestion& asked = simulated.simulation.asked;
+  if (!asked.fail.empty() || !asked.drain.empty()) {
+    simulated.stop = failure::judge_stop(cluster, failure, needs ? &*needs : nullptr);
+    simulated.stop->covered_by = failure::covering_goal(cluster, failure);
+    simulated.stop->edges = broken_for_edges(cluster, simulated);
+    add_simulation(simulated.simulation, *simulated.stop);
+    if (simulated.forecast) add_forecast(simulated, *simulated.stop);
+  } else if (asked.cut.empty()) {
+    simulated.order = failure::reboot_order(cluster, stack, needs ? &*needs : nullptr, leader);
+  }
+}
+
+}  // namespace
+
+WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf& question, std::string_view format,
+                      const model::InputFiles& inputs, int columns) {
+  Opened opened = open_layout(text, file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, false};
+  if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, false};
+  const model::Cluster& cluster = *opened.cluster;
+  const failure::FailureQuestion asked{question.fail, question.drain, question.cut};
+  failure::FailureReading failure = failure::read_failure(cluster.topology, asked);
+  for (model::QuestionError& error : check_level(cluster, question.max)) failure.errors.push_back(std::move(error));
+  if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
+
+  report::Simulated simulated{
+      std::string(file), cluster, failure::simulate_failure(cluster, failure.asked, failure.failure), {}, {}, {}, {}};
+  simulated.in_doubt =
+      failure::managers_in_doubt(cluster, failure.failure, question.max.empty() ? "node" : question.max);
+  simulated.edges = edges::edges_after(cluster, failure.failure);
+  simulated.dns = geodns::countries_after(cluster, failure.failure);
+  simulated.dns_networks = geodns::networks_after(cluster, failure.failure);
+  if (!simulated.dns.empty()) {
+    simulated.load_before = geodns::load_after(cluster, failure.failure, simulated.edges, true);
+    simulated.load = geodns::load_after(cluster, failure.failure, simulated.edges);
+  }
+  for (failure::GoalAfter& goal : edges::edge_goals_after(cluster, failure.failure))
+    simulated.simulation.goals.push_back(std::move(goal));
+  const stackfile::Stack stack = stackfile::make_stack(cluster);
+  if (!opened.dump || !live::nothing_runs(*opened.dump))
+    judge_services(cluster, stack, failure.failure, question.seeds, simulated);
+  if (!question.max.empty())
+    judge_maintenance(cluster, stack, failure.failure, question.max, opened.dump ? leader_of(*opened.dump) : "",
+                      simulated);
+  if (opened.dump && simulated.forecast)
+    for (failure::ForceUpdate& update : simulated.forecast->mend) add_stopped_update(update, *opened.dump);
+  if (opened.dump && simulated.order)
+    for (failure::ForceUpdate& update : simulated.order->spread_again) add_stopped_update(update, *opened.dump);
+  WhatIfAnswer answer{true, {}, {}, {}, simulated.holds()};
+  if (format == "json") {
+    answer.content = report::emit_simulation_json(simulated);
+    return answer;
+  }
+  report::Story story = report::simulation_story(simulated);
+  story.columns = columns;
+  story.in_full = "this command with --format json";
+  answer.content = format == "markdown" ? report::story_markdown(story).text()
+                                        : terminal_lines(report::story_text(std::move(story))).text();
+  return answer;
+}
+
+}  // namespace planner::pipeline

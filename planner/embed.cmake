@@ -1,0 +1,32 @@
+# embed(TARGET FOLDER) makes the shell and JSON files of FOLDER available to the sources of TARGET as string literals.
+#
+#   #include "embedded/report.schema.json.hpp"  // defines embedded::report_schema_json
+#   #include "embedded/haproxy.sh.hpp"          // defines embedded::haproxy_sh::head and its other parts
+#
+# The build writes a header again when its file changes. embed_file.cmake describes the notes and parts of a file.
+add_custom_target(embedded)
+
+function(embed target folder)
+  set(patterns *.sh *.bash *.zsh *.fish *.json)
+  list(TRANSFORM patterns PREPEND ${CMAKE_SOURCE_DIR}/${folder}/)
+  file(GLOB files CONFIGURE_DEPENDS ${patterns})
+  if(NOT files)
+    return()
+  endif()
+  set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_file.cmake)
+  set(headers ${CMAKE_BINARY_DIR}/generated)
+  set(outputs)
+  foreach(file ${files})
+    get_filename_component(name ${file} NAME)
+    set(header ${headers}/embedded/${name}.hpp)
+    add_custom_command(OUTPUT ${header} DEPENDS ${file} ${script} COMMENT "Embedding ${folder}/${name}"
+      COMMAND ${CMAKE_COMMAND} -DINPUT=${file} -DOUTPUT=${header} -P ${script} VERBATIM)
+    list(APPEND outputs ${header})
+  endforeach()
+  # As sources of TARGET the headers would wait until all libraries that it uses are linked.
+  string(MAKE_C_IDENTIFIER embedded/${folder} step)
+  add_custom_target(${step} DEPENDS ${outputs})
+  add_dependencies(${target} ${step})
+  add_dependencies(embedded ${step})
+  target_include_directories(${target} PRIVATE ${headers})
+endfunction()

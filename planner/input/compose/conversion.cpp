@@ -1,0 +1,72 @@
+#include "planner/input/compose/conversion.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/base/docker/template.hpp"
+
+namespace planner::compose {
+namespace {
+
+constexpr std::size_t kMostTold = 10'000;  // a file of a megabyte can hold no end of them
+
+}  // namespace
+
+bool Conversion::has_room(text::SourceRange where, std::size_t more) {
+  if (is_full()) return false;
+  bytes += more;
+  if (!is_full()) return true;
+  errors.push_back({.rule = "too-large",
+                    .message = fmt::format("the compose files expand to more than {} MB, with aliases, variables and "
+                                           "env files counted wherever they are used",
+                                           text::kMostComposeBytes / 1'000'000),
+                    .file = file_of(where),
+                    .where = where,
+                    .help = "move what many services share into a config, or split the stack"});
+  return false;
+}
+
+model::FileReading Conversion::read_env(const std::string& shown) {
+  model::FileReading reading = read(shown);
+  if (!reading.text || reading.text->size() <= text::kLargestEnvFile) return reading;
+  // Reported at the spec, so that no message shows a line of the file.
+  std::string message = fmt::format("{} has {} bytes, at most {} MiB of an env file are read", shown,
+                                    reading.text->size(), text::kLargestEnvFile >> 20);
+  if (std::ranges::find(errors, message, &text::Finding::message) == errors.end())
+    errors.push_back({.rule = "too-large",
+                      .message = std::move(message),
+                      .file = source.files.front(),
+                      .help = "move long values into configs or secrets"});
+  return {std::string(), {}};
+}
+
+void Conversion::change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path,
+                        std::string explanation) {
+  if (changes.size() < kMostTold && has_room(where, path.size() + explanation.size()))
+    changes.push_back({kind, file_of(where), where, std::move(path), std::move(explanation)});
+}
+
+void Conversion::use_default(yaml::YamlValue& value, const std::string& path, docker::Form form) {
+  if (!value.is_scalar() || !docker::holds_variable(value.text)) return;
+  const std::optional<std::string> text = docker::default_of(value.text);
+  if (!text) return;
+  for (const docker::FormCheck& check : docker::checks_of(form))
+    if (!check.fits({.kind = yaml::YamlValue::Kind::scalar, .text = *text, .is_text = true})) return;
+  rewritten(value, path,
+            fmt::format("{} counts as its default, {}; --env-file FILE or --interpolate sets another", value.text,
+                        text->empty() ? "an empty text" : *text));
+  value.text = docker::escape_dollars(*text);
+}
+
+void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
+  if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
+    errors.push_back({.rule = "invalid-compose",
+                      .message = fmt::format("{}: {}", path, message),
+                      .file = file_of(at.where),
+                      .where = at.where,
+                      .help = help.empty() ? "docs/compose.md lists every key and its form" : std::move(help)});
+}
+
+}  // namespace planner::compose

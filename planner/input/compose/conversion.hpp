@@ -1,0 +1,65 @@
+#pragma once
+// The state that all conversion steps share: paths, input files, changes and errors.
+#include <cstdint>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/docker/value_forms.hpp"
+#include "planner/base/model/compose.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/size_limits.hpp"
+
+namespace planner::compose {
+
+constexpr std::size_t kMostEntries = 2000;  // of one mapping or list, because merging is quadratic
+
+struct Conversion {
+  const model::InputFiles& inputs;
+  std::string stack;              // name of the stack
+  std::string spec_folder;        // as messages show it, ending in a slash; empty for the working directory
+  std::string project_folder;     // where paths in compose files start, relative to the spec's folder
+  model::ComposeSource source{};  // names and comments of the files
+  std::vector<model::ComposeChange> changes{};
+  std::vector<text::Finding> errors{};
+  std::vector<model::EnvPassword> env_passwords{};
+  bool has_env_values = false;                     // see model::Cluster
+  std::int64_t ports = 0;                          // number of ports converted so far
+  std::set<std::string, std::less<>> variables{};  // variables that the files use
+  std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
+
+  /// Counts what the conversion makes. Returns false from the first time that the sum exceeds the limit, and reports
+  /// too-large once.
+  bool has_room(text::SourceRange where, std::size_t more);
+  bool is_full() const { return bytes > text::kMostComposeBytes; }
+  /// As `read`, but reports a file that is too large, and gives an empty text for it.
+  model::FileReading read_env(const std::string& shown);
+
+  /// Reads a file by its path as messages show it.
+  model::FileReading read(const std::string& shown) const {
+    return inputs.read ? inputs.read(shown) : model::FileReading{{}, "it is not available"};
+  }
+  /// The .env file next to the compose files, as messages show it.
+  std::string dot_env() const { return text::path_from(spec_folder, text::path_from(project_folder, ".env")); }
+  void rewritten(const yaml::YamlValue& at, std::string path, std::string explanation) {
+    change(model::ComposeChange::Kind::rewritten, at.where, std::move(path), std::move(explanation));
+  }
+  void left_out(const yaml::YamlValue& at, std::string path, std::string explanation) {
+    change(model::ComposeChange::Kind::left_out, at.where, std::move(path), std::move(explanation));
+  }
+  void change(model::ComposeChange::Kind kind, text::SourceRange where, std::string path, std::string explanation);
+  /// Replaces variables by their defaults and reports it. For values that decide how the stack is written, and for keys
+  /// where deploy accepts no variable. Keeps a value with a variable that has no default, or one that is not
+  /// of the `form`: deploy takes such a file only if the variable is set.
+  void use_default(yaml::YamlValue& value, const std::string& path, docker::Form form = docker::Form::any);
+  const std::string& file_of(const text::SourceRange& where) const {
+    return source.files[static_cast<std::size_t>(where.file)];
+  }
+  /// The message starts with `path`: "services.api.build: …".
+  void error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help = {});
+};
+
+}  // namespace planner::compose

@@ -1,0 +1,47 @@
+// The .env file next to the compose files: Compose takes variables from it, docker stack deploy ignores it.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/docker/env_file.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+/// Adds the environment entries that have no value.
+void add_bare_names(const yaml::YamlValue& root, std::set<std::string, std::less<>>& names) {
+  const yaml::YamlField* services = root.find("services");
+  if (services == nullptr) return;
+  for (const yaml::YamlField& service : services->value.entries)
+    if (const yaml::YamlField* environment = service.value.find("environment"))
+      for (const yaml::YamlField& entry : environment->value.entries)
+        if (entry.value.is_null()) names.insert(entry.key);
+}
+
+}  // namespace
+
+model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) {
+  model::DotEnv result{conversion.dot_env(), {}};
+  std::set<std::string, std::less<>> used = conversion.variables;
+  add_bare_names(root, used);
+  const model::FileReading reading = used.empty() ? model::FileReading{} : conversion.read_env(result.file);
+  if (!reading.text) return {};
+  const auto& given = conversion.inputs.variables;
+  for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
+    if (line.value && used.erase(line.name) > 0 && !(given && given->contains(line.name)))
+      result.names.push_back(line.name);
+  if (result.names.empty()) return {};
+  std::ranges::sort(result.names);
+  conversion.changes.push_back(
+      {model::ComposeChange::Kind::left_out,
+       result.file,
+       {},
+       ".env",
+       fmt::format("Compose takes {} from it, docker stack deploy does not: plan with --env-file {}, or export its "
+                   "variables before each deploy",
+                   fmt::join(result.names, ", "), result.file)});
+  return result;
+}
+
+}  // namespace planner::compose

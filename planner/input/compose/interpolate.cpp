@@ -1,0 +1,123 @@
+// Replaces variables in all values, but not in keys, or converts them to the form that deploy reads.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+void add_names(const docker::Template& parts, std::set<std::string, std::less<>>& names) {
+  for (const docker::TemplatePart& part : parts) {
+    if (!part.name.empty()) names.insert(part.name);
+    add_names(part.word, names);
+  }
+}
+
+/// A given value is a password by the name of its variable, or by the name that it gets: "DB_PASSWORD: ${P}".
+void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const docker::Template& parts,
+                    const std::string& path) {
+  constexpr std::string_view services = "services.";
+  std::set<std::string, std::less<>> names;
+  add_names(parts, names);
+  const std::string service =
+      path.starts_with(services) ? path.substr(services.size(), path.find('.', services.size()) - services.size()) : "";
+  for (const std::string& name : names) {
+    const auto given = conversion.inputs.variables->find(name);
+    if (given == conversion.inputs.variables->end()) continue;
+    conversion.has_env_values = true;
+    for (const std::string& called : {name, path, value.text.substr(0, value.text.find('='))}) {
+      if (!docker::holds_password(called, docker::escape_dollars(given->second))) continue;
+      if (conversion.has_room(value.where, yaml::kBytesOfValue + service.size()))
+        conversion.env_passwords.push_back({service, name, "", conversion.file_of(value.where), value.where});
+      break;
+    }
+  }
+}
+
+void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts, const std::string& path) {
+  const docker::Evaluated evaluated = docker::evaluate(parts, *conversion.inputs.variables);
+  if (!evaluated.missing.empty())
+    return conversion.error(
+        value, path,
+        fmt::format("{} must be set{}", evaluated.missing, evaluated.message.empty() ? "" : ": " + evaluated.message),
+        "set it in --env-file FILE, or in the environment with --interpolate");
+  if (!evaluated.unset.empty())
+    conversion.left_out(value, path,
+                        fmt::format("{} {} no value and becomes an empty text", fmt::join(evaluated.unset, ", "),
+                                    evaluated.unset.size() == 1 ? "has" : "have"));
+  if (evaluated.text.size() > docker::kLongestValue)
+    return conversion.error(
+        value, path, fmt::format("it would be longer than {} bytes, the limit for a process", docker::kLongestValue));
+  if (!conversion.has_room(value.where, evaluated.text.size())) return;
+  value.text = docker::escape_dollars(evaluated.text);
+  value.is_text = true;
+}
+
+void keep(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts, const std::string& path) {
+  docker::DeployTemplate deploy = docker::for_deploy(parts);
+  if (!deploy.why.empty())
+    return conversion.error(value, path, deploy.why,
+                            "set the values now with --env-file FILE or --interpolate, or write it without variables");
+  if (value.text.find(":?") != std::string::npos && value.text.find('-') != std::string::npos &&
+      deploy.text.size() == value.text.size() && deploy.text != value.text)
+    conversion.rewritten(value, path, "written without -, after which docker stack deploy would read a default");
+  if (conversion.has_room(value.where, deploy.text.size())) value.text = std::move(deploy.text);
+}
+
+}  // namespace
+
+void settle_template(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts,
+                     const std::string& path) {
+  add_names(parts, conversion.variables);
+  if (conversion.inputs.variables)
+    resolve(conversion, value, parts, path);
+  else
+    keep(conversion, value, parts, path);
+}
+
+namespace {
+
+void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  for (yaml::YamlField& entry : value.entries)
+    walk(conversion, entry.value, path.empty() ? entry.key : path + "." + entry.key);
+  for (yaml::YamlValue& item : value.items) walk(conversion, item, path);
+  if (!value.is_scalar() || value.text.find('$') == std::string::npos) return;
+  const std::optional<docker::Template> parts = docker::parse_template(value.text);
+  if (!parts) return conversion.error(value, path, "a $ that starts no variable", "write $$ for a dollar");
+  if (!docker::holds_variable(*parts)) return;
+  if (conversion.inputs.variables) note_passwords(conversion, value, *parts, path);
+  settle_template(conversion, value, *parts, path);
+}
+
+}  // namespace
+
+void interpolate(Conversion& conversion, yaml::YamlValue& root) { walk(conversion, root, ""); }
+
+void drop_extensions(Conversion& conversion, yaml::YamlValue& root) {
+  const auto drop = [&](yaml::YamlValue& map, const std::string& path, bool of_volume) {
+    std::erase_if(map.entries, [&](const yaml::YamlField& entry) {
+      const bool goes = entry.key.starts_with("x-") && !(of_volume && entry.key == "x-cluster-spec");
+      if (goes) leave_out_extension(conversion, entry, path + entry.key);
+      return goes;
+    });
+  };
+  drop(root, "", false);
+  for (const std::string_view part : {"services", "networks", "volumes", "secrets", "configs"})
+    if (yaml::YamlValue* section = yaml::value_in(root, part))
+      for (yaml::YamlField& each : section->entries)
+        drop(each.value, fmt::format("{}.{}.", part, each.key), part == "volumes");
+}
+
+void leave_out_extension(Conversion& conversion, const yaml::YamlField& entry, const std::string& path) {
+  conversion.change(model::ComposeChange::Kind::left_out, entry.where, path,
+                    "docker stack deploy ignores it; the content of its anchors is kept where it is used");
+}
+
+}  // namespace planner::compose

@@ -1,0 +1,179 @@
+// [IP:][PUBLISHED:]TARGET[/PROTOCOL]. PUBLISHED and TARGET are ports or ranges.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+#include <utility>
+
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/compose/long_forms.hpp"
+
+namespace planner::compose {
+namespace {
+
+constexpr std::int64_t kMostPorts = 20'000;  // in all files together
+
+/// Reads one port or a range. Returns nullopt if it is malformed.
+std::optional<docker::ShortPort> short_port(const std::string& text) {
+  std::optional<docker::ShortPort> port = docker::parse_port(text);
+  const auto is_none = [](const docker::PortRange& range) { return range.variable.empty() && range.first == 0; };
+  if (!port || is_none(port->target)) return std::nullopt;
+  if (port->published && is_none(*port->published)) return std::nullopt;
+  return port;
+}
+
+bool too_many(Conversion& conversion, const yaml::YamlValue& at, const std::string& path, int count) {
+  const std::int64_t before = conversion.ports;
+  conversion.ports += count;
+  if (before <= kMostPorts && conversion.ports > kMostPorts)
+    conversion.error(at, path, fmt::format("more than {} ports in all", kMostPorts),
+                     "publish fewer ports: each becomes a separate entry in the stack");
+  return conversion.ports > kMostPorts;
+}
+
+yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::YamlValue& at) {
+  if (!ports.variable.empty()) return yaml::new_text(ports.variable, at);
+  return yaml::new_plain(fmt::format("{}", ports.first + (ports.count() == 1 ? 0 : i)), at);
+}
+
+bool is_loopback(std::string_view address) {
+  return address.starts_with("127.") || address == "::1" || address == "localhost";
+}
+
+bool is_every_address(std::string_view address) { return address.empty() || address == "0.0.0.0" || address == "::"; }
+
+/// Swarm publishes on every address of every node. A port that was private to the machine must not become public, so a
+/// variable counts as its default: ${BIND:-127.0.0.1} is private.
+void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
+                   std::optional<docker::PortRange>& published, const std::string& path) {
+  const std::string address = docker::default_of(written).value_or(written);
+  if (is_every_address(address)) return;
+  if (!is_loopback(address)) {
+    conversion.left_out(at, path + ".host_ip",
+                        fmt::format("the address {}: Swarm publishes on every address of a node", address));
+    return;
+  }
+  if (published)
+    conversion.left_out(at, path + ".host_ip",
+                        fmt::format("Swarm cannot publish on {} only, so the port is not published at all, rather "
+                                    "than to everybody",
+                                    address));
+  published.reset();
+}
+
+/// The ports by the defaults of their variables; nullopt where one has none.
+std::optional<docker::ShortPort> default_port(const std::string& text) {
+  const std::optional<std::string> plain = docker::holds_variable(text) ? docker::default_of(text) : std::nullopt;
+  return plain ? short_port(*plain) : std::nullopt;
+}
+
+/// A default such as 127.0.0.1:8080, 8080:80 or 8000-8010, which is more than one port: the long form has no place for
+/// it, and docker stack deploy ends at it.
+bool default_is_more_than_port(const docker::PortRange& range) {
+  if (range.variable.empty()) return false;
+  const std::optional<std::string> text = docker::default_of(range.variable);
+  if (!text) return false;
+  const std::optional<docker::PortRange> ports = docker::parse_port_range(*text);
+  return !ports || ports->count() > 1;
+}
+
+void add_ports(Conversion& conversion, const yaml::YamlValue& item, const std::string& path, yaml::YamlValue& list) {
+  std::optional<docker::ShortPort> port =
+      short_port(docker::docker_text(item));  // a number may be written 1_000 or 0x50
+  if (!port || default_is_more_than_port(port->target) ||
+      (port->published && default_is_more_than_port(*port->published))) {
+    port = default_port(item.text);
+    if (port) {
+      yaml::YamlValue settled = item;
+      conversion.use_default(settled, path);
+    }
+  }
+  if (!port && docker::holds_variable(item.text))
+    return conversion.error(item, path,
+                            fmt::format("\"{}\": its ports are unknown, because it contains a variable", item.text),
+                            "set values now with --env-file FILE or --interpolate, or write the ports as numbers");
+  if (!port)
+    return conversion.error(
+        item, path,
+        fmt::format("\"{}\" is not a port: write PUBLISHED:TARGET or TARGET, 1 to 65535, or two ranges "
+                    "of equal length",
+                    item.text));
+  const bool was_published = port->published.has_value();
+  judge_address(conversion, item, port->address, port->published, path);
+  if (was_published && !port->published) return;
+  const int count = std::max(port->target.count(), port->published ? port->published->count() : 1);
+  if (too_many(conversion, item, path, count)) return;
+  for (int i = 0; i < count; ++i) {
+    yaml::YamlValue map = yaml::new_mapping(item);
+    yaml::set(map, "target", number_of(port->target, i, item));
+    if (port->published) yaml::set(map, "published", number_of(*port->published, i, item));
+    yaml::set(map, "protocol", yaml::new_text(port->protocol, item));
+    yaml::set(map, "mode", yaml::new_text("ingress", item));
+    list.items.push_back(std::move(map));
+  }
+}
+
+/// Deploy ignores case and reads every unknown word as the first of the known ones. Rule port-misread does the same.
+void settle_word(Conversion& conversion, yaml::YamlValue& item, std::string_view key, const std::string& path,
+                 std::initializer_list<std::string_view> known) {
+  yaml::YamlValue* value = yaml::value_in(item, key);
+  if (value == nullptr || docker::holds_variable(value->text) || value->text.empty()) return;
+  const auto same = [](char a, char b) { return (a | 0x20) == b; };
+  if (std::ranges::any_of(known, [&](std::string_view word) { return std::ranges::equal(value->text, word, same); }))
+    return;
+  const std::string_view read = *known.begin();
+  conversion.rewritten(*value, fmt::format("{}.{}", path, key),
+                       fmt::format("becomes {}: \"{}\" is not one of {}, and docker stack deploy then reads {}", read,
+                                   value->text, fmt::join(known, ", "), read));
+  *value = yaml::new_text(std::string(read), *value);
+}
+
+/// In Compose's long form `published` may be a range, too.
+void add_long_port(Conversion& conversion, yaml::YamlValue item, const std::string& path, yaml::YamlValue& list) {
+  settle_word(conversion, item, "protocol", path, {"tcp", "udp", "sctp"});
+  settle_word(conversion, item, "mode", path, {"ingress", "host"});
+  std::optional<yaml::YamlValue> host = yaml::take(item, "host_ip");
+  if (const yaml::YamlField* mode = item.find("mode"); mode != nullptr && mode->value.text.empty())
+    yaml::take(item, "mode");
+  std::optional<docker::PortRange> published;
+  if (yaml::YamlValue* value = yaml::value_in(item, "published")) {
+    published = docker::parse_port_range(docker::docker_text(*value));
+    if (published && default_is_more_than_port(*published)) {
+      conversion.use_default(*value, path);
+      published = docker::parse_port_range(value->text);
+    }
+    if (!published || (published->variable.empty() && published->first == 0 && published->last > 0))
+      return conversion.error(*value, path, fmt::format("published: \"{}\" is not a port", value->text));
+    if (published->variable.empty() && published->last == 0) {
+      published.reset();
+      yaml::take(item, "published");
+    }
+  }
+  const bool was_published = published.has_value();
+  if (host) judge_address(conversion, item, host->text, published, path);
+  if (was_published && !published) return;
+  if (too_many(conversion, item, path, published ? published->count() : 1)) return;
+  for (int i = 0; i < (published ? published->count() : 1); ++i) {
+    yaml::YamlValue map = item;
+    if (published) yaml::set(map, "published", number_of(*published, i, item));
+    list.items.push_back(std::move(map));
+  }
+}
+
+}  // namespace
+
+void lengthen_ports(Conversion& conversion, yaml::YamlValue& service, const std::string& path) {
+  yaml::YamlValue* ports = yaml::value_in(service, "ports");
+  if (ports == nullptr || !ports->is_sequence()) return;
+  yaml::YamlValue list = yaml::new_sequence(*ports);
+  for (yaml::YamlValue& item : ports->items) {
+    if (item.is_scalar()) add_ports(conversion, item, path + ".ports", list);
+    if (item.is_mapping()) add_long_port(conversion, std::move(item), path + ".ports", list);
+  }
+  *ports = std::move(list);
+}
+
+}  // namespace planner::compose

@@ -1,0 +1,344 @@
+// Runs the conversion steps in order: converts each file to the long form that deploy reads, merges the files, converts
+// or removes the keys that deploy ignores, reads each service, and applies the spec's own table for it. All values keep
+// their positions.
+#include "planner/input/compose/read_compose.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <tuple>
+#include <utility>
+
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/docker/format_version.hpp"
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/compose/file_placement.hpp"
+#include "planner/input/compose/profiles.hpp"
+#include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/swarm_terms.hpp"
+
+namespace planner::compose {
+namespace {
+
+std::string folder_of(std::string_view path) {
+  const std::size_t slash = path.rfind('/');
+  return slash == std::string_view::npos ? std::string() : std::string(path.substr(0, slash + 1));
+}
+
+const yaml::YamlValue* widest(const yaml::YamlValue& value) {
+  if (value.items.size() > kMostEntries || value.entries.size() > kMostEntries) return &value;
+  for (const yaml::YamlValue& item : value.items)
+    if (const yaml::YamlValue* found = widest(item)) return found;
+  for (const yaml::YamlField& entry : value.entries)
+    if (const yaml::YamlValue* found = widest(entry.value)) return found;
+  return nullptr;
+}
+
+/// Compose ignores the version, and so does the conversion.
+void drop_version(Conversion& conversion, yaml::YamlValue& root) {
+  const std::optional<yaml::YamlValue> version = yaml::take(root, "version");
+  if (!version || version->is_null()) return;
+  if (!docker::parse_format_version(version->text))
+    conversion.left_out(
+        *version, "version",
+        fmt::format("docker stack deploy reads only 3.0 to 3.{}, not \"{}\"; the stack gets the version "
+                    "that it needs",
+                    docker::kNewestFormat, version->text));
+}
+
+constexpr std::array<std::string_view, 6> kSections{"services", "networks", "volumes", "secrets", "configs", "include"};
+
+/// Returns nullopt after reporting an error.
+std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::ComposeFile& file, int index,
+                                         std::string_view spec) {
+  const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
+  const model::FileReading reading = conversion.read(shown);
+  if (!reading.text) {
+    conversion.errors.push_back({.rule = "missing-file",
+                                 .message = fmt::format("stack.compose: {} cannot be read: {}", shown, reading.why),
+                                 .file = std::string(spec),
+                                 .where = file.where,
+                                 .help = !reading.fix.empty() ? reading.fix
+                                         : reading.why.find("no such file") == std::string::npos
+                                             ? "name a file of at most 4 MiB that can be read"
+                                             : "paths are relative to the spec"});
+    return std::nullopt;
+  }
+  yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
+  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;  // for its comments
+  // A spec that comes from somebody else may name any file: no message repeats a key of one of another kind.
+  if (yaml.root && yaml.root->is_mapping() &&
+      std::ranges::none_of(kSections, [&](std::string_view key) { return yaml.root->find(key) != nullptr; })) {
+    conversion.errors.push_back(
+        {.rule = "invalid-compose",
+         .message = fmt::format("{} is no compose file: it has no {}", shown, fmt::join(kSections, ", ")),
+         .file = shown,
+         .help = "name a file that lists services below services:"});
+    return std::nullopt;
+  }
+  for (text::Finding& finding : yaml.findings) conversion.errors.push_back(std::move(finding));
+  for (text::Finding& finding : yaml.refused) {
+    finding.rule = "invalid-compose";
+    finding.file = shown;
+    finding.help = "docker takes each key once, texts alone for keys, and mappings alone for <<";
+    conversion.errors.push_back(std::move(finding));
+  }
+  if (yaml.more)
+    conversion.errors.push_back({.rule = "invalid-compose",
+                                 .message = "another document starts after this line: docker stack deploy reads only "
+                                            "the first one of a file",
+                                 .file = shown,
+                                 .where = *yaml.more,
+                                 .help = "move it to a separate file, and list both in [stack] compose"});
+  if (!yaml.root || !yaml.refused.empty()) return std::nullopt;
+  conversion.source.allowances[static_cast<std::size_t>(index)] = std::move(yaml.allowances);
+  yaml::mark_file(*yaml.root, index);
+  return std::move(yaml.root);
+}
+
+bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::string& shown) {
+  if (!root.is_mapping())
+    conversion.error(root, "stack.compose", fmt::format("{} is not a mapping with services", shown),
+                     "a compose file starts with services: and lists each service below it");
+  else if (const yaml::YamlValue* wide = widest(root))
+    conversion.error(*wide, "stack.compose",
+                     fmt::format("{} entries in one place, but at most {} are allowed",
+                                 std::max(wide->items.size(), wide->entries.size()), kMostEntries),
+                     "split it, or remove what the stack does not need");
+  else
+    return true;
+  return false;
+}
+
+std::optional<yaml::YamlValue> read_files(Conversion& conversion, const model::Cluster& cluster,
+                                          std::string_view spec) {
+  std::optional<yaml::YamlValue> whole;
+  for (std::size_t i = 0; i < cluster.compose.size(); ++i) {
+    std::optional<yaml::YamlValue> root = read_file(conversion, cluster.compose[i], static_cast<int>(i + 1), spec);
+    if (!root || !is_usable(conversion, *root, conversion.source.files[i + 1])) continue;
+    drop_version(conversion, *root);
+    drop_extensions(conversion, *root);
+    if (!conversion.has_room(root->where, yaml::size_of(*root))) break;
+    interpolate(conversion, *root);
+    lengthen(conversion, *root);
+    if (conversion.is_full()) break;
+    settle_types(conversion, *root);
+    if (!whole) whole = yaml::new_mapping(*root);
+    merge_compose(*whole, std::move(*root));
+  }
+  return conversion.errors.empty() ? std::move(whole) : std::nullopt;
+}
+
+const model::Service* in_spec(const model::Cluster& cluster, std::string_view name) {
+  const auto found = std::ranges::find(cluster.services, name, &model::Service::name);
+  return found == cluster.services.end() ? nullptr : &*found;
+}
+
+/// Services with a profile run only on request: the spec names them, or COMPOSE_PROFILES has one of their profiles.
+void choose_by_profile(Conversion& conversion, yaml::YamlValue& services, const model::Cluster& cluster) {
+  if (std::ranges::none_of(services.entries,
+                           [](const yaml::YamlField& each) { return each.value.find("profiles") != nullptr; }))
+    return;
+  const Profiles chosen = find_profiles(conversion);
+  std::erase_if(services.entries, [&](yaml::YamlField& service) {
+    const std::optional<yaml::YamlValue> profiles = yaml::take(service.value, "profiles");
+    if (!profiles || profiles->items.empty()) return false;
+    const std::string path = fmt::format("services.{}", service.key);
+    yaml::YamlValue at = *profiles;
+    if (in_spec(cluster, service.key) != nullptr) {
+      conversion.rewritten(at, path + ".profiles", "the spec names the service, so it runs");
+      return false;
+    }
+    const bool asked = std::ranges::any_of(
+        profiles->items, [&](const yaml::YamlValue& profile) { return is_chosen(chosen, profile.text); });
+    if (asked && chosen.given) {
+      conversion.rewritten(at, path + ".profiles", "COMPOSE_PROFILES has one of its profiles, so the service runs");
+      return false;
+    }
+    conversion.left_out(
+        at, path,
+        fmt::format(
+            "the whole service: it has a profile; add [services.{}] to the spec to run it{}", service.key,
+            asked ? fmt::format(", or --env-file {}, whose COMPOSE_PROFILES has it", chosen.file) : std::string()));
+    return true;
+  });
+  if (services.entries.empty() && cluster.services.empty())
+    conversion.error(services, "services", "every service has a profile, and none is chosen: the stack would be empty",
+                     "add [services.NAME] to the spec, or give an --env-file with COMPOSE_PROFILES");
+}
+
+void check_images(Conversion& conversion, const yaml::YamlValue& services, const model::Cluster& cluster) {
+  for (const yaml::YamlField& service : services.entries) {
+    const model::Service* spec = in_spec(cluster, service.key);
+    if (service.value.find("image") != nullptr || (spec != nullptr && !spec->image->empty())) continue;
+    if (service.value.find("extends") != nullptr) continue;  // `extends` is reported, and may add an image
+    const bool builds = service.value.find("build") != nullptr;
+    yaml::YamlValue at = service.value;
+    at.where = service.where;
+    conversion.error(at, fmt::format("services.{}", service.key),
+                     builds ? "it is built, and has no image: docker stack deploy builds nothing" : "it has no image",
+                     builds ? "push it to a registry that every node reaches, and set image"
+                            : "set image; if another file has it, name both in [stack] compose");
+  }
+}
+
+/// Reports services of the spec that no file has and that have no image.
+void check_names(Conversion& conversion, const yaml::YamlValue& services, const model::Cluster& cluster,
+                 std::string_view spec) {
+  std::vector<std::string_view> names;
+  for (const yaml::YamlField& service : services.entries) names.emplace_back(service.key);
+  for (const model::Service& service : cluster.services) {
+    if (!service.image->empty() || services.find(service.name) != nullptr) continue;
+    const std::string_view near = text::nearest(service.name, names);
+    conversion.errors.push_back(
+        {.rule = "unknown-reference",
+         .message = fmt::format("services.{}: {} has no such service, and the spec gives it no image", service.name,
+                                fmt::join(conversion.source.files.begin() + 1, conversion.source.files.end(), ", ")),
+         .file = std::string(spec),
+         .where = service.where,
+         .place = service.name,
+         .help = near.empty() ? "name a service of the compose file, or give this one an image"
+                              : fmt::format("did you mean {}? Else give it an image", near)});
+  }
+}
+
+/// The settings of a service that the spec does not mention: those of a described service without placement.
+model::Service unplaced(const model::Cluster& cluster, const model::Topology& topology, std::string_view name) {
+  model::Service service;
+  service.name = name;
+  service.where = cluster.compose.front().where;
+  service.preferences = {model::spread_over("zone", service.where)};
+  const bool workers = std::ranges::any_of(
+      topology.pools, [](const model::Pool& pool) { return pool.role == model::Role::worker && pool.in_swarm; });
+  service.on = {cluster.control == model::Control::decentralized ? model::Role::service
+                : workers                                        ? model::Role::worker
+                                                                 : model::Role::manager};
+  return service;
+}
+
+/// Runs after the spec is applied, because the spec can change the scale.
+void tell_preferences(Conversion& conversion, const yaml::YamlValue& tree, const model::Service& service) {
+  const yaml::YamlValue* value = &tree;
+  for (const std::string_view key : {"deploy", "placement", "preferences"}) {
+    const yaml::YamlField* field = value->find(key);
+    if (field == nullptr) return;
+    value = &field->value;
+  }
+  if (service.is_global() && !value->items.empty())
+    conversion.left_out(
+        *value, fmt::format("services.{}.deploy.placement.preferences", service.name),
+        "a global service has a task on every node that its constraints allow, so there is nothing to spread");
+}
+
+model::Service read_converted(Conversion& conversion, yaml::YamlField entry) {
+  check_service(conversion, entry);
+  model::Service service = stackfile::read_service(entry);
+  service.name = entry.key;
+  service.other_keys = stackfile::other_keys_of(std::move(entry.value));
+  for (const stackfile::DeployTimeValue& value : stackfile::deploy_time_values(service))
+    conversion.change(
+        model::ComposeChange::Kind::rewritten, value.where, fmt::format("services.{}.{}", service.name, value.key),
+        value.assumed.empty() ? "is known only at deploy time, and has no default for the analysis"
+                              : "is known only at deploy time: the analysis uses its default, " + value.assumed);
+  return service;
+}
+
+std::vector<model::Service> services_of(Conversion& conversion, const yaml::YamlValue& services,
+                                        const model::Cluster& cluster) {
+  std::vector<model::Service> result;
+  for (const yaml::YamlField& entry : services.entries) {
+    const model::Service* spec = in_spec(cluster, entry.key);
+    model::Service placed = spec != nullptr ? *spec : unplaced(cluster, cluster.topology, entry.key);
+    if (cluster.control == model::Control::centralized && !placed.on_written && places_itself(entry.value))
+      placed.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
+    result.push_back(with_spec(read_converted(conversion, entry), placed));
+    tell_preferences(conversion, entry.value, result.back());
+  }
+  for (const model::Service& service : cluster.services)
+    if (std::ranges::find(result, service.name, &model::Service::name) == result.end()) result.push_back(service);
+  return result;
+}
+
+/// Reports names that services use but no file defines, because deploy refuses them.
+void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
+  const yaml::YamlField* services = root.find("services");
+  const auto defined = [&](std::string_view section, const std::string& name) {
+    const yaml::YamlField* found = root.find(section);
+    return found != nullptr && found->value.find(name) != nullptr;
+  };
+  const auto check = [&](std::string_view section, const std::string& name, const yaml::YamlValue& at,
+                         const std::string& service) {
+    if (!name.empty() && name.find('$') == std::string::npos && !defined(section, name))
+      conversion.error(at, fmt::format("services.{}.{}", service, section),
+                       fmt::format("{} is not defined: docker stack deploy refuses the file", name),
+                       fmt::format("add it to {} at the top level", section));
+  };
+  for (const yaml::YamlField& service : services->value.entries) {
+    if (const yaml::YamlField* networks = service.value.find("networks"))
+      for (const yaml::YamlField& network : networks->value.entries)
+        if (network.key != "default") check("networks", network.key, networks->value, service.key);
+    for (const std::string_view section : {"volumes", "secrets", "configs"})
+      if (const yaml::YamlField* list = service.value.find(section))
+        for (const yaml::YamlValue& item : list->value.items) {
+          const yaml::YamlField* type = item.find("type");
+          const yaml::YamlField* source = item.find("source");
+          if (source != nullptr && (type == nullptr || type->value.text == "volume"))
+            check(section, source->value.text, item, service.key);
+        }
+  }
+}
+
+void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster, std::string_view spec) {
+  yaml::YamlValue& services = yaml::mapping_in(root, "services");
+  if (services.entries.empty())
+    return conversion.error(root, "services", "it has no services",
+                            "add services, or remove the file from [stack] compose");
+  std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
+  check_names(conversion, services, cluster, spec);
+  choose_by_profile(conversion, services, cluster);
+  check_images(conversion, services, cluster);
+  read_env_files(conversion, root);
+  if (conversion.is_full()) return;
+  cluster.dot_env = find_dot_env(conversion, root);
+  cluster.env_passwords = std::move(conversion.env_passwords);
+  cluster.has_env_values = conversion.has_env_values;
+  rewrite_services(conversion, root);
+  drop_ignored_keys(conversion, root);
+  check_defined(conversion, root);
+  model::ComposeObjects objects;
+  cluster.compose_source = conversion.source;
+  cluster.compose_source.root = root;
+  rewrite_objects(conversion, root, objects);
+  std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(root, "services"), cluster);
+  if (!conversion.errors.empty()) return;
+  cluster.services = std::move(result);
+  cluster.objects = std::move(objects);
+}
+
+}  // namespace
+
+std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_view spec,
+                                        const model::InputFiles& inputs) {
+  Conversion conversion{.inputs = inputs,
+                        .stack = cluster.name,
+                        .spec_folder = folder_of(spec),
+                        .project_folder = folder_of(cluster.compose.front().name)};
+  conversion.source.files.emplace_back(spec);
+  conversion.source.allowances.resize(cluster.compose.size() + 1);
+  for (const model::ComposeFile& file : cluster.compose)
+    conversion.source.files.push_back(text::path_from(conversion.spec_folder, file.name));
+  if (std::optional<yaml::YamlValue> root = read_files(conversion, cluster, spec))
+    convert(conversion, std::move(*root), cluster, spec);
+  if (!conversion.errors.empty()) cluster.services.clear();
+  std::ranges::stable_sort(conversion.changes, {},
+                           [](const model::ComposeChange& change) { return std::tie(change.file, change.where.line); });
+  cluster.changes = std::move(conversion.changes);
+  return std::move(conversion.errors);
+}
+
+}  // namespace planner::compose

@@ -1,0 +1,18 @@
+#pragma once
+// [stack] compose: compose files define what runs, the spec defines where.
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/finding.hpp"
+
+namespace planner::compose {
+
+/// Fills cluster.services, objects and changes from the files of cluster.compose. `spec` is the spec's name in
+/// messages. Returns the errors, and then leaves the cluster without services: files that are missing, not YAML, larger
+/// than 4 MiB or nested too deep, and everything that `docker stack deploy` refuses and no step can convert.
+std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_view spec,
+                                        const model::InputFiles& inputs);
+
+}  // namespace planner::compose

@@ -1,0 +1,177 @@
+// env_file → environment. Existing entries of environment win.
+//
+// A value may contain variables. They are looked up in the variables given now, then in the service's own environment,
+// then in the lines before. All others become variables of the deploy. Compose looks in its own environment before the
+// service and the file; deploy replaces nothing.
+#include <fmt/format.h>
+
+#include <map>
+#include <utility>
+
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+using Names = std::map<std::string, docker::Template, std::less<>>;
+
+const docker::Template* find(const Names& names, std::string_view name) {
+  const auto found = names.find(name);
+  return found == names.end() ? nullptr : &found->second;
+}
+
+class EnvFiles {
+ public:
+  EnvFiles(Conversion& conversion, const yaml::YamlField& service);
+  void add(const yaml::YamlValue& file);
+  void put(std::string name, yaml::YamlValue value);
+  yaml::YamlValue environment;
+
+ private:
+  void add_lines(const yaml::YamlValue& at, const std::string& name, const docker::EnvFile& file);
+  void add_bare(const yaml::YamlValue& at, const std::string& name);
+  void add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line);
+
+  /// Whether the service itself gives the variable another value.
+  bool is_overridden(std::string_view name) const { return own_ != nullptr && own_->value.find(name) != nullptr; }
+
+  Conversion& conversion_;
+  std::string service_, path_;
+  const yaml::YamlField* own_;  // its environment; null without one
+  Names first_, earlier_;
+  std::map<std::string, std::size_t, std::less<>> entries_;  // position in the environment
+};
+
+EnvFiles::EnvFiles(Conversion& conversion, const yaml::YamlField& service)
+    : environment(yaml::new_mapping(service.value)),
+      conversion_(conversion),
+      service_(service.key),
+      path_(fmt::format("services.{}.env_file", service.key)),
+      own_(service.value.find("environment")) {
+  if (const yaml::YamlField* own = own_)
+    for (const yaml::YamlField& entry : own->value.entries)
+      if (std::optional<docker::Template> parts = docker::parse_template(entry.value.text);
+          parts && entry.value.is_scalar())
+        first_[entry.key] = std::move(*parts);
+  if (conversion.inputs.variables)
+    for (const auto& [name, value] : *conversion.inputs.variables) first_[name] = docker::Template{{value, {}, {}, {}}};
+}
+
+void EnvFiles::put(std::string name, yaml::YamlValue value) {
+  const auto [entry, fresh] = entries_.emplace(name, environment.entries.size());
+  if (fresh)
+    environment.entries.push_back({std::move(name), value.where, std::move(value)});
+  else
+    environment.entries[entry->second].value = std::move(value);
+}
+
+/// Adds a name without value. It takes the value given now, else that of an earlier line, else that of the shell at
+/// deploy time.
+void EnvFiles::add_bare(const yaml::YamlValue& at, const std::string& name) {
+  yaml::YamlValue value = yaml::new_text("", at);
+  value.kind = yaml::YamlValue::Kind::null;
+  if (const docker::Template* given = conversion_.inputs.variables ? find(first_, name) : nullptr) {
+    value = yaml::new_text(docker::escape_dollars(docker::evaluate(*given, {}).text), at);
+    conversion_.has_env_values = true;
+  }
+  conversion_.has_room(at.where, name.size() + yaml::size_of(value));
+  if (!value.is_null() || !entries_.contains(name)) put(name, std::move(value));
+}
+
+void EnvFiles::add_line(const yaml::YamlValue& at, const std::string& name, const docker::EnvLine& line) {
+  if (!line.value) return add_bare(at, line.name);
+  const std::string here = fmt::format("{}: line {} of {}, {}", path_, line.line, name, line.name);
+  const std::optional<docker::Template> parts = docker::parse_template(*line.value);
+  if (!parts) return conversion_.error(at, here, "a ${ that starts no variable", "write $$ for a dollar");
+  const std::optional<docker::Template> bound = docker::bind_names(*parts, [&](std::string_view variable) {
+    const docker::Template* known = find(first_, variable);
+    return known != nullptr ? known : find(earlier_, variable);
+  });
+  if (!bound)
+    return conversion_.error(at, here, "its value is too long, or depends on one that is known only at deploy time",
+                             "set values now with --env-file FILE or --interpolate, or write the value in full");
+  yaml::YamlValue value = yaml::new_text("", at);
+  settle_template(conversion_, value, *bound, here);
+  if (!conversion_.has_room(at.where, line.name.size() + yaml::kBytesOfValue)) return;  // the text is counted
+  if (std::optional<docker::Template> settled = docker::parse_template(value.text))
+    earlier_[line.name] = std::move(*settled);
+  if (docker::holds_password(line.name, value.text) && !is_overridden(line.name) &&
+      conversion_.has_room(at.where, here.size()))
+    conversion_.env_passwords.push_back({service_, line.name, name, conversion_.file_of(at.where), at.where});
+  if (!value.text.empty() && !is_overridden(line.name) && conversion_.has_room(at.where, here.size()))
+    conversion_.has_env_values = true;
+  put(line.name, std::move(value));
+}
+
+void EnvFiles::add_lines(const yaml::YamlValue& at, const std::string& name, const docker::EnvFile& file) {
+  if (file.trouble)
+    return conversion_.error(at, path_, fmt::format("line {} of {} {}", file.trouble->line, name, file.trouble->why),
+                             "write one NAME=value per line; put a value of several lines between quotes");
+  if (file.lines.size() + environment.entries.size() > kMostEntries)
+    return conversion_.error(at, path_,
+                             fmt::format("with {} it has more than {} entries, the limit", name, kMostEntries));
+  bool otherwise = false;
+  for (const docker::EnvLine& line : file.lines) {
+    if (conversion_.is_full()) return;
+    otherwise = otherwise || line.reads_otherwise;
+    add_line(at, name, line);
+  }
+  conversion_.rewritten(at, path_,
+                        fmt::format("becomes {} {} of environment from {}{}", file.lines.size(),
+                                    file.lines.size() == 1 ? "entry" : "entries", name,
+                                    otherwise ? ", with quotes, escapes and $NAME interpreted as in Compose; deploy "
+                                                "would keep them literally"
+                                              : ""));
+}
+
+void EnvFiles::add(const yaml::YamlValue& file) {
+  const auto text_of = [&](std::string_view key) {
+    const yaml::YamlField* field = file.find(key);
+    return field == nullptr ? std::string() : field->value.text;
+  };
+  yaml::YamlValue named = yaml::new_text(text_of("path"), file);
+  conversion_.use_default(named, path_);
+  const std::string name = named.text, format = text_of("format");
+  if (name.empty() || docker::holds_variable(name))
+    return conversion_.error(file, path_, "the path is known only at deploy time",
+                             "set values now with --env-file FILE or --interpolate");
+  if (!format.empty() && format != "raw")
+    return conversion_.error(file, path_, fmt::format("Compose has no format {}", format),
+                             "remove format, or write raw to take every line literally");
+  const std::string shown =
+      text::path_from(conversion_.spec_folder, text::path_from(conversion_.project_folder, docker::literal_of(name)));
+  const model::FileReading reading = conversion_.read_env(shown);
+  if (reading.text)  // only Compose's reader refuses NUL bytes
+    add_lines(file, name,
+              format == "raw" && reading.text->find('\0') == std::string::npos
+                  ? docker::read_raw_env_file(*reading.text)
+                  : docker::read_env_file(*reading.text));
+  else if (docker::docker_boolean(text_of("required")) != false)
+    conversion_.error(file, path_, fmt::format("{} cannot be read: {}", shown, reading.why),
+                      reading.fix.empty() ? "create it, or remove it here" : reading.fix);
+}
+
+}  // namespace
+
+void read_env_files(Conversion& conversion, yaml::YamlValue& root) {
+  for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
+    std::optional<yaml::YamlValue> files = yaml::take(service.value, "env_file");
+    if (!files || files->is_null()) continue;
+    EnvFiles reader(conversion, service);
+    for (const yaml::YamlValue& file : files->items) {
+      reader.add(file);
+      if (conversion.is_full()) return;
+    }
+    if (std::optional<yaml::YamlValue> own = yaml::take(service.value, "environment"))
+      for (yaml::YamlField& entry : own->entries) reader.put(std::move(entry.key), std::move(entry.value));
+    yaml::set(service.value, "environment", std::move(reader.environment));
+  }
+}
+
+}  // namespace planner::compose

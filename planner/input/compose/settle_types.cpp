@@ -1,0 +1,99 @@
+// Converts every value to a type that deploy accepts for its key. Compose accepts more types, and `docker compose
+// config` prints some that deploy refuses. Also reports unknown keys.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <charconv>
+#include <utility>
+
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/docker/unknown_key.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+/// Converts between texts, numbers and booleans. Returns false if the value does not fit.
+bool make_fit(yaml::YamlValue& value, const docker::ComposeKey& key) {
+  if (!value.is_scalar()) return false;
+  if ((key.value.shapes & docker::kText) != 0) {
+    value.is_text = true;
+    return true;
+  }
+  if (docker::holds_variable(value.text)) return false;
+  yaml::YamlValue plain = value;
+  plain.is_text = false;
+  if (yaml::type_of(plain) == yaml::ScalarType::old_boolean)
+    plain.text = docker::docker_boolean(plain.text) == true ? "true" : "false";
+  if ((docker::shapes_of(plain, key) & key.value.shapes) == 0) return false;
+  value = std::move(plain);
+  return true;
+}
+
+class Settler {
+ public:
+  explicit Settler(Conversion& conversion) : conversion_(conversion) {}
+  void mapping(yaml::YamlValue& map, std::string_view table, const std::string& path);
+
+ private:
+  void unknown(const yaml::YamlField& entry, std::string_view table, const std::string& path);
+  void value(yaml::YamlValue& value, const docker::ComposeKey& key, const std::string& path);
+
+  Conversion& conversion_;
+};
+
+void Settler::unknown(const yaml::YamlField& entry, std::string_view table, const std::string& path) {
+  const std::string around = path.substr(0, path.size() - std::min(path.size(), entry.key.size() + 1));
+  const std::string cure = docker::cure_of_unknown_key({table, around}, entry.key, entry.value);
+  yaml::YamlValue at = entry.value;
+  at.where = entry.where;
+  conversion_.error(at, path, "docker stack deploy does not know this key and refuses the file",
+                    cure.empty() ? "remove it" : cure);
+}
+
+void Settler::value(yaml::YamlValue& value, const docker::ComposeKey& key, const std::string& path) {
+  const auto fits = [&] { return (docker::shapes_of(value, key) & key.value.shapes) != 0 || make_fit(value, key); };
+  if (!fits()) conversion_.use_default(value, path);
+  if (!fits() && key.value.has(docker::kNoReal) && docker::shapes_of(value, key) == docker::kNumber)
+    return conversion_.error(value, path, "it must be a whole number, without a point or an exponent", "");
+  if (!fits())
+    return conversion_.error(
+        value, path,
+        fmt::format("it must be {}{}", docker::words_of_shapes(key.value.shapes),
+                    docker::holds_variable(value.text) ? ", and docker stack deploy accepts no variable here" : ""),
+        docker::holds_variable(value.text) ? "set its value now with --env-file FILE or --interpolate" : "");
+  if (value.is_mapping()) return mapping(value, key.path, path);
+  const docker::ComposeKey* item =
+      value.is_sequence() ? docker::find_compose_key(std::string(key.path) + ".[]") : nullptr;
+  if (item == nullptr) return;
+  std::erase_if(value.items, [](const yaml::YamlValue& each) { return each.is_null(); });
+  for (yaml::YamlValue& each : value.items) this->value(each, *item, path);
+}
+
+void Settler::mapping(yaml::YamlValue& map, std::string_view table, const std::string& path) {
+  std::erase_if(map.entries, [&](yaml::YamlField& entry) {
+    const std::string here = path.empty() ? entry.key : path + "." + entry.key;
+    const docker::ComposeKey* key = docker::find_compose_key(table, entry.key);
+    if (key == nullptr && entry.key.starts_with("x-"))
+      leave_out_extension(conversion_, entry, here);
+    else if (key == nullptr)
+      unknown(entry, table, here);
+    if (key == nullptr) return true;
+    if (key->treatment != docker::Treatment::taken) return false;  // other steps handle it, whatever its type
+    if (entry.value.tag == "!reset") return false;                 // merging removes the key, whatever its value
+    if (entry.value.is_null() && (key->value.shapes & docker::kNull) == 0) return true;
+    if (key->path != "services.*.env_file") value(entry.value, *key, here);
+    return false;
+  });
+}
+
+}  // namespace
+
+void settle_types(Conversion& conversion, yaml::YamlValue& root) { Settler(conversion).mapping(root, "", ""); }
+
+}  // namespace planner::compose

@@ -1,0 +1,76 @@
+#include "planner/input/layout/read_cluster.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/allowances.hpp"
+#include "planner/input/layout/engine_groups.hpp"
+#include "planner/input/layout/read_spec.hpp"
+#include "planner/input/layout/resolve.hpp"
+
+namespace planner::layout {
+namespace {
+
+void resolve_cluster(Resolver& resolver, std::string_view file) {
+  const auto& spec = resolver.spec.cluster;
+  model::Cluster& cluster = resolver.cluster;
+  cluster.name = spec && spec->name ? spec->name->value : name_from_file(file);
+  cluster.where = spec ? spec->where : text::SourceRange{};
+  cluster.autolock = spec && spec->autolock && spec->autolock->value;
+  cluster.topology.as_labelled = spec && spec->place_labels && !spec->place_labels->value;
+  resolve_control(resolver);
+  check_defaults(resolver);
+  resolve_places(resolver);
+  // From here on every place, pool and node exists.
+  resolve_names(resolver);
+  check_addresses_once(resolver);
+  resolve_homes(resolver);
+  resolve_domains(resolver);
+  // From here on references can be resolved, and the levels are known.
+  resolve_goals(resolver);
+  resolve_availability(resolver);
+  resolve_links(resolver);
+  resolve_latency(resolver);
+  resolve_network(resolver);
+  resolve_services(resolver);
+  resolve_data_plane(resolver);
+  resolve_dns(resolver);
+  resolve_residency(resolver);
+  note_written(resolver);
+  list_other_lines(resolver);
+  const Text stated = spec ? spec->engine : Text();
+  cluster.engines = engines_of(cluster.topology, stated ? stated->value : "", stated ? stated->where : cluster.where);
+}
+
+void resolve_within_limits(Resolver& resolver, std::string_view file) {
+  try {
+    resolve_cluster(resolver, file);
+  } catch (const TooLarge&) {
+    resolver.cluster = {};  // it is unfinished; the decoder has the finding
+  }
+}
+
+void sort_by_position(std::vector<text::Finding>& findings) {
+  std::stable_sort(findings.begin(), findings.end(),
+                   [](const text::Finding& a, const text::Finding& b) { return a.where < b.where; });
+}
+
+}  // namespace
+
+Reading read_cluster(std::string_view text, std::string_view file) {
+  SpecReading reading = read_spec(text, file);
+  Decoder decoder{std::string(file), std::move(reading.findings), reading.complete, std::move(reading.damaged)};
+  Resolver resolver{reading.spec, decoder, {}, {}, {}, {}, 0, {}, {}, {}};
+  if (reading.complete && reading.spec.places.empty() && decoder.findings.empty())
+    decoder.error("invalid-place", {}, "the spec holds no place, so there is nothing to plan",
+                  "for example: [fra.a] managers = 1, workers = 3 on one line, or run swarmplan init");
+  else if (reading.complete)
+    resolve_within_limits(resolver, file);
+  resolver.cluster.allowances = text::read_allowances(reading.comments);
+  sort_by_position(decoder.findings);
+  if (!decoder.findings.empty()) return {std::nullopt, std::move(decoder.findings)};
+  return {std::move(resolver.cluster), {}};
+}
+
+}  // namespace planner::layout

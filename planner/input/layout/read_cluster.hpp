@@ -1,0 +1,19 @@
+#pragma once
+// Reads a spec into a checked and resolved layout.
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/cluster.hpp"
+#include "planner/base/text/finding.hpp"
+
+namespace planner::layout {
+
+struct Reading {
+  std::optional<model::Cluster> cluster;  // nullopt if there is any finding
+  std::vector<text::Finding> findings;    // errors in the spec, in order of position
+};
+
+Reading read_cluster(std::string_view text, std::string_view file);
+
+}  // namespace planner::layout

@@ -1,0 +1,117 @@
+#include "planner/input/layout/read_spec.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
+#include "planner/input/layout/decode_places.hpp"
+#include "planner/input/layout/records.hpp"
+
+namespace planner::layout {
+namespace {
+
+/// A top-level table that is not a section.
+void decode_top(Decoder& decoder, const Item& item, Spec& spec) {
+  const Path path{nullptr, item.key};
+  const std::vector<std::string_view> sections = section_names();
+  if (!item.value->is_table()) return report_unknown_key(decoder, item, "", sections);
+  const toml::table& table = *item.value->as_table();
+  if (yields_role(table) || (!decoder.complete && yields_attribute(table))) {
+    spec.places.push_back(decode_place(decoder, item, path));
+    return;
+  }
+  if (report_misspelt_role(decoder, item, path)) return;
+  if (!decoder.complete) return;  // the nodes may be after the syntax error
+  const std::string_view near = text::nearest(item.key, sections);
+  decoder.error(near.empty() ? "invalid-place" : "unknown-key", item.where,
+                near.empty() ? fmt::format("{} is no section and holds no node: as a place it holds nothing", item.key)
+                             : fmt::format("unknown section {}; did you mean {}?", item.key, near),
+                fmt::format("sections are {}; every other table is a place and holds nodes, such as workers = 3",
+                            fmt::join(sections, ", ")));
+}
+
+const Field* find_section(std::string_view name) {
+  for (const Field& field : kSpecRecord.fields)
+    if (field.name == name) return &field;
+  return nullptr;
+}
+
+std::size_t tables_in(const toml::table& table) {
+  std::size_t count = 1;
+  for (const auto& [key, value] : table)
+    if (const toml::table* inner = value.as_table()) count += tables_in(*inner);
+  return count;
+}
+
+void check_size(Decoder& decoder, const Item& item, std::size_t size, std::size_t most, std::string_view what,
+                std::string_view cure) {
+  if (size > most)
+    decoder.refuse(item.where, fmt::format("the spec has {} {}, at most {} are planned", size, what, most),
+                   std::string(cure));
+}
+
+void check_domain_sizes(Decoder& decoder, const Item& item) {
+  constexpr std::string_view kCure = "declare only the domains whose loss matters";
+  const toml::table& section = *item.value->as_table();
+  std::size_t kinds = 0, of_kinds = 0;
+  for (const auto& [name, value] : section) {
+    const toml::table* domains = value.as_table();
+    if (domains == nullptr) continue;
+    ++kinds;
+    of_kinds += domains->size();
+    check_size(decoder, item, domains->size(), text::kMostDomains, "domains of one kind", kCure);
+  }
+  const std::size_t plain = section.size() - kinds;
+  check_size(decoder, item, kinds, text::kMostKinds, "kinds of domains", kCure);
+  check_size(decoder, item, plain, text::kMostDomains, "domains without a kind", kCure);
+  check_size(decoder, item, plain + of_kinds, text::kMostDomainsInAll, "domains", kCure);
+}
+
+/// Refuses what is too large before it is decoded, which takes many times the memory.
+void check_sizes(Decoder& decoder, const toml::table& spec) {
+  std::size_t tables = 0;
+  for (const Item& item : items_of(spec)) {
+    const toml::table* table = item.value->as_table();
+    if (table == nullptr) continue;
+    if (find_section(item.key) == nullptr) tables += tables_in(*table);
+    check_size(decoder, item, tables, text::kMostTables, "places and pools", "describe fewer and larger places");
+    if (item.key == "services")
+      check_size(decoder, item, table->size(), text::kMostServices, "services", "split the stack");
+    if (item.key == "domains") check_domain_sizes(decoder, item);
+  }
+}
+
+void decode_spec(Decoder& decoder, const toml::table& table, Spec& spec) {
+  for (const Item& item : items_of(table)) {
+    const Path path{nullptr, item.key};
+    if (const Field* field = find_section(item.key))
+      decode_field(decoder, *field, item, &spec, path);
+    else
+      decode_top(decoder, item, spec);
+  }
+  check_case(decoder, spec.places, {});
+}
+
+}  // namespace
+
+SpecReading read_spec(std::string_view text, std::string_view file) {
+  SpecReading reading;
+  toml_text::TomlReading toml = toml_text::read_toml(text, file);
+  reading.complete = toml.complete;
+  reading.comments = std::move(toml.comments);
+  Decoder decoder{std::string(file), std::move(toml.findings), toml.complete, {}};
+  try {
+    check_sizes(decoder, toml.table);
+    decode_spec(decoder, toml.table, reading.spec);
+  } catch (const TooLarge&) {
+    reading.complete = false;
+  }
+  reading.findings = std::move(decoder.findings);
+  reading.damaged = std::move(decoder.damaged);
+  return reading;
+}
+
+}  // namespace planner::layout

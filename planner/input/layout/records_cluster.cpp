@@ -1,0 +1,361 @@
+// Sections about the whole cluster.
+#include <array>
+
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/storage_drivers.hpp"
+#include "planner/input/layout/place_names.hpp"
+#include "planner/input/layout/records.hpp"
+#include "planner/input/layout/records_parts.hpp"
+#include "planner/input/layout/spec.hpp"
+
+namespace planner::layout {
+namespace {
+
+constexpr std::string_view kTopologies[] = {"centralized", "decentralized"};
+constexpr std::string_view kHostings[] = {"managed", "self"};
+constexpr std::string_view kUses[] = {"files", "builds", "deployments"};
+
+const Field kClusterFields[] = {
+    field<&ClusterSpec::name>("name", Shape::text, "Name of the stack and the plan.",
+                              {.fallback = "the file name without its extension", .grammar = &kClusterName}),
+    field<&ClusterSpec::topology>("topology", Shape::text,
+                                  "centralized: one Swarm; decentralized: every host of role service runs the whole "
+                                  "stack on its own.",
+                                  {.fallback = "inferred from the roles used", .choices = kTopologies}),
+    field<&ClusterSpec::hostname>(
+        "hostname", Shape::text, "Pattern for the host names of counted nodes.",
+        {.fallback = "{zone}-{role}-{index}, inside a rack {rack}-{role}-{index}", .grammar = &kHostPattern}),
+    field<&ClusterSpec::engine>("engine", Shape::text, "Lowest Docker Engine version in the Swarm.",
+                                {.fallback = "unset", .grammar = &kVersion}),
+    field<&ClusterSpec::autolock>("autolock", Shape::boolean,
+                                  "Managers ask for the unlock key after each restart of Docker.",
+                                  {.fallback = "false"}),
+    field<&ClusterSpec::place_labels>("place_labels", Shape::boolean,
+                                      "Label every node with its places and its role. false: nodes have only the "
+                                      "labels that this spec gives them, as in a Swarm that you labelled yourself.",
+                                      {.fallback = "true"}),
+};
+const Record kClusterRecord{"cluster", "The cluster as a whole.", kClusterFields};
+
+const Field kDefaultsFields[] = {
+    field<&DefaultsSpec::managers>("managers", Shape::record, "Defaults of managers.", {.record = &kDefaultRecord}),
+    field<&DefaultsSpec::loadbalancer>("loadbalancer", Shape::record, "Defaults of load balancers.",
+                                       {.record = &kDefaultRecord}),
+    field<&DefaultsSpec::loadbalancers>("loadbalancers", Shape::record, "Another spelling of `loadbalancer`.",
+                                        {.record = &kDefaultRecord}),
+    field<&DefaultsSpec::workers>("workers", Shape::record, "Defaults of workers.", {.record = &kDefaultRecord}),
+    field<&DefaultsSpec::services>("services", Shape::record, "Defaults of service hosts.",
+                                   {.record = &kDefaultRecord}),
+};
+const Record kDefaultsRecord{"defaults", "Default values for the pools and nodes of each role.", kDefaultsFields};
+
+void add_loss(void* object, Decoded&& value) {
+  static_cast<LossSpec*>(object)->counts.push_back({std::move(value.key), {value.integer, value.where}});
+}
+const Field kLossCount{
+    "LEVEL",  Shape::integer, "Number of domains of this level that are lost.", {.min = 1, .max = 1e6},
+    add_loss, nullptr};
+const Record kLossRecord{
+    "loss",
+    "Domains lost at the same time: level → count. Inner domains are counted outside the outer ones.",
+    {},
+    &kLossCount};
+
+const Field kGoalsFields[] = {
+    field<&GoalsSpec::survive>("survive", Shape::integer_map,
+                               "The quorum survives the loss of any N domains of a level; each level on its own.",
+                               {.min = 1, .max = 1e6}),
+    field<&GoalsSpec::survive_together>("survive_together", Shape::records,
+                                        "The quorum survives all these losses at the same time.",
+                                        {.record = &kLossRecord}),
+    field<&GoalsSpec::max_managers>("max_managers", Shape::integer, "Maximum number of managers.",
+                                    {.min = 1, .max = 1e6}),
+    field<&GoalsSpec::capacity>("capacity", Shape::integer_map,
+                                "Every task has room after the loss of any N domains of a level.",
+                                {.min = 1, .max = 1e6}),
+    field<&GoalsSpec::commit_latency>("commit_latency", Shape::duration,
+                                      "Longest acceptable time to commit a change, with any manager as the leader.",
+                                      {.min = 0}),
+    field<&GoalsSpec::downtime>("downtime", Shape::duration,
+                                "Longest acceptable expected time without a quorum, per year.", {.min = 0}),
+    field<&GoalsSpec::edges>("edges", Shape::integer_map,
+                             "A home serves every edge after the loss of any N domains of a level.",
+                             {.min = 1, .max = 1e6}),
+    field<&GoalsSpec::edge_rtt>("edge_rtt", Shape::duration,
+                                "Longest acceptable round trip between an edge and the home that serves it.",
+                                {.min = 0}),
+};
+const Record kGoalsRecord{"goals", "What the layout must achieve. A missed goal is an error.", kGoalsFields};
+
+const Field kFailureFields[] = {
+    field<&FailureSpec::p>("p", Shape::number, "Unavailability: the fraction of time that it is down.",
+                           {.min = 0, .max = 1}),
+    field<&FailureSpec::mtbf>("mtbf", Shape::duration, "Mean time between failures.", {.unit = "seconds", .min = 0}),
+    field<&FailureSpec::mttr>("mttr", Shape::duration, "Mean time to repair.", {.unit = "seconds", .min = 0}),
+};
+
+const Field kFailureOfLevel = field<&AvailabilitySpec::levels>(
+    "LEVEL", Shape::record, "Applies to every domain of this level or kind.", {.record = &kFailureRecord});
+const Field kAvailabilityFields[] = {
+    field<&AvailabilitySpec::domains>("domains", Shape::record_map,
+                                      "Applies to one declared domain, by its id in quotes.",
+                                      {.record = &kFailureRecord}),
+    field<&AvailabilitySpec::places>("places", Shape::record_map, "Applies to one place, by its id in quotes.",
+                                     {.record = &kFailureRecord}),
+};
+const Record kAvailabilityRecord{"availability", "How often things fail. Anything without a figure never fails.",
+                                 kAvailabilityFields, &kFailureOfLevel};
+
+const Field kLinkFields[] = {
+    field<&LinkSpec::between>("between", Shape::texts, "Two or more places; each pair of them is linked."),
+    field<&LinkSpec::from>("from", Shape::text, "Centre of a star."),
+    field<&LinkSpec::to>("to", Shape::texts, "Outer places of a star."),
+    field<&LinkSpec::rtt_ms>("rtt_ms", Shape::number_or_numbers,
+                             "Round-trip time. A star also takes an array with one value for each place in `to`.",
+                             {.unit = "milliseconds", .min = 0, .max = 1e6}),
+    field<&LinkSpec::mtu>("mtu", Shape::integer, "Maximum packet size.", {.unit = "bytes", .min = 576, .max = 65535}),
+    field<&LinkSpec::loss>("loss", Shape::number,
+                           "The fraction of packets lost in each direction. Used by rehearsals at distance.",
+                           {.min = 0, .max = 1}),
+    field<&LinkSpec::jitter_ms>("jitter_ms", Shape::number,
+                                "A round trip takes up to this much longer. Used by rehearsals at distance.",
+                                {.unit = "milliseconds", .min = 0, .max = 1e4}),
+    field<&LinkSpec::mbit>("mbit", Shape::number, "Bandwidth in each direction. Used by rehearsals at distance.",
+                           {.unit = "Mbit/s", .min = 0.1, .max = 1e6}),
+    field<&LinkSpec::p>("p", Shape::number, "Unavailability: the fraction of time that the link is down.",
+                        {.min = 0, .max = 1}),
+    field<&LinkSpec::mtbf>("mtbf", Shape::duration, "Mean time between failures.", {.unit = "seconds", .min = 0}),
+    field<&LinkSpec::mttr>("mttr", Shape::duration, "Mean time to repair.", {.unit = "seconds", .min = 0}),
+};
+const Record kLinkRecord{
+    "link", "Private routing between places. Without links, every place reaches every other place.", kLinkFields};
+
+const Field kStackFields[] = {
+    field<&StackSpec::compose>(
+        "compose", Shape::text_or_texts,
+        "Compose files that define the services, merged in this order; [services.NAME] places them.",
+        {.grammar = &kNotEmpty}),
+};
+const Record kStackRecord{"stack", "Where the services come from.", kStackFields};
+
+const Field kNetworkFields[] = {
+    field<&NetworkSpec::address_pool>(
+        "address_pool", Shape::text_or_texts,
+        "Address ranges for overlay networks. Set at init; cannot be changed later.",
+        {.fallback = "10.0.0.0/8, or the next private network without a node in it", .grammar = &kCidr}),
+    field<&NetworkSpec::mask>("mask", Shape::integer, "Prefix length of each overlay network.",
+                              {.fallback = "24", .unit = "bits", .min = 1, .max = 29}),
+    field<&NetworkSpec::data_path_port>("data_path_port", Shape::integer, "UDP port for overlay traffic.",
+                                        {.fallback = "4789", .min = 1024, .max = 49151}),
+    field<&NetworkSpec::mtu>("mtu", Shape::integer, "Maximum packet size of the network that carries the overlays.",
+                             {.fallback = "1500", .unit = "bytes", .min = 576, .max = 65535}),
+    field<&NetworkSpec::wireguard_port>(
+        "wireguard_port", Shape::integer,
+        "UDP port on which the nodes reach each other through WireGuard tunnels, from `public` to `public` address. "
+        "`address` is then a node's address inside the tunnels. Without it, swarmplan plans no tunnels.",
+        {.min = 1, .max = 65535}),
+    field<&NetworkSpec::ssh_from>("ssh_from", Shape::text_or_texts,
+                                  "Networks from which the nodes accept ssh; the firewall refuses all others.",
+                                  {.fallback = "every address", .grammar = &kNetwork}),
+    field<&NetworkSpec::dispatcher_heartbeat>(
+        "dispatcher_heartbeat", Shape::duration,
+        "Period of the heartbeat that each node sends to a manager. A node is down after three missed heartbeats.",
+        {.fallback = "5s", .min = 1, .max = 3600}),
+    field<&NetworkSpec::heartbeat_rtts>("heartbeat_rtts", Shape::number,
+                                        "Warn when fewer of the longest round trips than this fit into a dispatcher "
+                                        "heartbeat. Real engines needed 5; the default leaves a margin.",
+                                        {.fallback = "10", .min = 1, .max = 1e6}),
+};
+const Record kNetworkRecord{"network", "Options of `docker swarm init`, tunnels and firewall.", kNetworkFields};
+
+const Field kCheckFields[] = {
+    field<&CheckSpec::path>("path", Shape::text, "HTTP path to request.",
+                            {.fallback = "a TCP connection is enough", .grammar = &kUrlPath}),
+    field<&CheckSpec::port>("port", Shape::integer, "Port to check; 443 means HTTPS.",
+                            {.fallback = "443, 80 or the lowest published port", .min = 1, .max = 65535}),
+    field<&CheckSpec::interval>("interval", Shape::duration, "Time between checks.",
+                                {.fallback = "10s", .min = 1, .max = 86400}),
+    field<&CheckSpec::timeout>("timeout", Shape::duration, "Time after which a check fails.",
+                               {.fallback = "10s", .min = 1, .max = 86400}),
+    field<&CheckSpec::threshold>("threshold", Shape::integer, "Number of consecutive failures after which it is down.",
+                                 {.fallback = "3", .min = 1, .max = 1000}),
+};
+const Record kCheckRecord{"check", "Health check of a load balancer.", kCheckFields};
+
+std::string override_from(void* object, const Decoded& value) {
+  static_cast<DnsOverrideSpec*>(object)->first = value.texts;
+  return {};
+}
+const Field kDnsOverrideFields[] = {
+    field<&DnsOverrideSpec::first>("first", Shape::texts, "Regions, or groups of regions.", {.required = true}),
+};
+const Record kDnsOverrideRecord{"override", "Who answers first: an array of places, or this table.", kDnsOverrideFields,
+                                nullptr, override_from};
+
+const Field kDnsFields[] = {
+    field<&DnsSpec::zone>("zone", Shape::text, "DNS zone that holds the records.", {.grammar = &kZoneName}),
+    field<&DnsSpec::records>("records", Shape::text_or_texts, "Names that clients resolve.",
+                             {.fallback = "www", .grammar = &kDnsName}),
+    field<&DnsSpec::domains>("domains", Shape::text_map,
+                             "Domains of your users, each with the region that runs its requests, or \"nearest\": "
+                             "{ \"shop.example\" = \"nearest\" }. Only with edges."),
+    field<&DnsSpec::overrides>(
+        "overrides", Shape::record_map,
+        "Regions that answer a country, continent or network before the nearest ones: { FR = "
+        "[\"eu.par\"], africa = [\"eu\"], \"203.0.113.0/24\" = [\"us.iad\"] }. The others follow by "
+        "distance; for a network, by distance from the first.",
+        {.record = &kDnsOverrideRecord, .shorthand_texts = true}),
+    field<&DnsSpec::users>("users", Shape::integer_map,
+                           "Where your users are: shares of countries and continents, { DE = 6, north-america = 3 }. A "
+                           "country counts once, with the narrowest name.",
+                           {.fallback = "as many in each country as use the internet there", .min = 1, .max = 1e6}),
+    field<&DnsSpec::requests>("requests", Shape::integer, "Requests per second of all users at the busiest time.",
+                              {.fallback = "unknown, so the load is not judged", .min = 1, .max = 1e12}),
+    field<&DnsSpec::ttl>("ttl", Shape::integer, "How long a client may cache an answer.",
+                         {.fallback = "60", .unit = "seconds", .min = 0, .max = 2147483647}),
+    field<&DnsSpec::providers>("providers", Shape::text_or_texts,
+                               "DNS servers and providers to write configuration for.", {.fallback = "all"}),
+    field<&DnsSpec::servers>("servers", Shape::text_or_texts,
+                             "Your own DNS servers for the zone, each by public address or name.",
+                             {.fallback = "a load balancer in each of up to three regions", .grammar = &kServerName}),
+    field<&DnsSpec::caa>(
+        "caa", Shape::text_or_texts,
+        "Certificate authorities that may issue certificates for names in the zone, as in CAA records: "
+        "letsencrypt.org.",
+        {.fallback = "any, without CAA records", .grammar = &kZoneName}),
+    field<&DnsSpec::check>("check", Shape::record, "Health check.", {.record = &kCheckRecord}),
+};
+const Record kDnsRecord{"dns", "Sends clients to the nearest load balancer; `swarmplan dns resolve` prints which one.",
+                        kDnsFields};
+
+const Field kStorageFields[] = {
+    field<&StorageSpec::driver>(
+        "driver", Shape::text,
+        "Provider of the object storage. s3-compatible: any S3 endpoint, including your own. local: "
+        "the disk of the node that runs the task.",
+        {.fallback = "unset", .choices = catalogue::storage_driver_names()}),
+    field<&StorageSpec::bucket>("bucket", Shape::text, "Name of the bucket.",
+                                {.fallback = "a variable at deploy time"}),
+    field<&StorageSpec::regions>("regions", Shape::text_or_texts,
+                                 "Provider regions that hold the data; the first one takes the writes.",
+                                 {.fallback = "one"}),
+    field<&StorageSpec::endpoint>("endpoint", Shape::text, "Address. Required for r2 and s3-compatible.",
+                                  {.fallback = "the driver's own"}),
+    field<&StorageSpec::uses>("uses", Shape::texts, "What is stored there.",
+                              {.fallback = "files, builds and deployments", .choices = kUses}),
+};
+const Record kStorageRecord{"storage", "Where files are stored.", kStorageFields};
+
+const Field kDatabaseFields[] = {
+    field<&DatabaseSpec::engine>("engine", Shape::text, "Database engine.",
+                                 {.fallback = "unset", .choices = catalogue::database_engine_names()}),
+    field<&DatabaseSpec::hosting>("hosting", Shape::text, "managed: a provider runs it; self: you run it.",
+                                  {.fallback = "unset", .choices = kHostings}),
+    field<&DatabaseSpec::regions>("regions", Shape::text_or_texts, "Regions that hold the data.", {.fallback = "one"}),
+    field<&DatabaseSpec::backups>("backups", Shape::text_or_texts, "Regions that hold its backups."),
+    field<&DatabaseSpec::host>("host", Shape::text, "Address of the database.",
+                               {.fallback = "a variable at deploy time"}),
+};
+const Record kDatabaseRecord{"database", "Where database records are stored.", kDatabaseFields};
+
+std::string residency_from(void* object, const Decoded& value) {
+  static_cast<ServiceResidencySpec*>(object)->data = value.texts;
+  return {};
+}
+const Field kServiceResidencyFields[] = {
+    field<&ServiceResidencySpec::data>("data", Shape::texts, "Places where it may keep data.", {.required = true}),
+    field<&ServiceResidencySpec::because>("because", Shape::text,
+                                          "Why it may keep data outside the places of all others. Required if it may.",
+                                          {.grammar = &kNotEmpty}),
+};
+const Record kServiceResidencyRecord{
+    "residency of a service", "Places where one service or store may keep data: an array of places, or this table.",
+    kServiceResidencyFields, nullptr, residency_from};
+
+const Field kResidencyFields[] = {
+    field<&ResidencySpec::data>("data", Shape::texts, "Places where data may be, with everything inside them.",
+                                {.fallback = "required unless logs, services, volumes or stores have places"}),
+    field<&ResidencySpec::logs>("logs", Shape::texts,
+                                "Places where logs may be. Docker keeps them on the node that runs the task, unless a "
+                                "log driver sends them away.",
+                                {.fallback = "those of `data`, and only logs that are sent away are judged"}),
+    field<&ResidencySpec::users>(
+        "users", Shape::text_or_texts,
+        "Countries and continents whose users' requests may end in the places of `data` only: DNS "
+        "gives them no other region, even if none of these is left.",
+        {.fallback = "none: DNS knows distances only"}),
+    field<&ResidencySpec::services>("services", Shape::record_map, "Services with places of their own, by name.",
+                                    {.record = &kServiceResidencyRecord, .shorthand_texts = true}),
+    field<&ResidencySpec::volumes>("volumes", Shape::record_map, "The same for volumes, by name.",
+                                   {.record = &kServiceResidencyRecord, .shorthand_texts = true}),
+    field<&ResidencySpec::stores>("stores", Shape::record_map,
+                                  "The same for `storage`, `database` and `backups`: the buckets of [storage], the "
+                                  "regions of [database] and its backups.",
+                                  {.record = &kServiceResidencyRecord, .shorthand_texts = true}),
+};
+const Record kResidencyRecord{"residency", "Where data may be.", kResidencyFields};
+
+constexpr std::string_view kSelectDoc = "Rules to turn on: names of rules or of groups, such as practice, or all.";
+constexpr std::string_view kIgnoreDoc =
+    "Rules to turn off, in the same way. A rule's own name counts more than its group.";
+constexpr std::string_view kSeverityDoc =
+    "Severity of the findings of a rule or group: { port-clash = \"error\" }, one of error, warning, info.";
+
+const Field kLintPathsFields[] = {
+    field<&LintPathsSpec::files>("files", Shape::texts,
+                                 "Patterns as in .gitignore, relative to the folder of this file; a pattern with ! in "
+                                 "front takes files out again.",
+                                 {.grammar = &kNotEmpty, .required = true}),
+    field<&LintPathsSpec::select>("select", Shape::text_or_texts, kSelectDoc),
+    field<&LintPathsSpec::ignore>("ignore", Shape::text_or_texts, kIgnoreDoc),
+    field<&LintPathsSpec::severity>("severity", Shape::text_map, kSeverityDoc),
+};
+const Record kLintPathsRecord{
+    "paths", "Settings for some files. They win over those for all files, later ones over earlier ones.",
+    kLintPathsFields};
+
+const Field kLintFields[] = {
+    field<&LintSpec::select>("select", Shape::text_or_texts, kSelectDoc, {.fallback = "all but practice"}),
+    field<&LintSpec::ignore>("ignore", Shape::text_or_texts, kIgnoreDoc),
+    field<&LintSpec::severity>("severity", Shape::text_map, kSeverityDoc),
+    field<&LintSpec::paths>("paths", Shape::record_or_records, "Settings for some files: [[lint.paths]].",
+                            {.record = &kLintPathsRecord}),
+};
+const Record kLintRecord{"lint",
+                         "What `swarmplan lint` reports. In a spec it holds for all files that are judged with it; in "
+                         "swarmplan.toml for all below its folder. docs/lint.md explains it.",
+                         kLintFields};
+
+const Field kSpecFields[] = {
+    field<&Spec::cluster>("cluster", Shape::record, "The cluster as a whole.", {.record = &kClusterRecord}),
+    field<&Spec::defaults>("defaults", Shape::record, "Default values for the pools and nodes of each role.",
+                           {.record = &kDefaultsRecord}),
+    field<&Spec::goals>("goals", Shape::record, "What the layout must achieve.", {.record = &kGoalsRecord}),
+    field<&Spec::domains>(
+        "domains", Shape::text_list_map,
+        "Failure domains across the tree: NAME = [references], or a table named KIND with such entries."),
+    field<&Spec::availability>("availability", Shape::record, "How often things fail.",
+                               {.record = &kAvailabilityRecord}),
+    field<&Spec::links>("links", Shape::record_or_records, "Private routing.", {.record = &kLinkRecord}),
+    field<&Spec::services>("services", Shape::record_map, "What runs: one table for each service.",
+                           {.grammar = &kServiceName, .record = &kServiceRecord}),
+    field<&Spec::stack>("stack", Shape::record, "Where the services come from.", {.record = &kStackRecord}),
+    field<&Spec::network>("network", Shape::record, "Options of `docker swarm init`.", {.record = &kNetworkRecord}),
+    field<&Spec::latency>(
+        "latency", Shape::number_table,
+        "Measured round-trip times: \"PLACE\" = { \"PLACE\" = milliseconds }. The same in both directions.",
+        {.unit = "milliseconds", .min = 0, .max = 1e6}),
+    field<&Spec::dns>("dns", Shape::record, "Sends clients to the nearest load balancer.", {.record = &kDnsRecord}),
+    field<&Spec::storage>("storage", Shape::record, "Where files are stored.", {.record = &kStorageRecord}),
+    field<&Spec::database>("database", Shape::record, "Where database records are stored.",
+                           {.record = &kDatabaseRecord}),
+    field<&Spec::residency>("residency", Shape::record, "Where data may be.", {.record = &kResidencyRecord}),
+    field<&Spec::lint>("lint", Shape::record, "What `swarmplan lint` reports.", {.record = &kLintRecord}),
+};
+
+}  // namespace
+
+const Record kFailureRecord{"failure", "Either p, or mtbf and mttr.", kFailureFields, nullptr, nullptr, true};
+const Record kSpecRecord{"spec", "The sections of a spec. Every other table at the top level is a place.", kSpecFields};
+
+}  // namespace planner::layout

@@ -1,0 +1,169 @@
+// Places, pools and named machines.
+#include <algorithm>
+#include <array>
+
+#include "planner/base/text/size_limits.hpp"
+#include "planner/input/layout/place_names.hpp"
+#include "planner/input/layout/records.hpp"
+#include "planner/input/layout/records_parts.hpp"
+#include "planner/input/layout/spec.hpp"
+
+namespace planner::layout {
+namespace {
+
+constexpr std::string_view kAvailabilities[] = {"active", "pause", "drain"};
+constexpr std::string_view kPlaceKinds[] = {"edge"};
+constexpr std::string_view kSystems[] = {"linux", "windows"};
+
+std::string count_from(void* object, const Decoded& value) {
+  static_cast<PoolSpec*>(object)->count = {value.integer, value.where};
+  return {};
+}
+
+constexpr Field kCpus = field<&PoolSpec::cpus>("cpus", Shape::number, "Processors of each node.",
+                                               {.fallback = "unbounded", .min = 0.001, .max = 1e5});
+constexpr Field kMemory = field<&PoolSpec::memory>("memory", Shape::size, "Memory of each node.",
+                                                   {.fallback = "unbounded", .unit = "bytes", .min = 1});
+constexpr Field kArch = field<&PoolSpec::arch>("arch", Shape::text, "Processor architecture, such as amd64 or arm64.",
+                                               {.fallback = "any", .grammar = &kArchitecture});
+constexpr Field kOs = field<&PoolSpec::os>("os", Shape::text, "Operating system. The scripts of a plan need linux.",
+                                           {.fallback = "linux", .choices = kSystems});
+constexpr Field kGeneric = field<&PoolSpec::generic>(
+    "generic", Shape::integer_map, "Generic resources of each node: { gpu = 2 }.", {.min = 0, .max = 1e9});
+constexpr Field kLabels = field<&PoolSpec::labels>("labels", Shape::text_map, "Node labels: { disk = \"ssd\" }.");
+constexpr Field kAvailability = field<&PoolSpec::availability>(
+    "availability", Shape::text,
+    "active: runs tasks; pause: keeps its tasks and gets no new ones; drain: runs no tasks.",
+    {.fallback = "active; drain for managers if the layout has workers", .choices = kAvailabilities});
+constexpr Field kEngine =
+    field<&PoolSpec::engine>("engine", Shape::text, "Docker Engine version.",
+                             {.fallback = "engine of the place, else of [cluster]", .grammar = &kVersion});
+constexpr Field kDomains =
+    field<&PoolSpec::domains>("domains", Shape::texts, "Declared failure domains that these nodes belong to.");
+constexpr Field kWeight = field<&PoolSpec::weight>(
+    "weight", Shape::integer,
+    "Of a load balancer: the share of its region's clients that DNS sends to it, compared with the others there.",
+    {.fallback = "1", .min = 1, .max = 100});
+constexpr Field kRequests = field<&PoolSpec::requests>(
+    "requests", Shape::integer, "Requests per second that each node can answer, or pass on as a load balancer.",
+    {.fallback = "unknown, so the load is not judged", .min = 1, .max = 1e9});
+constexpr Field kPattern = field<&PoolSpec::hostname>("hostname", Shape::text, "Pattern of the host names.",
+                                                      {.fallback = "hostname of [cluster]", .grammar = &kHostPattern});
+
+const Field kDefaultFields[] = {kPattern, kCpus,   kMemory,       kArch,   kOs,     kRequests,
+                                kGeneric, kLabels, kAvailability, kEngine, kDomains};
+
+const Field kPoolFields[] = {
+    field<&PoolSpec::count>("count", Shape::integer, "Number of nodes.",
+                            {.fallback = "required unless min is set", .min = 0, .max = text::kMostNodes}),
+    field<&PoolSpec::min>("min", Shape::integer, "Lower limit of a pool that an autoscaler resizes.",
+                          {.min = 0, .max = text::kMostNodes}),
+    field<&PoolSpec::max>("max", Shape::integer, "Upper limit of a pool that an autoscaler resizes.",
+                          {.min = 0, .max = text::kMostNodes}),
+    field<&PoolSpec::match>("match", Shape::text,
+                            "Selects the nodes of an autoscaled pool: a network of node addresses, or "
+                            "engine.labels.KEY=VALUE.",
+                            {.grammar = &kNotEmpty}),
+    field<&PoolSpec::address>("address", Shape::texts, "Addresses that other nodes connect to, one for each node.",
+                              {.grammar = &kAddress}),
+    field<&PoolSpec::public_address>("public", Shape::texts, "Addresses that clients connect to, one for each node.",
+                                     {.grammar = &kServerName}),
+    kWeight,
+    kRequests,
+    kPattern,
+    kCpus,
+    kMemory,
+    kArch,
+    kOs,
+    kGeneric,
+    kLabels,
+    kAvailability,
+    kEngine,
+    kDomains,
+};
+
+const Field kMachineFields[] = {
+    field<&PoolSpec::hostname>("hostname", Shape::text, "Unique host name of the node.",
+                               {.grammar = &kHostName, .required = true}),
+    field<&PoolSpec::role>("role", Shape::text, "Role of the node.", {.choices = kRoles, .required = true}),
+    field<&PoolSpec::address>("address", Shape::text_or_texts, "Address that other nodes connect to.",
+                              {.grammar = &kAddress}),
+    field<&PoolSpec::public_address>(
+        "public", Shape::text_or_texts,
+        "Address that clients connect to, or one of IPv4 and one of IPv6. Tunnels and ssh use the first.",
+        {.grammar = &kServerName}),
+    kWeight,
+    kRequests,
+    kCpus,
+    kMemory,
+    kArch,
+    kOs,
+    kGeneric,
+    kLabels,
+    kAvailability,
+    kEngine,
+    kDomains,
+};
+
+const Field kLocationFields[] = {
+    field<&LocationSpec::lat>("lat", Shape::number, "Latitude.",
+                              {.unit = "degrees", .min = -90, .max = 90, .required = true}),
+    field<&LocationSpec::lon>("lon", Shape::number, "Longitude.",
+                              {.unit = "degrees", .min = -180, .max = 180, .required = true}),
+};
+const Record kLocationRecord{"location", "Geographic coordinates.", kLocationFields};
+
+const Field kPlaceFields[] = {
+    field<&PlaceSpec::location>("location", Shape::record, "Geographic coordinates.", {.record = &kLocationRecord}),
+    field<&PlaceSpec::kind>("kind", Shape::text, "edge: close to users, stateless, outside the Swarm.",
+                            {.fallback = "an ordinary place", .choices = kPlaceKinds}),
+    field<&PlaceSpec::home>("home", Shape::texts, "Regions that an edge depends on, in failover order."),
+    field<&PlaceSpec::labels>("labels", Shape::text_map, "Labels for all nodes in this place."),
+    field<&PlaceSpec::availability>("availability", Shape::record, "How often the place fails.",
+                                    {.record = &kFailureRecord}),
+    field<&PlaceSpec::domains>("domains", Shape::texts,
+                               "Declared failure domains that all nodes in this place belong to."),
+    field<&PlaceSpec::endpoint>("endpoint", Shape::text,
+                                "Address of a managed load balancer that serves every zone in this place.",
+                                {.grammar = &kServerName}),
+    field<&PlaceSpec::engine>("engine", Shape::text, "Docker Engine version of all nodes in this place.",
+                              {.grammar = &kVersion}),
+    field<&PlaceSpec::mtu>("mtu", Shape::integer, "Maximum packet size of its network. Not judged yet.",
+                           {.unit = "bytes", .min = 576, .max = 65535}),
+    field<&PlaceSpec::subnet>("subnet", Shape::text, "IP network that holds the `address` of each of its nodes.",
+                              {.grammar = &kCidr}),
+    field<&PlaceSpec::managers>("managers", Shape::record_or_records, "Managers: the members of the Raft group.",
+                                {.record = &kPoolRecord, .shorthand_integer = true}),
+    field<&PlaceSpec::loadbalancer>("loadbalancer", Shape::record_or_records, "Load balancers.",
+                                    {.record = &kPoolRecord, .shorthand_integer = true}),
+    field<&PlaceSpec::loadbalancers>("loadbalancers", Shape::record_or_records, "Another spelling of `loadbalancer`.",
+                                     {.record = &kPoolRecord, .shorthand_integer = true}),
+    field<&PlaceSpec::workers>("workers", Shape::record_or_records, "Nodes that run services.",
+                               {.record = &kPoolRecord, .shorthand_integer = true}),
+    field<&PlaceSpec::services>("services", Shape::record_or_records,
+                                "Hosts that each run the whole stack on their own (decentralized plans and edges).",
+                                {.record = &kPoolRecord, .shorthand_integer = true}),
+    field<&PlaceSpec::nodes>("nodes", Shape::records, "Named machines, in addition to the counts.",
+                             {.record = &kMachineRecord}),
+};
+
+}  // namespace
+
+const Record kDefaultRecord{"role defaults", "Default values for pools and nodes.", kDefaultFields};
+const Record kPoolRecord{"pool", "A set of identical nodes: a number, this table, or an array of such tables.",
+                         kPoolFields, nullptr, count_from};
+const Record kMachineRecord{"node", "One machine.", kMachineFields};
+const Record kPlaceRecord{
+    "place",
+    "Attributes and roles. A place with a role is a zone, a place with zones is a region, a place "
+    "with regions is a group. Every other table in a place is a place one level down. `racks` holds "
+    "racks by name; each has its own roles and attributes.",
+    kPlaceFields};
+
+bool is_role_key(std::string_view key) {
+  constexpr std::string_view kKeys[] = {"managers", "loadbalancer", "loadbalancers", "workers",
+                                        "services", "nodes",        "racks"};
+  return std::find(std::begin(kKeys), std::end(kKeys), key) != std::end(kKeys);
+}
+
+}  // namespace planner::layout

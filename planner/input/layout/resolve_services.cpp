@@ -1,0 +1,192 @@
+// Services: replicas, nodes, and the settings that Swarm expects.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/names.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/input/layout/place_names.hpp"
+#include "planner/input/layout/resolve.hpp"
+
+namespace planner::layout {
+namespace {
+
+void resolve_scale(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
+  Decoder& decoder = resolver.decoder;
+  const bool global = spec.global && spec.global->value;
+  const bool from_compose = resolver.spec.stack && !resolver.spec.stack->compose.empty();
+  const int written = (service.replicas ? 1 : 0) + (spec.per_zone ? 1 : 0) + (global ? 1 : 0);
+  if (written != 1 && !(written == 0 && (from_compose || decoder.damaged.contains(spec.where))))
+    decoder.error(written == 0 ? "missing-key" : "conflicting-keys", spec.where,
+                  fmt::format("services.{}: exactly one of replicas, per_zone and global = true is needed, found "
+                              "{}",
+                              spec.key, written == 0 ? "none" : fmt::format("{} of them", written)));
+  if (spec.strict_zone && spec.strict_zone->value && !service.replicas && (written != 0 || !from_compose))
+    decoder.error("conflicting-keys", spec.strict_zone->where,
+                  fmt::format("services.{}: strict_zone fixes replicas to zones, so it needs replicas", spec.key));
+  if (resolver.cluster.topology.as_labelled && (spec.per_zone || (spec.strict_zone && spec.strict_zone->value)))
+    decoder.error(
+        "conflicting-keys", spec.where,
+        fmt::format("services.{}: {} ties tasks to zones by the label zone, which place_labels = false leaves "
+                    "out; use replicas and spread",
+                    spec.key, spec.per_zone ? "per_zone" : "strict_zone"));
+  if (global) service.mode = {"global", spec.global->where};
+  service.per_zone = spec.per_zone && !global;
+  if (spec.per_zone) service.replicas = {spec.per_zone->value, spec.per_zone->where};
+  service.strict_zone = spec.strict_zone && spec.strict_zone->value;
+  service.edge = spec.edge && spec.edge->value;
+}
+
+void resolve_roles(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
+  for (const Located<std::string>& role : spec.on) {
+    service.on.push_back(role_named(role.value).value_or(model::Role::service));
+    if ((service.on.back() == model::Role::service) != (resolver.cluster.control == model::Control::decentralized))
+      resolver.decoder.error("conflicting-keys", role.where,
+                             fmt::format("services.{}: it cannot run on nodes of role {}: the plan is {}", spec.key,
+                                         role.value, model::name_of(resolver.cluster.control)));
+  }
+  std::sort(service.on.begin(), service.on.end());
+  service.on.erase(std::unique(service.on.begin(), service.on.end()), service.on.end());
+  service.on_written = !service.on.empty();
+  if (service.on_written) return;
+  const bool decentralized = resolver.cluster.control == model::Control::decentralized;
+  service.on.push_back(decentralized           ? model::Role::service
+                       : resolver.roles.worker ? model::Role::worker
+                                               : model::Role::manager);
+}
+
+void check_constraints(Resolver& resolver, const ServiceSpec& spec) {
+  for (const model::Text& constraint : spec.service.constraints) {
+    if (!docker::parse_constraint(*constraint))
+      resolver.decoder.error("invalid-value", constraint.where,
+                             fmt::format("services.{}.where: \"{}\" is no Swarm constraint: write KEY == VALUE or KEY "
+                                         "!= VALUE, such as node.labels.disk == ssd",
+                                         spec.key, *constraint));
+  }
+}
+
+void resolve_spread(Resolver& resolver, const ServiceSpec& spec, model::Service& service) {
+  service.spread_written = spec.spread.has_value();
+  if (!spec.spread) {
+    service.preferences = {model::spread_over("zone", spec.where)};
+    return;
+  }
+  for (const Located<std::string>& key : spec.spread->items) {
+    if (key.value.empty() || !docker::is_label_key("node.labels." + key.value))
+      resolver.decoder.error("invalid-name", key.where,
+                             fmt::format("services.{}.spread: \"{}\" is no label key: zone, region, or one of your "
+                                         "node labels",
+                                         spec.key, key.value));
+    service.preferences.push_back(model::spread_over(key.value, key.where));
+  }
+}
+
+void check_name(Resolver& resolver, const ServiceSpec& spec) {
+  const std::string full = resolver.cluster.name + "_" + spec.key;
+  if (full.size() <= 63) return;
+  resolver.decoder.error("invalid-name", spec.where,
+                         fmt::format("services.{}: the Swarm's name for it, {}, has {} characters, at most 63 are "
+                                     "allowed",
+                                     spec.key, full, full.size()));
+}
+
+void check_mounts(Decoder& decoder, const ServiceSpec& spec) {
+  for (const model::Mount& mount : spec.service.volumes) {
+    if (mount.type == "bind" && !mount.source->starts_with('/'))
+      decoder.error("invalid-value", mount.where,
+                    fmt::format("services.{}: a bind mount needs a source that starts with /", spec.key));
+    if (mount.type == "volume" && !mount.source->empty() && !docker::is_object_name(*mount.source))
+      decoder.error("invalid-name", mount.where,
+                    fmt::format("services.{}: \"{}\" is no volume name", spec.key, *mount.source));
+    if (mount.type == "tmpfs" && !mount.source->empty())
+      decoder.error("conflicting-keys", mount.where, fmt::format("services.{}: a tmpfs has no source", spec.key));
+  }
+}
+
+void check_grants(Decoder& decoder, const ServiceSpec& spec, const std::vector<model::FileGrant>& grants,
+                  std::string_view what) {
+  for (const model::FileGrant& grant : grants)
+    if (grant.source && !docker::is_object_name(*grant.source))
+      decoder.error("invalid-name", grant.source.where,
+                    fmt::format("services.{}: \"{}\" is no name of a {}: 1 to 64 of A-Z a-z 0-9 - _ ., the first and "
+                                "last a letter or digit",
+                                spec.key, *grant.source, what));
+}
+
+model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
+  model::Service service = spec.service;
+  service.name = spec.key;
+  service.where = spec.where;
+  if (!service.image && (!resolver.spec.stack || resolver.spec.stack->compose.empty()) &&
+      !resolver.decoder.damaged.contains(spec.where))
+    resolver.decoder.error("missing-key", spec.where, fmt::format("services.{}: image is missing", spec.key));
+  check_name(resolver, spec);
+  resolve_scale(resolver, spec, service);
+  resolve_roles(resolver, spec, service);
+  check_constraints(resolver, spec);
+  resolve_spread(resolver, spec, service);
+  check_mounts(resolver.decoder, spec);
+  check_grants(resolver.decoder, spec, service.secrets, "secret");
+  check_grants(resolver.decoder, spec, service.configs, "config");
+  std::ranges::stable_sort(service.labels, {}, [](const model::Pair& label) { return std::tie(*label.name); });
+  return service;
+}
+
+/// Swarm ignores the case of service names.
+void check_case(Resolver& resolver) {
+  std::map<std::string, const ServiceSpec*> seen;
+  for (const ServiceSpec& spec : resolver.spec.services) {
+    const std::string lower = text::lower_case(spec.key);
+    const auto [first, fresh] = seen.emplace(lower, &spec);
+    if (!fresh)
+      resolver.decoder.error(
+          "duplicate-name", spec.where,
+          fmt::format("services.{} and services.{} (line {}) differ only in case: Swarm takes them for "
+                      "one service",
+                      spec.key, first->second->key, first->second->where.line));
+  }
+}
+
+}  // namespace
+
+void resolve_services(Resolver& resolver) {
+  check_case(resolver);
+  resolver.cluster.services.reserve(resolver.spec.services.size());
+  for (const ServiceSpec& spec : resolver.spec.services)
+    resolver.cluster.services.push_back(make_service(resolver, spec));
+  if (!resolver.spec.stack) return;
+  const Texts& files = resolver.spec.stack->compose;
+  if (files.size() > text::kMostComposeFiles)
+    resolver.decoder.refuse(
+        files[text::kMostComposeFiles].where,
+        fmt::format("the spec names {} compose files, at most {} are read", files.size(), text::kMostComposeFiles),
+        "merge them with docker compose config");
+  for (const Located<std::string>& file : files) resolver.cluster.compose.push_back({file.value, file.where});
+}
+
+namespace {
+
+bool gives_figures(const PlaceSpec& place) {
+  const auto any = [](const std::vector<PlaceSpec>& places) {
+    return std::any_of(places.begin(), places.end(), gives_figures);
+  };
+  return place.availability || any(place.places) || any(place.racks);
+}
+
+}  // namespace
+
+void note_written(Resolver& resolver) {
+  const Spec& spec = resolver.spec;
+  resolver.cluster.written = {
+      .availability = spec.availability || std::any_of(spec.places.begin(), spec.places.end(), gives_figures),
+      .dns = spec.dns.has_value(),
+      .storage = spec.storage.has_value(),
+      .database = spec.database.has_value(),
+      .lint = spec.lint.has_value(),
+  };
+}
+
+}  // namespace planner::layout

@@ -1,0 +1,116 @@
+#pragma once
+// Nodes, services, tasks and networks of a running Swarm, and the names of its secrets and configs, as `docker …
+// inspect` and `swarmplan snapshot` print them. A dump may have nodes only.
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "planner/base/model/service.hpp"
+#include "planner/base/text/source_range.hpp"
+
+namespace planner::live {
+
+struct DumpedLabel {
+  std::string key;
+  std::string value;
+  text::SourceRange where;  // of the key
+};
+
+/// By kind, sorted; of resources with a name for each unit, the number of units.
+using GenericResources = std::vector<std::pair<std::string, std::int64_t>>;
+
+/// A member of the Raft group.
+struct DumpedManager {
+  bool leader = false;
+  std::string reachability;  // "reachable", "unreachable", "unknown"; empty if the dump does not say it
+};
+
+struct DumpedNode {
+  std::string id;
+  std::string hostname;
+  std::string role;                               // "manager" or "worker"; this and the next two are empty if missing
+  std::string availability;                       // "active", "pause", "drain"
+  std::string state;                              // "ready", "down", "unknown", "disconnected"
+  std::string address;                            // the node's address, as seen by the managers
+  std::string engine;                             // "28.5.1"
+  std::string os, arch;                           // "linux", "x86_64"
+  std::optional<DumpedManager> manager;           // nullopt: no member of the Raft group
+  std::optional<std::int64_t> nano_cpus, memory;  // bytes
+  GenericResources generic;
+  std::vector<std::pair<std::string, std::string>> engine_labels;  // sorted
+  std::int64_t changed = 0;         // when the node last changed, as its state does; seconds since 1970; 0: unknown
+  std::vector<DumpedLabel> labels;  // of the node (Spec.Labels), in the order of the file
+  text::SourceRange where;          // of its host name
+};
+
+struct DumpedPlatform {
+  std::string os, arch;
+};
+
+/// A service as it runs, and what only the Swarm knows of it. Its networks are ids, and its image has a digest if the
+/// client resolved it. Environment and labels are sorted, and lack the labels that the client adds. A snapshot may have
+/// the names of variables and options without their values. It always has `reserve`, `limit` and the three policies.
+struct DumpedService : model::Service {
+  std::string id;
+  std::string stack;                      // that it was deployed with; empty: none
+  std::vector<DumpedPlatform> platforms;  // of the image; empty: any
+  std::string update_state;  // "updating", "paused", "completed", "rollback_paused" …; empty: never updated
+  std::string update_message;
+};
+
+struct DumpedTask {
+  std::string id;
+  std::string service;  // id
+  std::string node;     // id; empty: none yet
+  int slot = 0;         // 0 for a global service
+  std::string state;    // "running", "pending", "rejected" …
+  std::string desired;  // "running", "shutdown" …
+  std::string why;      // the engine's error, else its message
+};
+
+struct DumpedNetwork {
+  std::string id;
+  std::string name;
+  bool ingress = false;
+  std::vector<std::string> subnets;
+  bool encrypted = false;
+};
+
+/// A secret or config.
+struct DumpedObject {
+  std::string id;
+  std::string name;
+};
+
+struct Dump {
+  std::string file;               // as the user named it
+  std::vector<DumpedNode> nodes;  // each once
+  std::vector<DumpedService> services;
+  std::vector<DumpedTask> tasks;
+  std::vector<DumpedNetwork> networks;
+  std::vector<DumpedObject> secrets, configs;
+  std::vector<yaml::YamlField> volumes;     // that services mount, each once, defined as in a stack file
+  std::vector<std::string> address_pools;   // of the Swarm, CIDR; empty: unknown
+  std::optional<int> mask, data_path_port;  // as given at init; nullopt: unknown
+  bool autolock = false;
+  std::int64_t certificates = 0;     // how long those of nodes are valid, in seconds; 0: unknown
+  std::int64_t authority_until = 0;  // when the certificate of the Swarm's authority expires, seconds since 1970
+  std::int64_t latest = 0;           // the latest moment in the dump: it was made then or later; 0: unknown
+};
+
+/// The host name, else the id.
+inline const std::string& name_of(const DumpedNode& node) { return node.hostname.empty() ? node.id : node.hostname; }
+
+/// A manager that cannot vote, or a worker that runs no tasks.
+inline bool is_down(const DumpedNode& node) {
+  if (node.manager && !node.manager->reachability.empty()) return node.manager->reachability == "unreachable";
+  return node.state == "down" || node.state == "disconnected";
+}
+
+/// The value of a node label, or of "engine.labels.NAME"; empty if the node lacks it, as in Swarm.
+std::string_view label_of(const DumpedNode& node, std::string_view key);
+
+}  // namespace planner::live

@@ -1,0 +1,18 @@
+#pragma once
+// What a running Swarm leaves free for a stack that is about to be deployed. Swarm moves no task to make room.
+#include <set>
+#include <string>
+
+#include "planner/input/live/dump.hpp"
+
+namespace planner::live {
+
+/// A stack file does not have the name of its stack. Returns the running stack that has most of these services; empty
+/// if no stack has any.
+std::string stack_with(const Dump& dump, const std::set<std::string>& services);
+
+/// Takes from each node what its tasks have reserved, except the tasks of `services` in `stack`: the deploy replaces
+/// them.
+Dump with_free_resources(Dump dump, const std::string& stack, const std::set<std::string>& services);
+
+}  // namespace planner::live

@@ -1,0 +1,13 @@
+#pragma once
+// Writes a running Swarm as a spec.
+#include "planner/base/model/cluster.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/input/live/dump.hpp"
+
+namespace planner::live {
+
+/// `running` is made of the dump (live_cluster.hpp). The spec describes the same places, nodes, labels and placement of
+/// services; its comments say what was concluded and what is missing. layout::format_spec makes it canonical.
+toml_text::Toml import_spec(const Dump& dump, const model::Cluster& running);
+
+}  // namespace planner::live

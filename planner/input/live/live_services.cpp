@@ -1,0 +1,89 @@
+#include "planner/input/live/live_services.hpp"
+
+#include <algorithm>
+
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+
+namespace planner::live {
+namespace {
+
+constexpr std::string_view kNodeLabels = "node.labels.";
+constexpr std::string_view kNoNetwork = "none";  // Docker's own name for it
+
+/// Without networks of which the dump has no subnet: Swarm assigns addresses only in overlay networks.
+std::vector<model::Attachment> network_names(const Dump& dump, const std::vector<model::Attachment>& ids) {
+  std::vector<model::Attachment> names;
+  for (const model::Attachment& id : ids) {
+    const auto found = std::ranges::find(dump.networks, *id.name, &DumpedNetwork::id);
+    if (found != dump.networks.end() && !found->subnets.empty()) names.push_back({found->name});
+  }
+  if (names.empty()) names.push_back({std::string(kNoNetwork)});
+  return names;
+}
+
+/// An id that no node has matches none.
+std::string by_host_name(const std::string& text, const Dump& dump, const std::vector<std::string>& names) {
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
+  if (!constraint || !text::same_word(constraint->key, "node.id")) return text;
+  std::string name = constraint->value;
+  for (std::size_t i = 0; i < names.size(); ++i)
+    if (text::same_word(constraint->value, dump.nodes[i].id)) name = names[i];
+  return (constraint->equal ? "node.hostname == " : "node.hostname != ") + name;
+}
+
+/// Takes what decides where tasks run and what data they hold. Only `drift` reads the other settings.
+model::Service service_of(const Dump& dump, const DumpedService& dumped, const std::vector<std::string>& names) {
+  model::Service service{.name = dumped.name,
+                         .where = dumped.where,
+                         .image = dumped.image,
+                         .command = dumped.command,
+                         .entrypoint = dumped.entrypoint,
+                         .ports = dumped.ports,
+                         .networks = network_names(dump, dumped.networks),
+                         .volumes = dumped.volumes,
+                         .mode = dumped.mode,
+                         .replicas = dumped.replicas,
+                         .max_per_node = dumped.max_per_node,
+                         .reserve = dumped.reserve,
+                         .restart = dumped.restart};
+  service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service};
+  for (const auto& [name, value] : dumped.env) service.env.push_back({name, *value});
+  for (const model::Text& text : dumped.constraints) service.constraints.emplace_back(by_host_name(*text, dump, names));
+  for (const model::Text& preference : dumped.preferences)
+    if (preference->starts_with(kNodeLabels)) service.preferences.push_back(preference);
+  service.spread_written = !service.preferences.empty();
+  for (const DumpedPlatform& platform : dumped.platforms)
+    if (!platform.arch.empty()) service.arch.push_back(platform.arch);
+  if (!dumped.is_job()) service.update = dumped.update;
+  return service;
+}
+
+}  // namespace
+
+std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names) {
+  std::vector<model::Service> services;
+  for (const DumpedService& dumped : dump.services) services.push_back(service_of(dump, dumped, names));
+  return services;
+}
+
+std::vector<yaml::YamlField> networks_of(const Dump& dump) {
+  yaml::YamlValue networks = yaml::new_mapping();
+  yaml::add(yaml::add(networks, kNoNetwork, yaml::new_mapping()), "external", yaml::new_flag(true));
+  for (const DumpedNetwork& network : dump.networks) {
+    if (network.subnets.empty()) continue;
+    yaml::YamlValue config = yaml::new_sequence();
+    for (const std::string& subnet : network.subnets) {
+      yaml::YamlValue range = yaml::new_mapping();
+      yaml::add(range, "subnet", yaml::new_text(subnet));
+      config.items.push_back(std::move(range));
+    }
+    yaml::YamlValue& definition = yaml::add(networks, network.name, yaml::new_mapping());
+    yaml::add(yaml::add(definition, "ipam", yaml::new_mapping()), "config", std::move(config));
+    if (network.encrypted) yaml::add(yaml::mapping_in(definition, "driver_opts"), "encrypted", yaml::new_text(""));
+  }
+  return std::move(networks.entries);
+}
+
+}  // namespace planner::live

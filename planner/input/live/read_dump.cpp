@@ -1,0 +1,238 @@
+#include "planner/input/live/read_dump.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/text/byte_order_mark.hpp"
+#include "planner/base/text/sources.hpp"
+#include "planner/base/text/text_index.hpp"
+#include "planner/input/live/certificate.hpp"
+#include "planner/input/live/dump_size.hpp"
+#include "planner/input/live/json_values.hpp"
+#include "planner/input/live/moment.hpp"
+#include "planner/input/live/read_settings.hpp"
+
+namespace planner::live {
+namespace {
+
+text::SourceRange range_of(const text::TextIndex& index, const Span& span) {
+  return text::range_at(index, span.at, span.bytes);
+}
+
+std::optional<std::int64_t> number_of(const JsonValue& value) {
+  return value.kind == JsonValue::Kind::number ? std::optional(value.number) : std::nullopt;
+}
+
+std::optional<int> number_between(const JsonValue& value, int least, int most) {
+  return value.number >= least && value.number <= most ? std::optional(count_in(value)) : std::nullopt;
+}
+
+/// A manager may report itself at no address; others connect to the one of its Raft member, "10.0.0.1:2377".
+std::string read_address(const JsonValue& value) {
+  const std::string& seen = value["Status"]["Addr"].text;
+  if (!seen.empty() && seen != "0.0.0.0" && seen != "127.0.0.1") return seen;
+  std::string member = value["ManagerStatus"]["Addr"].text;
+  member.resize(std::min(member.rfind(':'), member.size()));
+  if (member.starts_with('[') && member.ends_with(']')) member = member.substr(1, member.size() - 2);
+  return member.empty() ? seen : member;
+}
+
+DumpedNode read_node(const JsonValue& value, const text::TextIndex& index) {
+  const JsonValue &spec = value["Spec"], &description = value["Description"], &status = value["Status"];
+  const JsonValue &platform = description["Platform"], &resources = description["Resources"];
+  const JsonValue& manager = value["ManagerStatus"];
+  DumpedNode node;
+  node.id = value["ID"].text;
+  node.hostname = description["Hostname"].text;
+  node.role = spec["Role"].text;
+  node.availability = spec["Availability"].text;
+  node.state = status["State"].text;
+  node.address = read_address(value);
+  node.changed = moment_of(value["UpdatedAt"].text);
+  node.engine = description["Engine"]["EngineVersion"].text;
+  node.os = platform["OS"].text;
+  node.arch = platform["Architecture"].text;
+  if (manager.is_object()) node.manager = {manager["Leader"].number != 0, manager["Reachability"].text};
+  node.nano_cpus = number_of(resources["NanoCPUs"]);
+  node.memory = number_of(resources["MemoryBytes"]);
+  node.generic = read_generic(resources["GenericResources"]);
+  node.engine_labels = pairs_in(description["Engine"]["Labels"]);
+  for (const JsonMember& label : spec["Labels"].members)
+    node.labels.push_back({label.key, label.value.text, range_of(index, label.span)});
+  const JsonValue& named = node.hostname.empty() ? value["ID"] : description["Hostname"];
+  node.where = range_of(index, named.span.bytes > 0 ? named.span : value.span);
+  return node;
+}
+
+enum class Kind { node, service, task, network, secret, config, cluster, moment, other };
+
+Kind kind_of(const JsonValue& value) {
+  const JsonValue& spec = value["Spec"];
+  if (!value.is_object()) return Kind::other;
+  if (spec.has("TaskTemplate")) return Kind::service;
+  if (value.has("ServiceID") || value.has("DesiredState")) return Kind::task;
+  if (value.has("IPAM")) return Kind::network;
+  if (value.has("RootRotationInProgress") || spec.has("Orchestration")) return Kind::cluster;
+  if (value.has("SystemTime")) return Kind::moment;
+  if (value.has("HostConfig") || value.has("RootFS") || value.has("TLSStatus")) return Kind::other;
+  if (spec.has("Data")) return Kind::config;
+  if (spec.has("Name") && !spec.has("Role") && !value.has("Description")) return Kind::secret;
+  return value.has("ID") || spec.is_object() || value.has("Description") ? Kind::node : Kind::other;
+}
+
+/// Names a value that does not belong into a dump of a Swarm.
+std::string_view name_of_other(const JsonValue& value) {
+  if (value.has("HostConfig")) return "containers";
+  if (value.has("RootFS")) return "images";
+  if (value.has("TLSStatus")) return "lines of docker node ls, which have no labels";
+  return value.is_object() ? "objects of another kind" : "no objects";
+}
+
+void add_service(const JsonValue& value, const text::TextIndex& index, Dump& dump) {
+  const JsonValue &spec = value["Spec"], &task = spec["TaskTemplate"];
+  DumpedService& service = dump.services.emplace_back();
+  service.where = range_of(index, spec["Name"].span.bytes > 0 ? spec["Name"].span : value.span);
+  read_settings(spec, service);
+  service.id = value["ID"].text;
+  service.stack = spec["Labels"]["com.docker.stack.namespace"].text;
+  for (const JsonValue& platform : task["Placement"]["Platforms"].items)
+    service.platforms.push_back({platform["OS"].text, platform["Architecture"].text});
+  service.update_state = value["UpdateStatus"]["State"].text;
+  service.update_message = value["UpdateStatus"]["Message"].text;
+  add_volumes(spec, dump.volumes);
+}
+
+DumpedTask read_task(const JsonValue& value) {
+  const JsonValue& status = value["Status"];
+  return {value["ID"].text,
+          value["ServiceID"].text,
+          value["NodeID"].text,
+          count_in(value["Slot"]),
+          status["State"].text,
+          value["DesiredState"].text,
+          status["Err"].text.empty() ? status["Message"].text : status["Err"].text};
+}
+
+DumpedNetwork read_network(const JsonValue& value) {
+  const std::string& id = value["Id"].text.empty() ? value["ID"].text : value["Id"].text;
+  return {id, value["Name"].text, value["Ingress"].number != 0, texts_in(value["IPAM"]["Config"], "Subnet"),
+          value["Options"].has("encrypted")};
+}
+
+void read_value(const JsonValue& value, const text::TextIndex& index, Dump& dump) {
+  dump.latest = std::max(dump.latest, moment_of(value["UpdatedAt"].text));
+  switch (kind_of(value)) {
+    case Kind::node:
+      dump.nodes.push_back(read_node(value, index));
+      if (dump.authority_until == 0)
+        dump.authority_until = certificate_end(value["Description"]["TLSInfo"]["TrustRoot"].text);
+      return;
+    case Kind::service: add_service(value, index, dump); return;
+    case Kind::task: dump.tasks.push_back(read_task(value)); return;
+    case Kind::network: dump.networks.push_back(read_network(value)); return;
+    case Kind::secret: dump.secrets.push_back({value["ID"].text, value["Spec"]["Name"].text}); return;
+    case Kind::config: dump.configs.push_back({value["ID"].text, value["Spec"]["Name"].text}); return;
+    case Kind::cluster:
+      dump.address_pools = texts_in(value["DefaultAddrPool"]);
+      dump.mask = number_between(value["SubnetSize"], 1, 29);
+      dump.data_path_port = number_between(value["DataPathPort"], 1024, 49151);
+      dump.certificates = value["Spec"]["CAConfig"]["NodeCertExpiry"].number / 1'000'000'000;
+      dump.autolock = value["Spec"]["EncryptionConfig"]["AutoLockManagers"].number != 0;
+      dump.authority_until = certificate_end(value["TLSInfo"]["TrustRoot"].text);
+      return;
+    case Kind::moment: dump.latest = std::max(dump.latest, moment_of(value["SystemTime"].text)); return;
+    case Kind::other: return;
+  }
+}
+
+/// Objects that were inspected twice are one.
+template <class Object>
+void keep_once(std::vector<Object>& objects) {
+  std::set<std::string> ids;
+  std::erase_if(objects, [&](const Object& object) { return !object.id.empty() && !ids.insert(object.id).second; });
+}
+
+/// If the dump does not show the members of the Raft group, every manager is one.
+void complete_managers(std::vector<DumpedNode>& nodes) {
+  if (std::ranges::any_of(nodes, [](const DumpedNode& node) { return node.manager.has_value(); })) return;
+  for (DumpedNode& node : nodes)
+    if (node.role == "manager") node.manager.emplace();
+}
+
+DumpReading refused(std::string rule, std::string_view file, text::SourceRange where, std::string message,
+                    std::string help = "a node dump is what this prints: docker node inspect $(docker node ls -q)") {
+  return {std::nullopt,
+          {{.rule = std::move(rule),
+            .message = std::move(message),
+            .file = std::string(file),
+            .where = where,
+            .help = std::move(help)}}};
+}
+
+}  // namespace
+
+std::string_view label_of(const DumpedNode& node, std::string_view key) {
+  constexpr std::string_view of_engine = "engine.labels.";
+  if (key.starts_with(of_engine)) return docker::label_of(node.engine_labels, key.substr(of_engine.size()));
+  const auto found = std::ranges::find(node.labels, key, &DumpedLabel::key);
+  return found == node.labels.end() ? std::string_view() : std::string_view(found->value);
+}
+
+bool is_part_without_nodes(std::string_view json) {
+  bool nodes = false, parts = false;
+  const std::optional<JsonError> error = read_json(json, [&](const JsonValue& value) {
+    const Kind kind = kind_of(value);
+    nodes = nodes || kind == Kind::node || kind == Kind::other;
+    parts = parts || kind != Kind::node;
+  });
+  return !error && parts && !nodes;
+}
+
+DumpReading read_dump(std::string_view json, std::string_view file) {
+  if (json.size() > text::kLargestInput)
+    return refused("too-large", file, {},
+                   fmt::format("{} bytes of JSON, at most {} MiB are read", json.size(), text::kLargestInput >> 20));
+  json = text::without_byte_order_mark(json);
+  const text::TextIndex index = text::index_text(json);
+  Dump dump;
+  dump.file = file;
+  std::string_view other;
+  DumpSize size;
+  std::string too_large;
+  const std::optional<JsonError> error = read_json(json, [&](JsonValue&& value) {
+    if (other.empty() && kind_of(value) == Kind::other) other = name_of_other(value);
+    if (!other.empty() || !too_large.empty()) return;
+    const Kind kind = kind_of(value);
+    size.add({.objects = 1,
+              .nodes = kind == Kind::node ? 1U : 0U,
+              .services = kind == Kind::service ? 1U : 0U,
+              .entries = kind == Kind::task ? 0 : entries_in(value)});
+    too_large = why_too_large(size);
+    if (too_large.empty()) read_value(value, index, dump);
+  });
+  if (error && error->too_large) return refused("too-large", file, text::range_at(index, error->at, 1), error->message);
+  if (!too_large.empty())
+    return refused("too-large", file, {}, too_large, "leave out the tasks, or some of the services");
+  if (error)
+    return refused("invalid-syntax", file, text::range_at(index, error->at, 1),
+                   fmt::format("invalid JSON: {}", error->message));
+  if (!other.empty())
+    return refused("unknown-file", file, {}, fmt::format("this JSON is not a dump of a Swarm: it has {}", other));
+  if (dump.nodes.empty() && !(dump.services.empty() && dump.tasks.empty() && dump.networks.empty()))
+    return refused("unknown-file", file, {}, "this is a part of a dump, without the nodes",
+                   "name the file with the nodes too: nodes.json services.json");
+  if (dump.nodes.empty()) return refused("unknown-file", file, {}, "this JSON has no Swarm node");
+  keep_once(dump.nodes);
+  keep_once(dump.services);
+  keep_once(dump.tasks);
+  keep_once(dump.networks);
+  std::set<std::string> volumes;
+  std::erase_if(dump.volumes, [&](const yaml::YamlField& volume) { return !volumes.insert(volume.key).second; });
+  complete_managers(dump.nodes);
+  return {std::move(dump), {}};
+}
+
+}  // namespace planner::live

@@ -1,0 +1,23 @@
+#pragma once
+// Reads a dump of a running Swarm, the JSON of `docker … inspect`.
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/text/finding.hpp"
+#include "planner/input/live/dump.hpp"
+
+namespace planner::live {
+
+struct DumpReading {
+  std::optional<Dump> dump;             // nullopt if there is a finding
+  std::vector<text::Finding> findings;  // invalid-syntax, too-large, or unknown-file: other JSON
+};
+
+/// Returns whether these are services, tasks, networks and the like of a Swarm, and no node.
+bool is_part_without_nodes(std::string_view json);
+
+/// Accepts arrays and single objects, several in a row, at least one of them a node. At most 32 MiB.
+DumpReading read_dump(std::string_view json, std::string_view file);
+
+}  // namespace planner::live

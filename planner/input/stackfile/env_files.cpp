@@ -1,0 +1,75 @@
+#include "planner/input/stackfile/env_files.hpp"
+
+#include <fmt/format.h>
+
+#include <map>
+
+#include "planner/base/docker/env_file.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+constexpr std::size_t kMostFiles = 1'000;  // further ones are not read
+constexpr std::size_t kMostNames = 3;
+
+/// Reads the file; the caller fills in the service and the position.
+StackEnvFile read(const std::string& path, const model::InputFiles& inputs) {
+  const model::FileFound found = inputs.size(path);
+  StackEnvFile file{.absent = found.is_absent(), .barred = found.barred};
+  if (found.bytes > text::kLargestEnvFile) return file;
+  const model::FileReading reading = found.bytes && inputs.read ? inputs.read(path) : model::FileReading{};
+  if (!reading.text || reading.text->size() > text::kLargestEnvFile) return file;
+  const docker::EnvFile deployed = docker::read_raw_env_file(*reading.text);
+  if (deployed.trouble) {
+    file.refused_line = deployed.trouble->line;
+    file.refused = deployed.trouble->why;
+    return file;
+  }
+  for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines) {
+    if (!line.reads_otherwise) continue;
+    if (++file.literals <= kMostNames) file.literal.push_back(text::shortened(line.name));
+  }
+  return file;
+}
+
+}  // namespace
+
+std::vector<text::Finding> look_up_env_files(StackFile& stack, const model::InputFiles& inputs) {
+  if (!inputs.size) return {};
+  std::vector<text::Finding> findings;
+  const std::string folder = stack.file.substr(0, stack.file.rfind('/') + 1);  // empty: the working directory
+  std::map<std::string, StackEnvFile> known;
+  const auto look = [&](const std::string& service, const yaml::YamlValue& named) {
+    const model::Text path = docker::read_text(&named);
+    if (!path || path->empty() || path->starts_with('~') || known.size() >= kMostFiles) return;
+    const std::string place = text::path_from(folder, *path);
+    if (!known.contains(place)) {
+      known.emplace(place, read(place, inputs));
+      if (const std::optional<std::uintmax_t> size = inputs.size(place).bytes; size > text::kLargestEnvFile)
+        findings.push_back({.rule = "too-large",
+                            .message = fmt::format("{} has {} bytes, at most {} MiB of an env file are read",
+                                                   text::shortened(*path), *size, text::kLargestEnvFile >> 20),
+                            .file = stack.file,
+                            .where = named.where,
+                            .help = "move long values into configs or secrets"});
+    }
+    StackEnvFile& file = stack.env_files.emplace_back(known.at(place));
+    file.service = service;
+    file.path = *path;
+    file.assumed = path.is_assumed();
+    file.where = named.where;
+  };
+  for (const yaml::YamlField& service : written_services(stack)) {
+    const yaml::YamlField* files = service.value.find("env_file");
+    if (files == nullptr) continue;
+    if (!files->value.is_sequence()) look(service.key, files->value);
+    for (const yaml::YamlValue& item : files->value.items) look(service.key, item);
+  }
+  return findings;
+}
+
+}  // namespace planner::stackfile

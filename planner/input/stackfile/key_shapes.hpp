@@ -1,0 +1,21 @@
+#pragma once
+// Checks every key and value of a stack file for what `docker stack deploy` accepts.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/stack_file.hpp"
+
+namespace planner::stackfile {
+
+constexpr std::size_t kMostTroubles = 100'000;
+
+/// Returns every key and value that deploy refuses, does not know or ignores, without duplicates, by position. Stops
+/// soon after `kMostTroubles`. `version`: of the format, 3.N.
+std::vector<StackTrouble> find_key_troubles(const yaml::YamlValue& root, int version);
+
+/// "3.8" → 8; missing, "" and "3" → the newest. Returns nullopt if deploy does not support the version.
+std::optional<int> format_version(const yaml::YamlValue& root);
+
+}  // namespace planner::stackfile

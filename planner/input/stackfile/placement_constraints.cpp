@@ -1,0 +1,145 @@
+#include "planner/input/stackfile/placement_constraints.hpp"
+
+#include <algorithm>
+
+#include "planner/base/docker/arch.hpp"
+#include "planner/base/docker/constraint.hpp"
+#include "planner/base/model/node_labels.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+template <class T>
+void sort_unique(std::vector<T>& values) {
+  std::sort(values.begin(), values.end());
+  values.erase(std::unique(values.begin(), values.end()), values.end());
+}
+
+template <class T>
+bool contains(const std::vector<T>& values, const T& value) {
+  return std::find(values.begin(), values.end(), value) != values.end();
+}
+
+std::string is(std::string_view key, std::string_view value) { return std::string(key) + " == " + std::string(value); }
+std::string is_not(std::string_view key, std::string_view value) {
+  return std::string(key) + " != " + std::string(value);
+}
+
+/// Swarm knows managers and workers; a load balancer is a worker with the label role = loadbalancer.
+void add_swarm_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
+  const auto leaves_out = [&](model::Role role) { return contains(nodes.roles, role) && !contains(service.on, role); };
+  const bool managers = contains(service.on, model::Role::manager);
+  const bool balancers = contains(service.on, model::Role::loadbalancer);
+  const bool workers = contains(service.on, model::Role::worker);
+  if (leaves_out(model::Role::manager)) constraints.push_back(is("node.role", "worker"));
+  const bool others = leaves_out(model::Role::loadbalancer) || leaves_out(model::Role::worker);
+  if (managers && !balancers && !workers) {
+    if (others) constraints.push_back(is("node.role", "manager"));
+    return;
+  }
+  if (leaves_out(model::Role::loadbalancer)) constraints.push_back(is_not("node.labels.role", "loadbalancer"));
+  if (balancers && leaves_out(model::Role::worker)) constraints.push_back(is("node.labels.role", "loadbalancer"));
+}
+
+/// All constraints must hold, so "any of these" is written as "none of the others". A node without the label satisfies
+/// every !=, which is why every node gets all labels.
+void add_roles(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
+  if (!nodes.role_labels) return add_swarm_roles(service, nodes, constraints);
+  if (service.on.size() == 1) {
+    constraints.push_back(is("node.labels.role", model::name_of(service.on.front())));
+    return;
+  }
+  for (const model::Role role : nodes.roles)
+    if (!contains(service.on, role)) constraints.push_back(is_not("node.labels.role", model::name_of(role)));
+}
+
+/// For one architecture, returns one constraint. For several, excludes those that some node has and the image lacks. If
+/// no node declares its architecture there is nothing to exclude, and only Swarm's platform filter remains; it reads
+/// the image's manifest at deploy time.
+void add_archs(const model::Service& service, const SwarmNodes& nodes, std::vector<model::Text>& constraints) {
+  std::vector<std::string> wanted;
+  for (const std::string& arch : service.arch) wanted.emplace_back(docker::reported_arch(arch));
+  sort_unique(wanted);
+  if (wanted.size() == 1) {
+    constraints.push_back(is("node.platform.arch", wanted.front()));
+  } else if (!wanted.empty()) {
+    for (const std::string& arch : nodes.archs)
+      if (!contains(wanted, arch)) constraints.push_back(is_not("node.platform.arch", arch));
+  }
+}
+
+bool is_populated(const model::Pool& pool) { return pool.in_swarm && (pool.count > 0 || pool.scaling.has_value()); }
+
+/// Returns whether a node of the pool may have this host name. An autoscaled pool may have any.
+bool some_host_matches(const model::Topology& topology, const model::Pool& pool, docker::NodeAttributes node,
+                       const docker::Constraint& constraint) {
+  if (pool.scaling) return docker::matches(node, constraint);
+  for (const model::NodeIndex index : model::nodes_of(pool)) {
+    node.host_name = topology.nodes[index].id;
+    if (docker::matches(node, constraint)) return true;
+  }
+  return false;
+}
+
+}  // namespace
+
+docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex index,
+                                       const std::vector<std::string>& levels) {
+  const model::Pool& pool = topology.pools[index];
+  docker::NodeAttributes node;
+  node.role = pool.role == model::Role::manager ? "manager" : "worker";
+  if (!pool.arch.empty()) node.arch = docker::reported_arch(pool.arch);
+  node.os = pool.os;
+  node.engine_labels = pool.engine_labels;
+  node.labels = model::labels_of_pool(topology, index, levels);
+  return node;
+}
+
+SwarmNodes swarm_nodes(const model::Topology& topology) {
+  SwarmNodes nodes;
+  bool roles[4] = {};
+  for (const model::Pool& pool : topology.pools) {
+    if (!is_populated(pool)) continue;
+    roles[static_cast<std::size_t>(pool.role)] = true;
+    const std::string arch(docker::reported_arch(pool.arch));
+    if (!arch.empty() && !contains(nodes.archs, arch)) nodes.archs.push_back(arch);
+  }
+  std::sort(nodes.archs.begin(), nodes.archs.end());
+  for (const model::Role role :
+       {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service})
+    if (roles[static_cast<std::size_t>(role)]) nodes.roles.push_back(role);
+  nodes.levels = model::level_labels(topology);
+  nodes.role_labels = !topology.as_labelled;
+  return nodes;
+}
+
+std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes) {
+  std::vector<model::Text> constraints;
+  add_roles(service, nodes, constraints);
+  constraints.insert(constraints.end(), service.constraints.begin(), service.constraints.end());
+  add_archs(service, nodes, constraints);
+  return constraints;
+}
+
+bool is_eligible(const model::Topology& topology, model::PoolIndex index, const model::Service& service,
+                 const SwarmNodes& nodes) {
+  const model::Pool& pool = topology.pools[index];
+  if (!is_populated(pool) || pool.availability != model::Availability::active) return false;
+  if (!contains(service.on, pool.role)) return false;
+  const auto fits = [&](const std::string& arch) {
+    return docker::reported_arch(arch) == docker::reported_arch(pool.arch);
+  };
+  if (!service.arch.empty() && !pool.arch.empty() && std::none_of(service.arch.begin(), service.arch.end(), fits))
+    return false;
+  if (pool.os == "linux" && service.constraints.empty()) return true;
+  const docker::NodeAttributes node = pool_attributes(topology, index, nodes.levels);
+  std::vector<docker::Constraint> constraints;
+  for (const model::Text& text : service.constraints) {
+    std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
+    if (!constraint || !some_host_matches(topology, pool, node, *constraint)) return false;
+    constraints.push_back(std::move(*constraint));
+  }
+  return docker::takes_images(node, constraints);
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,145 @@
+// Reads a stack file: its services, its objects, and what `docker stack deploy` refuses or ignores.
+#include "planner/input/stackfile/read_stack.hpp"
+
+#include <fmt/format.h>
+
+#include <iterator>
+
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/text/size_limits.hpp"
+#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
+#include "planner/input/stackfile/lost_dollars.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/stackfile/rejected_values.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+using Kind = StackTrouble::Kind;
+
+std::vector<StackObject> read_objects(const yaml::YamlValue& root, std::string_view section) {
+  std::vector<StackObject> objects;
+  if (const yaml::YamlField* field = root.find(section))
+    for (const yaml::YamlField& entry : field->value.entries) objects.push_back(read_object(entry));
+  return objects;
+}
+
+/// Reports keys of one object that exclude each other: github.com/docker/cli cli/compose/loader/loader.go LoadVolumes
+/// and others
+void report_conflicts(const yaml::YamlValue& root, std::string_view section, std::vector<StackTrouble>& troubles) {
+  const yaml::YamlField* field = root.find(section);
+  if (field == nullptr) return;
+  for (const yaml::YamlField& entry : field->value.entries) {
+    const auto add_trouble = [&](const yaml::YamlField& at, std::string_view other) {
+      troubles.push_back({.kind = Kind::misshapen,
+                          .path = fmt::format("{}.{}.{}", section, text::shortened(entry.key), at.key),
+                          .where = at.where,
+                          .detail = fmt::format("left out where {} is given", other)});
+    };
+    const yaml::YamlField* external = entry.value.find("external");
+    const yaml::YamlField* name = entry.value.find("name");
+    if (external != nullptr && name != nullptr && external->value.find("name") != nullptr)
+      add_trouble(*name, "external.name");
+    const yaml::YamlField* driver = entry.value.find("driver");
+    const yaml::YamlField* file = entry.value.find("file");
+    if (section == "secrets" && driver != nullptr && file != nullptr) add_trouble(*file, "driver");
+    if (section != "volumes" || external == nullptr || !read_object(entry).external) continue;
+    for (const std::string_view key : {"driver", "driver_opts", "labels"})
+      if (const yaml::YamlField* other = entry.value.find(key)) add_trouble(*other, "external");
+  }
+}
+
+void read_version(StackFile& stack) {
+  const yaml::YamlField* version = stack.root.find("version");
+  const std::optional<int> format = format_version(stack.root);
+  stack.version = format.value_or(docker::kNewestFormat);
+  if (version == nullptr) return;
+  stack.version_where = version->where;
+  if (!format)
+    stack.troubles.push_back({.kind = Kind::misshapen,
+                              .path = "version",
+                              .where = version->value.where,
+                              .detail = "one of \"3.0\" to \"3.13\"; \"3.8\" is taken by every client"});
+}
+
+void append(std::vector<StackTrouble>& to, std::vector<StackTrouble> from) {
+  to.insert(to.end(), std::make_move_iterator(from.begin()), std::make_move_iterator(from.end()));
+}
+
+}  // namespace
+
+StackFile read_stack(yaml::YamlValue root, std::string_view file) {
+  StackFile stack;
+  stack.file = file;
+  stack.root = std::move(root);
+  if (!stack.root.is_mapping()) {
+    stack.refused.push_back({.message = "the file has to be a mapping with the key services: docker stack deploy "
+                                        "refuses the file",
+                             .where = stack.root.where});
+    return stack;
+  }
+  read_version(stack);
+  stack.services.reserve(written_services(stack).size());
+  for (const yaml::YamlField& entry : written_services(stack)) stack.services.push_back(read_service(entry));
+  stack.networks = read_objects(stack.root, "networks");
+  stack.volumes = read_objects(stack.root, "volumes");
+  stack.secrets = read_objects(stack.root, "secrets");
+  stack.configs = read_objects(stack.root, "configs");
+  append(stack.troubles, find_key_troubles(stack.root, stack.version));
+  append(stack.troubles, find_lost_dollars(stack.root));
+  append(stack.troubles, find_rejected_values(stack.root));
+  for (const std::string_view section : {"networks", "volumes", "secrets", "configs"})
+    report_conflicts(stack.root, section, stack.troubles);
+  return stack;
+}
+
+namespace {
+
+/// Why the services are too many, or their names too long for the findings that repeat them; empty if neither.
+std::string why_too_large(const yaml::YamlValue& root) {
+  const yaml::YamlField* services = root.find("services");
+  if (services == nullptr) return {};
+  if (services->value.entries.size() > text::kMostStackServices)
+    return fmt::format("this file has {} services, at most {} are read", services->value.entries.size(),
+                       text::kMostStackServices);
+  std::size_t bytes = 0;
+  for (const yaml::YamlField& service : services->value.entries)
+    bytes += service.key.size() * (yaml::size_of(service.value) / yaml::kBytesOfValue);
+  if (bytes <= text::kMostRepeatedNameBytes) return {};
+  return fmt::format("the names of the services have {} bytes, counted for each of their values; at most {} are read",
+                     bytes, text::kMostRepeatedNameBytes);
+}
+
+}  // namespace
+
+StackReading read_stack_file(std::string_view yaml, std::string_view file) {
+  yaml::YamlReading reading = yaml::read_yaml(yaml, file);
+  if (!reading.root) return {std::nullopt, std::move(reading.findings)};
+  if (std::string why = why_too_large(*reading.root); !why.empty())
+    return {std::nullopt,
+            {{.rule = "too-large",
+              .message = std::move(why),
+              .file = std::string(file),
+              .help = "split the stack, and keep names under 64 characters"}}};
+  StackFile stack = read_stack(std::move(*reading.root), file);
+  if (stack.troubles.size() > kMostTroubles)
+    return {
+        std::nullopt,
+        {{.rule = "too-large",
+          .message = fmt::format("docker stack deploy would refuse more than {} entries of this file", kMostTroubles),
+          .file = std::string(file),
+          .help = "this is hardly a stack file: name another one"}}};
+  stack.refused.insert(stack.refused.begin(), std::make_move_iterator(reading.refused.begin()),
+                       std::make_move_iterator(reading.refused.end()));
+  stack.allowances = std::move(reading.allowances);
+  if (reading.more)
+    stack.troubles.push_back({.kind = Kind::ignored,
+                              .path = "what follows this line",
+                              .where = *reading.more,
+                              .instead = "nothing: docker reads the first document of a file alone; write one file"});
+  return {std::move(stack), {}};
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,22 @@
+#pragma once
+// Reads a user's stack file: services, objects, and how deploy treats each key.
+#include <optional>
+#include <string_view>
+#include <vector>
+
+#include "planner/input/stackfile/stack_file.hpp"
+
+namespace planner::stackfile {
+
+struct StackReading {
+  std::optional<StackFile> stack;       // nullopt if the text is not YAML or too large
+  std::vector<text::Finding> findings;  // the reason: invalid-syntax or too-large
+};
+
+/// Reads the content of a stack file. What `docker stack deploy` refuses is in StackFile::refused and ::troubles.
+StackFile read_stack(yaml::YamlValue root, std::string_view file);
+
+/// Accepts all YAML that parses. Limits: planner/base/yaml/yaml_tree.hpp.
+StackReading read_stack_file(std::string_view yaml, std::string_view file);
+
+}  // namespace planner::stackfile

@@ -1,0 +1,14 @@
+#pragma once
+// The update policy of a service in the printed stack: the spec's own settings, and defaults for the rest.
+#include "planner/base/model/service.hpp"
+
+namespace planner::stackfile {
+
+/// One task at a time, monitored, the old task stopped first, as in Swarm itself. This needs no room for an extra task,
+/// never runs a singleton twice, and evens out an uneven spread.
+model::UpdatePolicy update_policy(const model::Service& service);
+
+/// Rolls back as fast as one task at a time allows. If that fails too, a person must look.
+model::UpdatePolicy rollback_policy(const model::Service& service);
+
+}  // namespace planner::stackfile

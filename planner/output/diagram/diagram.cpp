@@ -1,0 +1,148 @@
+#include "planner/output/diagram/diagram.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <map>
+#include <utility>
+
+#include "planner/analysis/edges/network.hpp"
+#include "planner/analysis/geodns/countries_after.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::diagram {
+namespace {
+
+using Pair = std::pair<model::PlaceIndex, model::PlaceIndex>;
+
+constexpr std::size_t kFailedNames = 4;
+
+void add_places(const failure::Simulation& simulation, const failure::Failure& failure, Diagram& diagram) {
+  const model::Topology& topology = diagram.cluster.topology;
+  diagram.places.resize(topology.places.size());
+  for (const failure::PlaceAfter& after : simulation.places) {
+    Shown& shown = diagram.places[after.place];
+    shown.nodes = after.before;
+    shown.up = after.left;
+    shown.down = shown.nodes.total() > 0 ? shown.up.total() == 0 : failure::is_lost(topology, failure, after.place);
+  }
+  for (const model::PlaceIndex i : topology.places.indices()) {
+    if (topology.places[i].level != model::Level::node) continue;  // else it is in `simulation`
+    Shown& shown = diagram.places[i];
+    for (const model::NodeIndex node : model::nodes_of(topology.places[i])) {
+      model::add(shown.nodes, model::role_of(topology, node), 1);
+      model::add(shown.up, model::role_of(topology, node), failure.down[node] ? 0 : 1);
+    }
+    shown.down = shown.up.total() == 0;
+  }
+}
+
+void add_declared(const failure::Failure& failure, Diagram& diagram) {
+  const model::Topology& topology = diagram.cluster.topology;
+  for (const model::DomainIndex i : topology.domains.indices()) {
+    const model::FailureDomain& domain = topology.domains[i];
+    if (domain.place) continue;
+    Shown shown{model::count_roles(topology, domain), {}, false, false};
+    for (const model::NodeIndex node : domain.nodes)
+      model::add(shown.up, model::role_of(topology, node), failure.down[node] ? 0 : 1);
+    for (const model::PoolIndex pool : domain.pools)
+      model::add(shown.up, topology.pools[pool].role, failure.down_pools[pool] ? 0 : topology.pools[pool].count);
+    shown.down = shown.nodes.total() > 0 && shown.up.total() == 0;
+    diagram.declared.push_back({i, shown});
+  }
+}
+
+/// Marks what stops the Swarm alone. What a further loss does after a failure is not known here.
+void mark_fatal(const quorum::Quorum& quorum, Diagram& diagram) {
+  const model::Topology& topology = diagram.cluster.topology;
+  for (const quorum::DomainQuorum& entry : quorum.domains)
+    if (const std::optional<model::PlaceIndex> place = topology.domains[entry.domain].place)
+      diagram.places[*place].fatal = !entry.kept;
+  for (Declared& declared : diagram.declared) declared.shown.fatal = !quorum.domains[declared.domain].kept;
+}
+
+/// Of several links between two regions, the fastest that is up.
+void add_connections(Diagram& diagram) {
+  if (diagram.cluster.links.empty()) return;
+  const edges::Network network = edges::map_network(diagram.cluster);
+  const auto zone_up = [&](int zone) { return zone < 0 || !diagram.places[network.zones[at(zone)]].down; };
+  std::map<Pair, Connection> found;
+  for (std::size_t region = 0; region < network.regions.size(); ++region)
+    for (const edges::Arc& arc : network.arcs[region]) {
+      const auto [from, to] = std::minmax(network.regions[region], network.regions[at(arc.to)]);
+      const bool up =
+          zone_up(arc.from_zone) && zone_up(arc.to_zone) && !diagram.places[from].down && !diagram.places[to].down;
+      const Connection one{from, to, std::isfinite(arc.ms) ? std::optional(arc.ms) : std::nullopt, arc.estimated, up};
+      const auto rank = [](const Connection& c) { return std::pair(!c.up, c.rtt_ms.value_or(INFINITY)); };
+      const auto [known, added] = found.emplace(Pair{from, to}, one);
+      if (!added && rank(one) < rank(known->second)) known->second = one;
+    }
+  for (auto& [pair, connection] : found) diagram.connections.push_back(connection);
+}
+
+void add_served(const failure::Failure& failure, Diagram& diagram) {
+  diagram.served.resize(diagram.cluster.topology.places.size());
+  for (const geodns::CountryServed& country : geodns::countries_after(diagram.cluster, failure)) {
+    if (!country.serves) continue;
+    Served& served = diagram.served[*country.serves];
+    served.countries.push_back(country.country);
+    if (country.before != country.serves) ++served.gained;
+  }
+}
+
+std::string failure_words(const std::vector<std::string>& failed) {
+  return fmt::format("{} {}", text::folded(failed, kFailedNames), failed.size() == 1 ? "is down" : "are down");
+}
+
+std::string headline_of(const failure::Simulation& simulation, const std::vector<std::string>& failed) {
+  const std::optional<failure::QuorumAfter>& quorum = simulation.quorum;
+  if (failed.empty() && quorum && quorum->up < quorum->managers)  // a running Swarm
+    return fmt::format("{} of {} up, {} needed, {} more may fail. {} up.", quorum->up,
+                       text::counted(quorum->managers, "manager"), quorum->majority,
+                       quorum->spare.value_or(0) == 0 ? "none" : std::to_string(*quorum->spare),
+                       text::counted(simulation.nodes.total(), "node"));
+  if (failed.empty()) {
+    if (!quorum) return text::counted(simulation.nodes.total(), "node") + ".";
+    const int spare = quorum->managers - quorum->majority;
+    return fmt::format("{}: {} needed, {} may be down. {}.", text::counted(quorum->managers, "manager"),
+                       quorum->majority, spare == 0 ? "none" : std::to_string(spare),
+                       text::counted(simulation.nodes.total(), "node"));
+  }
+  if (!quorum)
+    return fmt::format("{}: {} left.", failure_words(failed), text::counted(simulation.nodes.total(), "node"));
+  return fmt::format("{}. THE QUORUM IS {}: {} of {} managers left, {} needed.", failure_words(failed),
+                     quorum->kept ? "KEPT" : "LOST", quorum->left, quorum->managers, quorum->majority);
+}
+
+}  // namespace
+
+Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
+                     const failure::FailureReading& failure) {
+  const failure::Simulation simulation = failure::simulate_failure(cluster, failure.asked, failure.failure);
+  Diagram diagram{cluster, headline_of(simulation, failure.asked.fail), failure.asked.fail, false, {}, {}, {}, {}};
+  diagram.quorum_lost = simulation.quorum && !simulation.quorum->kept;
+  add_places(simulation, failure.failure, diagram);
+  add_declared(failure.failure, diagram);
+  if (quorum != nullptr && diagram.failed.empty() && !diagram.quorum_lost) mark_fatal(*quorum, diagram);
+  add_connections(diagram);
+  diagram.edges = edges::edges_after(cluster, failure.failure);
+  if (cluster.dns) add_served(failure.failure, diagram);
+  return diagram;
+}
+
+Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum) {
+  return make_diagram(cluster, quorum, failure::read_failure(cluster.topology, {}));
+}
+
+model::Level readable_depth(const model::Topology& topology, int most) {
+  std::array<int, 4> upto{};
+  for (const model::Place& place : topology.places)
+    for (std::size_t level = static_cast<std::size_t>(place.level); level < upto.size(); ++level) ++upto[level];
+  for (std::size_t level = upto.size(); level-- > 1;)
+    if (upto[level] <= most) return static_cast<model::Level>(level);
+  return upto[0] > 0 ? model::Level::group : model::Level::region;
+}
+
+}  // namespace planner::diagram

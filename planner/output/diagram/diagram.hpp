@@ -1,0 +1,78 @@
+#pragma once
+// What a diagram shows, whatever its format: the layout with its counts, what is down, and who serves then.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/edges/edges_after.hpp"
+#include "planner/analysis/failure/simulation.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::diagram {
+
+/// A place with all inside it, or a declared domain.
+struct Shown {
+  model::RoleCounts nodes;
+  model::RoleCounts up;  // those that the failure leaves
+  bool down = false;     // the failure takes all of it
+  bool fatal = false;    // its loss alone stops the Swarm, which works; only without a failure
+};
+
+struct Declared {
+  model::DomainIndex domain{};
+  Shown shown;
+};
+
+/// The links between two regions, as one.
+struct Connection {
+  model::PlaceIndex from{};  // the region that comes first in the spec
+  model::PlaceIndex to{};
+  std::optional<double> rtt_ms;  // nullopt: unknown
+  bool estimated = false;        // from coordinates
+  bool up = true;
+};
+
+/// What GeoDNS sends to a region.
+struct Served {
+  std::vector<std::string_view> countries;  // by code
+  int gained = 0;                           // how many of them another region serves without the failure
+};
+
+struct Diagram {
+  const model::Cluster& cluster;
+  std::string headline;             // "12 managers: 7 needed, 5 may be down. 100 nodes."
+  std::vector<std::string> failed;  // names in full; empty: nothing fails
+  bool quorum_lost = false;
+  IndexedVector<model::PlaceIndex, Shown> places;
+  std::vector<Declared> declared;                        // in domain order
+  std::vector<Connection> connections;                   // by `from`, then by `to`
+  std::vector<edges::EdgeAfter> edges;                   // in place order
+  IndexedVector<model::PlaceIndex, Served> served = {};  // by region; empty without [dns]
+};
+
+/// Keeps a reference to the cluster. `quorum` says which losses stop the Swarm; null: unknown.
+Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum,
+                     const failure::FailureReading& failure);
+Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum);
+
+/// The innermost level down to which a layout has at most `most` places. The outermost level is always drawn.
+model::Level readable_depth(const model::Topology& topology, int most);
+
+/// Something outside the layout that requests pass: GeoDNS, "www.cdn.example, TTL 60 s".
+struct Station {
+  std::string title;
+  std::string words;  // may be empty
+};
+
+struct Surroundings {
+  std::vector<Station> before;  // users and how they find a load balancer, in order; empty without [dns]
+  std::vector<Station> behind;  // database and storage that all regions share; empty if the spec does not state them
+};
+
+Surroundings surroundings_of(const model::Cluster& cluster);
+
+/// True for an edge, and for a group of edges: they reach the shared database and storage through their homes.
+bool only_edges(const model::Topology& topology, model::PlaceIndex place);
+
+}  // namespace planner::diagram

@@ -1,0 +1,182 @@
+// What the cards say.
+#include "planner/output/diagram/diagram_cards.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/output/diagram/diagram_words.hpp"
+
+namespace planner::diagram {
+namespace {
+
+constexpr int kCardPlaces = 400;  // cards and rows that fit into 300 kB
+constexpr std::size_t kCardRows = 24;
+constexpr std::size_t kCardLinks = 4;
+
+struct Cards {
+  const Diagram& diagram;
+  model::Level deepest;
+  int left = kCardPlaces;
+  IndexedVector<model::PlaceIndex, std::vector<std::string>> links = {};  // by region: "eu.fra 95 ms"
+
+  const model::Place& place(model::PlaceIndex index) const { return diagram.cluster.topology.places[index]; }
+};
+
+/// "eu.fra 95 ms", held together by no-break spaces.
+std::string reached(const std::string& id, const std::string& time) {
+  std::string words = id;
+  if (!time.empty()) words += ' ' + time;
+  for (std::size_t at = words.find(' '); at != std::string::npos; at = words.find(' ', at))
+    words.replace(at, 1, "\u00A0");
+  return words;
+}
+
+void add_edge_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
+  const std::vector<edges::EdgeAfter>& edges = cards.diagram.edges;
+  const auto edge = std::ranges::lower_bound(edges, index, {}, [](const edges::EdgeAfter& e) { return e.served.edge; });
+  if (edge == edges.end() || edge->served.edge != index || !edge->up) return;
+  const bool moved = edge->before && (!edge->served.way || edge->served.way->home != edge->before->home);
+  if (!edge->served.way) {
+    card.notes.push_back({"DARK: no home serves it", kAlarmLook});
+    return;
+  }
+  const edges::WayHome& way = *edge->served.way;
+  card.notes.push_back({(moved ? "NOW SERVED BY " : "served by ") +
+                            reached(cards.place(way.home).id, time_words(way.rtt_ms, way.estimated)),
+                        moved ? kAlarmLook : kSmallLook});
+  std::vector<std::string> others;
+  for (const model::PlaceIndex home : cards.place(index).home)
+    if (home != edge->served.way->home && !cards.diagram.places[home].down) others.push_back(cards.place(home).id);
+  if (!others.empty()) card.notes.push_back({"else " + text::folded(others, 3), kSmallLook});
+}
+
+void add_notes(const Cards& cards, model::PlaceIndex index, Card& card) {
+  const Shown& shown = cards.diagram.places[index];
+  if (shown.fatal) card.notes.push_back({"losing it stops the swarm", kAlarmLook});
+  if (const int lost = shown.nodes.total() - shown.up.total(); lost > 0 && !shown.down)
+    card.notes.push_back({text::counted(lost, "node") + " down", kAlarmLook});
+  if (cards.place(index).edge)
+    add_edge_notes(cards, index, card);
+  else if (!cards.links[index].empty() && !shown.down)
+    card.notes.push_back({"links: " + text::folded(cards.links[index], kCardLinks), kSmallLook});
+}
+
+/// "3 zones"; "all" for a place without places inside.
+std::string inside_words(const Cards& cards, const model::Place& place) {
+  if (place.children.empty()) return "all";
+  return text::counted(static_cast<int>(place.children.size()),
+                       model::name_of(cards.place(place.children.front()).level));
+}
+
+void add_countries(const Cards& cards, model::PlaceIndex index, Card& card) {
+  if (!cards.diagram.served.has(index) || cards.diagram.served[index].countries.empty()) return;
+  const Served& served = cards.diagram.served[index];
+  if (served.gained > 0) card.notes.push_back({fmt::format("COUNTRIES GAINED: {}", served.gained), kAlarmLook});
+  const std::string count = served.countries.size() == 1 ? "" : fmt::format("{} countries: ", served.countries.size());
+  card.notes.push_back({fmt::format("GeoDNS sends {}{}", count, fmt::join(served.countries, " ")), kSmallLook});
+}
+
+Card card_of(Cards& cards, model::PlaceIndex index) {
+  const model::Place& place = cards.place(index);
+  const Shown& shown = cards.diagram.places[index];
+  Card card{place.id, shown.down ? "DOWN" : place.edge ? "edge" : "", shown.down, {}, {}};
+  --cards.left;
+  const bool opened =
+      cards.deepest >= model::Level::zone && place.level == model::Level::region && place.children.size() <= kCardRows;
+  if (opened) {
+    cards.left -= static_cast<int>(place.children.size());
+    for (const model::PlaceIndex zone : place.children) {
+      const std::size_t racks = cards.place(zone).children.size();
+      card.rows.push_back(
+          {racks == 0 ? cards.place(zone).name
+                      : fmt::format("{} ({})", cards.place(zone).name, text::counted(static_cast<int>(racks), "rack")),
+           cards.diagram.places[zone]});
+    }
+  } else {
+    card.rows.push_back({inside_words(cards, place), shown});
+  }
+  add_notes(cards, index, card);
+  add_countries(cards, index, card);
+  return card;
+}
+
+CardFrame group_frame(Cards& cards, model::PlaceIndex index) {
+  const Shown& shown = cards.diagram.places[index];
+  CardFrame frame{cards.place(index).id,
+                  shown.down    ? "DOWN"
+                  : shown.fatal ? "losing it stops the swarm"
+                                : "",
+                  shown.down,
+                  {}};
+  if (cards.deepest == model::Level::group) {
+    frame.cards.push_back(card_of(cards, index));
+    return frame;
+  }
+  for (const model::PlaceIndex region : cards.place(index).children)
+    if (cards.left > 0) frame.cards.push_back(card_of(cards, region));
+  return frame;
+}
+
+CardFrame declared_frame(Cards& cards) {
+  CardFrame frame{"Fail together, across places", "", false, {}};
+  const model::Topology& topology = cards.diagram.cluster.topology;
+  for (const Declared& declared : cards.diagram.declared) {
+    if (--cards.left < 0) break;
+    const model::FailureDomain& domain = topology.domains[declared.domain];
+    Card card{domain.id, declared.shown.down ? "DOWN" : "", declared.shown.down, {{"all", declared.shown}}, {}};
+    std::vector<std::string> whole;
+    for (const model::PlaceIndex place : domain.whole_places)
+      if (const auto parent = topology.places[place].parent;
+          !parent || !std::ranges::binary_search(domain.whole_places, *parent))
+        whole.push_back(topology.places[place].id);
+    if (!whole.empty()) card.notes.push_back({text::folded(whole, kCardLinks), kSmallLook});
+    if (declared.shown.fatal) card.notes.push_back({"losing it stops the swarm", kAlarmLook});
+    frame.cards.push_back(std::move(card));
+  }
+  return frame;
+}
+
+/// The nearest first, so that a shortened list has those.
+void list_links(Cards& cards) {
+  cards.links.resize(cards.diagram.places.size());
+  std::vector<Connection> links = cards.diagram.connections;
+  std::ranges::stable_sort(links, {}, [](const Connection& link) { return link.rtt_ms.value_or(INFINITY); });
+  for (const Connection& link : links) {
+    if (cards.place(link.from).edge || cards.place(link.to).edge) continue;
+    const std::string time = link.up ? time_words(link.rtt_ms, link.estimated) : "(down)";
+    cards.links[link.from].push_back(reached(cards.place(link.to).id, time));
+    cards.links[link.to].push_back(reached(cards.place(link.from).id, time));
+  }
+}
+
+}  // namespace
+
+std::vector<CardFrame> cards_of(const Diagram& diagram) {
+  const model::Topology& topology = diagram.cluster.topology;
+  Cards cards{diagram, readable_depth(topology, kCardPlaces)};
+  list_links(cards);
+  std::vector<CardFrame> frames;
+  int places = 0, drawn = 0;
+  for (const model::PlaceIndex i : topology.places.indices()) {
+    if (topology.places[i].parent) continue;
+    ++places;
+    if (cards.left <= 0) continue;
+    ++drawn;
+    if (topology.places[i].level == model::Level::group) {
+      frames.push_back(group_frame(cards, i));
+      continue;
+    }
+    if (frames.empty() || !frames.back().title.empty()) frames.push_back({});
+    frames.back().cards.push_back(card_of(cards, i));
+  }
+  if (!diagram.declared.empty() && cards.left > 0) frames.push_back(declared_frame(cards));
+  if (places > drawn)
+    frames.push_back(
+        {"", "", false, {{fmt::format("and {} places more, not drawn", places - drawn), "", false, {}, {}}}});
+  return frames;
+}
+
+}  // namespace planner::diagram

@@ -1,0 +1,115 @@
+// Draws the layout as one SVG page: what users pass, the places with their nodes, and what all regions share.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/output/diagram/diagram_cards.hpp"
+#include "planner/output/diagram/diagram_formats.hpp"
+
+namespace planner::diagram {
+namespace {
+
+constexpr double kPageMargin = 20;
+constexpr double kPageWidth = 1160;  // without margins
+constexpr double kStation = 30;      // height
+constexpr double kArrow = 22;        // length
+
+/// One row of stations, joined by arrows if a request passes them in this order. Returns the right end.
+double draw_stations(Sheet& sheet, const std::vector<Station>& stations, double y, bool in_order) {
+  double x = kPageMargin;
+  for (const Station& station : stations) {
+    if (x > kPageMargin) {
+      if (in_order) sheet.arrow_right(x, x + kArrow, y + kStation / 2);
+      x += kArrow;
+    }
+    const std::string words = fitted(station.words, kPageWidth / 2 - 150, kPlainLook);
+    const double title = text_width(station.title, kHeadLook),
+                 width = 20 + title + (words.empty() ? 0 : 8 + text_width(words, kPlainLook));
+    sheet.box({x, y, width, kStation}, "station");
+    sheet.words(x + 10, y + kStation / 2, station.title, kHeadLook);
+    if (!words.empty()) sheet.words(x + 18 + title, y + kStation / 2, words, kPlainLook);
+    x += width;
+  }
+  return x;
+}
+
+/// What the lines and marks of this picture mean.
+std::vector<std::string> explained(const Diagram& diagram, bool map) {
+  std::vector<std::string> notes;
+  if (map && diagram.cluster.dns) notes.emplace_back("thin lines: from countries to the region that serves them");
+  if (map && !diagram.edges.empty()) notes.emplace_back("dashed lines: from edges to the home that serves them");
+  if (std::ranges::any_of(diagram.connections, &Connection::estimated)) notes.emplace_back("~ from distance");
+  if (!diagram.failed.empty() || diagram.cluster.live) notes.emplace_back("numbers: what is up");
+  return notes;
+}
+
+/// Says what the shapes and lines mean, in one or more lines. Returns the box around them.
+Box draw_legend(Sheet& sheet, const model::RoleCounts& counts, const std::vector<std::string>& notes, double y) {
+  double x = kPageMargin, right = x;
+  const double top = y;
+  const auto entry = [&](int count, model::Role role, std::string_view words) {
+    if (count == 0) return;
+    sheet.icon(x, y, role);
+    sheet.words(x + 15, y, words, kSmallLook);
+    x += 33 + text_width(words, kSmallLook);
+    right = x - 18;
+  };
+  entry(counts.manager, model::Role::manager, "managers");
+  entry(counts.loadbalancer, model::Role::loadbalancer, "load balancers");
+  entry(counts.worker, model::Role::worker, "workers");
+  entry(counts.service, model::Role::service, "service hosts");
+  for (const std::string& note : notes) {
+    const double width = text_width(note, kSmallLook);
+    if (x + width > kPageMargin + kPageWidth) {
+      x = kPageMargin;
+      y += kSmallLook.line() + 2;
+    }
+    sheet.words(x, y, note, kSmallLook);
+    right = std::max(right, x + width);
+    x += width + 18;
+  }
+  return {kPageMargin, top, right - kPageMargin, y - top};
+}
+
+}  // namespace
+
+Xml draw_svg(const Diagram& diagram) {
+  Sheet sheet;
+  double y = kPageMargin + kTitleLook.line() / 2, right = kPageMargin;
+  const std::string title = fitted(diagram.cluster.name, kPageWidth, kTitleLook);
+  sheet.words(kPageMargin, y, title, kTitleLook);
+  y += kTitleLook.line() / 2 + kPlainLook.line() / 2 + 2;
+  const std::string headline = fitted(diagram.headline, kPageWidth, kAlarmLook);
+  sheet.words(kPageMargin, y, headline, diagram.failed.empty() ? kPlainLook : kAlarmLook);
+  right = std::max(right, kPageMargin + std::max(text_width(title, kTitleLook), text_width(headline, kAlarmLook)));
+  y += kPlainLook.line() / 2 + 12;
+
+  const Surroundings around = surroundings_of(diagram.cluster);
+  if (!around.before.empty()) {
+    const double end = draw_stations(sheet, around.before, y, true);
+    right = std::max(right, end);
+    sheet.arrow_down(end - 40, y + kStation, y + kStation + kArrow);
+    y += kStation + kArrow + 4;
+  }
+  const Box map = draw_map(sheet, diagram, kPageMargin, y, kPageWidth);
+  if (map.height > 0) {
+    right = std::max(right, map.right());
+    y = map.bottom() + 14;
+  }
+  const Box cards = draw_cards(sheet, cards_of(diagram), kPageMargin, y, kPageWidth);
+  right = std::max(right, cards.right());
+  y = cards.bottom() + 4;
+  if (!around.behind.empty()) {
+    sheet.arrow_down(kPageMargin + 30, y, y + kArrow);
+    y += kArrow + 4;
+    right = std::max(right, draw_stations(sheet, around.behind, y, false));
+    y += kStation;
+  }
+  y += 20;
+  const Box legend =
+      draw_legend(sheet, model::count_roles(diagram.cluster.topology), explained(diagram, map.height > 0), y);
+  right = std::max(right, legend.right());
+  return svg_file(sheet, right + kPageMargin, legend.bottom() + kPageMargin, diagram.cluster.name);
+}
+
+}  // namespace planner::diagram

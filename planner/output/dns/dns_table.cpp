@@ -1,0 +1,132 @@
+// dns.json and dns.csv: the decision table, for programs and spreadsheets. A country is a line in the one, a choice in
+// the other.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <iterator>
+#include <nlohmann/json.hpp>
+
+#include "planner/analysis/geodns/confidence.hpp"
+#include "planner/base/docker/address.hpp"
+#include "planner/output/dns/dns_files.hpp"
+#include "planner/output/dns/dns_provider.hpp"
+#include "planner/output/dns/dns_text.hpp"
+#include "planner/output/languages/json_text.hpp"
+#include "planner/output/languages/languages.hpp"
+
+namespace planner::dns {
+namespace {
+
+const std::string& id_of(const rules::Facts& facts, std::size_t entrance) {
+  return facts.cluster.topology.places[facts.dns->entrances.regions[entrance].region].id;
+}
+
+Json json_ids(const rules::Facts& facts, const std::vector<std::size_t>& entrances) {
+  Json ids = Json::array();
+  for (const std::size_t entrance : entrances) ids.push_back(id_of(facts, entrance));
+  return ids;
+}
+
+std::span<const geodns::Choice> first_choices(const geodns::Order& order) {
+  return std::span(order.choices).first(std::min(order.choices.size(), kMostChoices));
+}
+
+/// [{"place":"eu.fra","km":480}]
+JsonText json_answers(const rules::Facts& facts, const geodns::Order& order) {
+  JsonText text = "[";
+  for (const geodns::Choice& choice : first_choices(order))
+    text += JsonText("{}{{\"place\":{},\"km\":{}}}", text.size() == 1 ? JsonText() : ",", id_of(facts, choice.entrance),
+                     choice.km);
+  return text + "]";
+}
+
+constexpr int kMostNetworksInLua = 50;
+
+/// Source: https://github.com/gdnsd/gdnsd/blob/master/docs/gdnsd-plugin-geoip.pod, "nets"
+bool holds_ipv4_as_ipv6(const docker::Subnet& network) {
+  constexpr std::array<std::string_view, 4> kTranslated{"::/96", "2001::/32", "2002::/16", "64:ff9b::/96"};
+  return std::ranges::any_of(kTranslated, [&](std::string_view text) {
+    const docker::Subnet range = *docker::parse_subnet(text);
+    return network.bits < range.bits ? docker::inside(network, range) : docker::inside(range, network);
+  });
+}
+
+std::string missing_server(const model::Cluster& cluster, std::string_view provider) {
+  if (cluster.dns && !names_provider(cluster, provider))
+    return fmt::format("[dns].providers does not name {}", provider);
+  return geodns::missing_zone(cluster);
+}
+
+}  // namespace
+
+JsonText emit_dns_json(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
+  const model::Dns& dns = *facts.cluster.dns;
+  Json places = Json::array();
+  for (const geodns::Entrance& entrance : facts.dns->entrances.regions)
+    places.push_back({{"place", facts.cluster.topology.places[entrance.region].id},
+                      {"location", {{"lat", entrance.location.lat}, {"lon", entrance.location.lon}}},
+                      {"addresses", entrance.addresses}});
+  Json without = Json::array();
+  for (const model::PlaceIndex region : facts.dns->entrances.without_location)
+    without.push_back(facts.cluster.topology.places[region].id);
+  const auto field = [](std::string_view key, const Json& value) {
+    return JsonText("  {}: {},\n", key, json_text(value, -1));
+  };
+  JsonText text = "{\n" + field("names", dns.names) + field("ttl", dns.ttl) + field("failover_s", dns.failover_s) +
+                  field("places", places) + field("without_location", without) +
+                  field("elsewhere", json_ids(facts, facts.dns->elsewhere)) + "  \"countries\": [\n";
+  for (const geodns::Row& row : facts.dns->rows) {
+    text += JsonText("    {{\"country\":{},\"answers\":{},\"also_nearest\":{},\"sure\":{}}}{}\n", row.country,
+                     json_answers(facts, row.order), json_text(json_ids(facts, row.order.also_nearest), -1),
+                     geodns::is_sure(row.order), &row == &facts.dns->rows.back() ? JsonText() : ",");
+  }
+  if (facts.dns->networks.empty()) return text + "  ]\n}\n";
+  text += "  ],\n  \"networks\": [\n";
+  for (const geodns::NetworkRow& row : facts.dns->networks)
+    text += JsonText("    {{\"network\":{},\"answers\":{}}}{}\n", row.name, json_answers(facts, row.order),
+                     &row == &facts.dns->networks.back() ? JsonText() : ",");
+  return text + "  ]\n}\n";
+}
+
+Csv emit_dns_csv(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
+  Csv text = "country,choice,region,km\n";
+  const auto add = [&](std::string_view clients, const geodns::Order& order) {
+    int number = 0;
+    for (const geodns::Choice& choice : first_choices(order))
+      text += Csv("{},{},{},{}\n", clients, ++number, id_of(facts, choice.entrance), choice.km);
+  };
+  for (const geodns::Row& row : facts.dns->rows) add(row.country, row.order);
+  for (const geodns::NetworkRow& row : facts.dns->networks) add(row.name, row.order);
+  return text;
+}
+
+std::string missing_dns(const model::Cluster& cluster) {
+  if (!cluster.dns) return "the spec has no [dns]";
+  const failure::Failure nothing = failure::read_failure(cluster.topology, {}).failure;
+  if (geodns::find_entrances(cluster.topology, nothing).regions.empty())
+    return "no region with a location has a load balancer";
+  return {};
+}
+
+std::string missing_gdnsd(const model::Cluster& cluster) {
+  if (std::string why = missing_server(cluster, "gdnsd"); !why.empty()) return why;
+  for (const model::DnsOverride& each : cluster.dns->overrides)
+    if (!each.network.empty() && holds_ipv4_as_ipv6(*docker::parse_subnet(each.network)))
+      return fmt::format("gdnsd refuses {}, because IPv4 addresses are translated to addresses in it", each.network);
+  return {};
+}
+
+std::string missing_powerdns(const model::Cluster& cluster) {
+  if (std::string why = missing_server(cluster, "powerdns"); !why.empty()) return why;
+  const auto networks = std::ranges::count_if(cluster.dns->overrides,
+                                              [](const model::DnsOverride& each) { return !each.network.empty(); });
+  return networks <= kMostNetworksInLua
+             ? ""
+             : fmt::format("PowerDNS stops scripts after 1,000 instructions, which is enough for {} networks",
+                           kMostNetworksInLua);
+}
+
+}  // namespace planner::dns

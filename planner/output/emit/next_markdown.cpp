@@ -1,0 +1,286 @@
+// NEXT.md: what to do with the files of a plan, in order, and the runbook for a lost quorum with this layout's hosts.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/read_value.hpp"
+#include "planner/base/docker/registries.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/output/deployment/service_files.hpp"
+#include "planner/output/dns/dns_files.hpp"
+#include "planner/output/emit/emitter.hpp"
+#include "planner/output/languages/languages.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/runbook/quorum_lost.hpp"
+#include "planner/output/runbook/runbook_steps.hpp"
+#include "planner/output/scripts/firewall_flows.hpp"
+#include "planner/output/scripts/script_files.hpp"
+
+namespace planner::emit {
+namespace {
+
+bool has_placeholder(const std::vector<model::Service>& services) {
+  return std::any_of(services.begin(), services.end(),
+                     [](const model::Service& service) { return service.placeholder && service.image.has_variable(); });
+}
+
+Markdown review_step() {
+  return "The commands below are run in this folder.\n\n"
+         "1. Read `report.txt`: what stops this layout, and the cure. `report.json` holds all of it for programs, "
+         "`diagram.svg` shows it.\n";
+}
+
+/// Which networks the overlays are cut from, where that is not Swarm's own default and nobody wrote it.
+Markdown address_pool_note(const model::Network& network) {
+  if (network.address_pool_written || network.address_pool_is_swarms_default) return "";
+  if (network.address_pools.empty())
+    return "   Every private network holds addresses of nodes, so none is left to cut overlay networks from: say "
+           "`address_pool` under `[network]` first; `bootstrap.sh` refuses until then.\n\n";
+  return Markdown(
+      "   Overlay networks are cut from {}: some node's address lies in Swarm's own 10.0.0.0/8. It is given at init "
+      "and cannot be changed later; `address_pool` under `[network]` chooses another.\n\n",
+      network.address_pools.front());
+}
+
+/// Published ports have a network of their own, which every Swarm begins with.
+Markdown ingress_note(const model::Cluster& cluster) {
+  const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
+  if (!mtu || *mtu >= docker::kDefaultMtu) return "";
+  return Markdown(
+      "   It also replaces the ingress network by one with an MTU of {}: with the usual {} large answers through "
+      "published "
+      "ports hang. That works until a port is published: in a Swarm that runs services already, remove those that "
+      "publish ports first.\n\n",
+      *mtu, docker::kDefaultMtu);
+}
+
+/// The nodes reach each other through the tunnels, so these come before the Swarm.
+Markdown tunnel_note(const model::Cluster& cluster) {
+  if (!scripts::no_tunnels(cluster).empty()) return "";
+  return "   First join the nodes by WireGuard tunnels. `wireguard-tools` must be on every node; run it again after "
+         "every "
+         "change of the plan:\n\n   ```sh\n   ./wireguard.sh\n   ```\n\n";
+}
+
+Markdown bootstrap_step(const model::Cluster& cluster) {
+  const model::Topology& topology = cluster.topology;
+  Markdown text = "2. Make the Swarm, from a machine that reaches every host by `ssh`:\n\n" + tunnel_note(cluster) +
+                  address_pool_note(cluster.network) + ingress_note(cluster);
+  const Shell flag = runbook::hosts_option(topology);
+  if (!flag.empty()) {
+    text +=
+        "   Some managers have no `address` in the spec: write `hosts.txt` first, a line `NAME ADDRESS` for each of "
+        "them (`bootstrap.sh` lists those that are missing).\n\n";
+  }
+  return text + markdown_commands(Shell("./bootstrap.sh --dry-run{0}\n./bootstrap.sh{0}\n", flag), 1) +
+         "\n   It may be run again after a failure.\n";
+}
+
+Markdown labels_step() {
+  return "3. Label the nodes, wherever `docker` reaches a manager. `bootstrap.sh` has done it once; do it again after "
+         "every node that joins, managers too: an unlabelled node skews every spread.\n\n"
+         "   ```sh\n   ./labels.sh --dry-run\n   ./labels.sh\n   ```\n";
+}
+
+Markdown grants_step(const stackfile::Stack& stack) {
+  if (deployment::expected_objects(stack.secrets, stack.definitions.secrets).empty() &&
+      deployment::expected_objects(stack.configs, stack.definitions.configs).empty())
+    return "";
+  Shell commands;
+  for (const std::string& name : deployment::expected_objects(stack.secrets, stack.definitions.secrets))
+    commands += Shell("docker secret create {} FILE\n", text::visible_text(name));
+  for (const std::string& name : deployment::expected_objects(stack.configs, stack.definitions.configs))
+    commands += Shell("docker config create {} FILE\n", text::visible_text(name));
+  return "4. Create what the services name and the stack does not hold:\n\n" + markdown_commands(commands, 1);
+}
+
+Markdown as_code(const std::vector<std::string>& names) {
+  std::vector<Markdown> codes;
+  for (const std::string& name : names) codes.push_back(markdown_code(name));
+  return Markdown::join(codes, ", ", " and ");
+}
+
+/// What Compose takes from its .env, and what else has no default.
+Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unset) {
+  const model::DotEnv& env = facts.cluster.dot_env;
+  std::erase_if(unset, [&](const std::string& name) { return std::ranges::find(env.names, name) != env.names.end(); });
+  Markdown text;
+  if (!env.names.empty())
+    text += Markdown(
+        "\n   Give {} to the shell first: Compose takes {} from {}, which docker stack deploy does not read.\n",
+        as_code(env.names), env.names.size() == 1 ? "it" : "them", markdown_code(env.file));
+  if (!unset.empty())
+    text += Markdown("\n   Give {} to the shell first: `stack.yml` has no default for {}.\n", as_code(unset),
+                     unset.size() == 1 ? "it" : "them");
+  return text;
+}
+
+/// Nodes pull images by themselves, and have no login.
+Markdown login_note(const stackfile::Stack& stack) {
+  std::set<std::string> registries;
+  for (const model::Service& service : stack.services)
+    if (const auto image = docker::parse_image_name(docker::written_text(service.image));
+        image && docker::may_ask_for_login(image->registry))
+      registries.insert(image->registry);
+  if (registries.empty()) return {};
+  return Markdown("\n   If {} asks for a login: `docker login` first, and add `--with-registry-auth` to the command.\n",
+                  as_code({registries.begin(), registries.end()}));
+}
+
+Markdown deploy_step(const report::Report& report, int number) {
+  const rules::Facts& facts = report.facts;
+  const bool placeholder = has_placeholder(facts.cluster.services);
+  std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
+  if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
+  const std::string& name = facts.cluster.name;
+  const Shell command =
+      deployment::reads_files(facts.stack)
+          ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), name)
+          : Shell("docker stack deploy -c stack.yml {}", name);
+  const Shell commands = (placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell()) + command + "\n";
+  Markdown text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
+  if (deployment::reads_files(facts.stack))
+    text += "\n   It runs in the folder of the spec, where the paths in `stack.yml` start.\n";
+  for (const stackfile::UnpublishedPorts& each : facts.stack.unpublished)
+    text += Markdown(
+        "\n   {} of {} {} not published: Swarm gives an ingress port to one service only, and this is one service a "
+        "zone. `mode = \"host\"` publishes on each node that runs a task; or publish a service in front of it.\n",
+        fmt::to_string(fmt::join(each.ports, ", ")), Markdown::of(each.service), each.ports.size() == 1 ? "is" : "are");
+  text += variables_note(facts, unset);
+  text += login_note(facts.stack);
+  if (!facts.cluster.compose.empty())
+    text += Markdown("\n   From {} to `stack.yml`: {}. `swarmplan stack --explain` lists each with its line.\n",
+                     facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
+                     deployment::changes_in_short(facts.cluster.changes));
+  if (placeholder)
+    text +=
+        "\n   The spec names no services: `stack.yml` holds placeholders, and `APP_IMAGE` is the image of yours. "
+        "Describe "
+        "the real ones under `[services.NAME]` and plan again.\n";
+  return text;
+}
+
+Markdown verify_step(const rules::Facts& facts, int number) {
+  return Markdown(
+      "{}. Verify:\n\n{}\n"
+      "   Every node is Ready, {} are Leader or Reachable, every service has all its replicas.\n\n",
+      number, markdown_commands(Shell("docker node ls\ndocker stack services {}\n", facts.cluster.name), 1),
+      facts.quorum ? text::counted(facts.quorum->managers, "manager") : "the managers");
+}
+
+/// After all steps, because each is easier to check without it.
+Markdown firewall_section(const model::Cluster& cluster) {
+  if (!scripts::unknown_addresses(cluster).empty()) return "";
+  return "## Refuse everything else\n\nOnce all of this works, let every machine accept only what the plan needs:\n\n"
+         "```sh\n./firewall.sh --dry-run\n./firewall.sh\n```\n\n"
+         "A machine that no new connection reaches afterwards takes its old rules back within a minute.\n\n";
+}
+
+/// Empty if the plan has no haproxy.sh.
+Markdown load_balancer_step(const model::Cluster& cluster, int number) {
+  if (!scripts::missing_haproxy_script(cluster).empty()) return "";
+  return Markdown(
+      "{}. Configure the load balancers{}, from a machine that reaches them by `ssh`. HAProxy must be installed "
+      "there:\n\n   ```sh\n   ./haproxy.sh --dry-run\n   ./haproxy.sh\n   ```\n\n",
+      number, cluster.control == model::Control::centralized ? " of the edges" : "");
+}
+
+/// Empty if nothing runs at the edges.
+Markdown edge_services_step(const model::Cluster& cluster, int number) {
+  if (!deployment::missing_edge_yaml(cluster).empty()) return "";
+  return Markdown(
+      "{}. Start the services at the edges, which are outside the Swarm, from a machine that reaches them by `ssh`:\n\n"
+      "   ```sh\n   ./services.sh --dry-run\n   ./services.sh\n   ```\n\n",
+      number);
+}
+
+Markdown mesh_section(const rules::Facts& facts) {
+  Markdown rows;
+  for (const edges::MeshTraffic& each : facts.mesh)
+    if (each.leaves_zone > 0)
+      rows += Markdown("| {} | {:.0f} % | {:.0f} % |\n", Markdown::of(each.service), 100 * each.leaves_zone,
+                       100 * each.leaves_region);
+  if (rows.empty()) return "";
+  return "\n## Traffic between zones\n\nThe routing mesh gives each request to the next task of its service, wherever "
+         "that runs. If requests "
+         "arrive evenly, these shares wait for a round trip to another place:\n\n| service | to another zone | to "
+         "another region |\n|---|---|---|\n" +
+         rows +
+         "\nSwarm has no setting that prefers a task nearby. Requests stay where they arrive if the service has `on = "
+         "\"loadbalancer\"`, "
+         "`global = true` and its ports in `mode = \"host\"`.\n";
+}
+
+Markdown centralized(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
+  Markdown text = review_step() + bootstrap_step(facts.cluster) + labels_step();
+  const Markdown grants = grants_step(facts.stack);
+  text += grants;
+  int number = grants.empty() ? 4 : 5;
+  text += deploy_step(report, number) + verify_step(facts, number + 1);
+  number += 2;
+  const Markdown at_edges = edge_services_step(facts.cluster, number);
+  text += at_edges + load_balancer_step(facts.cluster, at_edges.empty() ? number : number + 1);
+  text += dns::dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
+  if (facts.quorum)
+    text += runbook::nothing_to_spare(facts.cluster, *facts.quorum) + runbook::quorum_lost_runbook(facts);
+  return text;
+}
+
+Markdown decentralized(const rules::Facts& facts) {
+  const model::RoleCounts counts = model::count_roles(facts.cluster.topology);
+  Markdown text = "1. Read `report.txt`: what each loss leaves. `diagram.svg` shows the layout.\n";
+  text += "2. Set up database and storage first: they live outside this plan, and every host uses the same ones.\n";
+  const bool placeholder = has_placeholder(facts.cluster.services);
+  if (scripts::missing_services_script(facts.cluster).empty())
+    text += Markdown(
+        "3. Run `compose.yml` on every service host, from a machine that reaches them by `ssh`:\n\n   ```sh\n{}   "
+        "./services.sh "
+        "--dry-run\n   ./services.sh\n   ```\n\n   No Swarm is made, and none is needed: a host knows nothing of the "
+        "others.\n",
+        placeholder ? "   echo APP_IMAGE=YOUR-IMAGE:TAG >.env    # copied to every host, next to compose.yml\n"
+                    : Markdown());
+  else
+    text += Markdown(
+        "3. On each service host, in a folder with `compose.yml`:\n\n   ```sh\n   {}docker compose up -d\n   ```\n\n",
+        placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Markdown());
+  const Markdown balance = load_balancer_step(facts.cluster, 4);
+  text += !balance.empty() ? balance
+                           : Markdown(
+                                 "4. Point each zone's load balancer ({} in all) at the service hosts of its own zone. "
+                                 "`plan` writes `haproxy.sh`, which does it, once each of these machines has an "
+                                 "`address` in the spec.\n",
+                                 counts.loadbalancer);
+  const Markdown dns = dns::dns_section(facts);
+  if (dns.empty())
+    text +=
+        "5. Publish the load balancers in DNS, the nearest for each client, with health checks and a TTL as long as "
+        "you can bear to be away. With `[dns]` in the spec `plan` writes the configuration for it.\n\n";
+  text += dns + firewall_section(facts.cluster);
+  text +=
+      "## A host or a zone is gone\n\nThere is no quorum, no leader and nothing to recover first.\n\n"
+      "1. Take the dead load balancers out of DNS, if no health check does.\n"
+      "2. Set up a new host from the same `compose.yml`, and add it to its load balancer.\n"
+      "3. What the hosts left over can carry decides whether that may wait: nothing is moved by itself.\n";
+  return text;
+}
+
+}  // namespace
+
+Markdown emit_next_markdown(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
+  Markdown text = "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n";
+  if (facts.cluster.control == model::Control::centralized && !facts.quorum)
+    return text +
+           "The layout has no manager, so there is no Swarm to make: these files cannot be used yet. Give three zones "
+           "`managers = 1` each, and plan again.\n";
+  return text + (facts.cluster.control == model::Control::centralized ? centralized(report) : decentralized(facts));
+}
+
+}  // namespace planner::emit

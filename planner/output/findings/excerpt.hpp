@@ -1,0 +1,18 @@
+#pragma once
+// The line of a finding, with a caret below the position.
+#include <string>
+
+#include "planner/base/text/source_range.hpp"
+#include "planner/base/text/text_index.hpp"
+
+namespace planner::findings {
+
+struct Excerpt {
+  std::string line;  // fits the terminal; "..." marks a cut; empty if the text has no such line
+  int caret = 0;     // columns in front of the caret
+  int width = 1;     // columns to underline
+};
+
+Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int columns);
+
+}  // namespace planner::findings

@@ -1,0 +1,36 @@
+// JUnit XML for CI servers: a test case per finding. Errors and warnings are failures; hints pass and say what they
+// are.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/output/findings/lint_formats.hpp"
+#include "planner/output/languages/languages.hpp"
+
+namespace planner::findings {
+namespace {
+
+Xml case_of(const text::Finding& finding) {
+  const Xml start = Xml("  <testcase classname=\"{}\" name=\"{}:{}: {}\">", finding.file, finding.where.line,
+                        finding.where.column, finding.rule);
+  const std::string message = message_and_help(finding);
+  if (finding.severity == text::Severity::info)
+    return Xml("{}<system-out>{}</system-out></testcase>\n", start, message);
+  return Xml("{}<failure type=\"{}\" message=\"{}\"/></testcase>\n", start, text::name_of(finding.severity), message);
+}
+
+}  // namespace
+
+Xml emit_lint_junit(const LintOutput& output) {
+  Xml cases;
+  for (const text::Finding& finding : output.findings) cases += case_of(finding);
+  if (cases.empty()) cases = "  <testcase classname=\"swarmplan\" name=\"no findings\"/>\n";
+  const auto hints = std::ranges::count(output.findings, text::Severity::info, &text::Finding::severity);
+  const auto found = static_cast<std::ptrdiff_t>(output.findings.size());
+  return Xml(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+      "<testsuite name=\"swarmplan lint\" tests=\"{}\" failures=\"{}\" errors=\"0\">\n{}</testsuite>\n",
+      std::max<std::ptrdiff_t>(found, 1), found - hints, cases);
+}
+
+}  // namespace planner::findings

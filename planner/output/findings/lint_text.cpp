@@ -1,0 +1,147 @@
+#include "planner/output/findings/lint_text.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/text/byte_order_mark.hpp"
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/text_index.hpp"
+#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
+#include "planner/output/findings/excerpt.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::findings {
+namespace {
+
+constexpr int kPageColumns = 118;
+constexpr std::size_t kMostOfText = 2000;  // of a name or a sentence: a hostile file may have endless words
+constexpr std::size_t kMostOfARule = 50;   // findings shown per rule
+constexpr std::size_t kMostExcerpts = 100;
+
+constexpr char kBoldType[] = "\x1b[1m";
+
+Terminal colour_of(text::Severity severity) {
+  switch (severity) {
+    case text::Severity::error: return "\x1b[1;31m";
+    case text::Severity::warning: return "\x1b[1;33m";
+    case text::Severity::info: break;
+  }
+  return "\x1b[1;36m";
+}
+
+struct Paint {
+  bool colour = false;
+
+  Terminal operator()(const Terminal& style, std::string_view text) const {
+    return colour ? Terminal("{}{}\x1b[0m", style, text) : Terminal::of(text);
+  }
+};
+
+std::string shown(std::string_view text) {
+  if (text.size() <= kMostOfText) return text::visible_text(text);
+  std::size_t end = kMostOfText;
+  while (end > 0 && (static_cast<unsigned char>(text[end]) & 0xC0U) == 0x80U) --end;
+  return text::visible_text(text.substr(0, end)) + "...";
+}
+
+Terminal excerpt_text(const text::Finding& finding, const text::TextIndex& index, const Paint& paint,
+                      std::optional<int> columns) {
+  const Excerpt excerpt =
+      excerpt_at(index, finding.where, columns ? std::min(kPageColumns, *columns - 2) : kPageColumns);
+  if (excerpt.line.empty()) return "";
+  const std::string mark = "^" + std::string(static_cast<std::size_t>(excerpt.width - 1), '~');
+  return Terminal("  {}\n  {:{}}{}\n", excerpt.line, "", excerpt.caret, paint(colour_of(finding.severity), mark));
+}
+
+/// The lines after the first are indented.
+std::string broken(const std::string& text, std::optional<int> columns) {
+  return columns ? fmt::format("{}", fmt::join(text::wrap(text, *columns - 2), "\n  ")) : text;
+}
+
+Terminal finding_text(const text::Finding& finding, const text::TextIndex* index, const Paint& paint,
+                      std::optional<int> columns) {
+  const std::string place = fmt::format("{}:{}:{}:", shown(finding.file), finding.where.line, finding.where.column);
+  const std::string severity = fmt::format("{}:", text::name_of(finding.severity));
+  const std::string start = place + " " + severity;
+  const std::string head =
+      broken(fmt::format("{} {} [{}]", start, shown(finding.message), shown(finding.rule)), columns) + "\n";
+  Terminal text = head.starts_with(start)
+                      ? paint(kBoldType, place) + " " + paint(colour_of(finding.severity), severity) +
+                            terminal_lines(head.substr(start.size()))
+                      : terminal_lines(head);
+  if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
+  if (finding.help.empty()) return text;
+  const std::string fix = broken("fix: " + shown(finding.help), columns);
+  return text + Terminal("  {}{}\n", paint(kBoldType, "fix:"), terminal_lines(fix.substr(4)));
+}
+
+/// The first source of the rule on the web; empty if it has none.
+Terminal link_line(const std::string& name, const Paint& paint) {
+  const rules::Rule* rule = rules::find_rule(name);
+  const std::size_t begin =
+      rule == nullptr ? std::string_view::npos : rule->page.why.find("https://", rule->page.why.find("Source"));
+  if (begin == std::string_view::npos) return "";
+  return Terminal("  {} {}\n", paint(kBoldType, "see:"),
+                  rule->page.why.substr(begin, rule->page.why.find_first_of(" ,;\n", begin) - begin));
+}
+
+std::string summary(std::span<const text::Finding> findings, int allowed) {
+  std::string text;
+  const auto add = [&](text::Severity severity, std::string_view noun) {
+    const auto count = std::ranges::count(findings, severity, &text::Finding::severity);
+    if (count > 0) text += fmt::format("{}{} {}{}", text.empty() ? "" : ", ", count, noun, count == 1 ? "" : "s");
+  };
+  add(text::Severity::error, "error");
+  add(text::Severity::warning, "warning");
+  add(text::Severity::info, "hint");
+  if (text.empty()) text = "no findings";
+  return allowed == 0 ? text : fmt::format("{}; {} allowed by comments", text, allowed);
+}
+
+/// Indexes each file when it is first needed.
+struct Indices {
+  const text::Sources& sources;
+  std::map<std::string_view, text::TextIndex> made;
+
+  const text::TextIndex* of(const std::string& file) {
+    const auto source = sources.find(file);
+    if (source == sources.end()) return nullptr;
+    const auto known = made.find(source->first);
+    if (known != made.end()) return &known->second;
+    std::string_view text = source->second;
+    text = text::without_byte_order_mark(text);
+    return &made.emplace(source->first, text::index_text(text)).first->second;
+  }
+};
+
+}  // namespace
+
+Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+                            std::optional<int> columns) {
+  Indices indices{sources, {}};
+  std::map<std::string_view, std::size_t> of_rule;
+  std::size_t printed = 0;
+  Terminal text;
+  for (const text::Finding& finding : findings) {
+    if (++of_rule[finding.rule] > kMostOfARule) continue;
+    const text::TextIndex* index = printed++ < kMostExcerpts ? indices.of(finding.file) : nullptr;
+    if (!text.empty()) text += "\n";
+    text += finding_text(finding, index, Paint{colour}, columns);
+    if (of_rule[finding.rule] == 1) text += link_line(finding.rule, Paint{colour});
+  }
+  for (const auto& [rule, count] : of_rule)
+    if (count > kMostOfARule)
+      text += Terminal("\nand {} more [{}]: --format json lists them\n", count - kMostOfARule, shown(rule));
+  return text;
+}
+
+Terminal emit_lint_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
+                        std::optional<int> columns, int allowed) {
+  const Terminal text = emit_findings_text(findings, sources, colour, columns);
+  return Terminal("{}{}{}\n", text, text.empty() ? Terminal() : "\n", summary(findings, allowed));
+}
+
+}  // namespace planner::findings

@@ -1,0 +1,120 @@
+// docs/compose.md: how a compose file becomes a stack, and how each key is converted, from the table of keys.
+#include <fmt/format.h>
+
+#include <utility>
+
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/output/reference/reference_texts.hpp"
+
+namespace planner::reference {
+namespace {
+
+constexpr std::string_view kIntroduction = R"(# Compose files
+
+`swarmplan schema compose` prints this page.
+
+    [stack]
+    compose = "docker-compose.yml"            # or an array; later files override earlier ones
+
+    [services.api]
+    replicas = 6                              # the file defines the service, the spec places it
+
+Compose files, of the Compose Specification or of a 3.x format, define the services; `[services.NAME]` places them. swarmplan
+rewrites what `docker stack deploy` refuses, or reports it as an error. It rewrites what deploy ignores to the form that Swarm
+obeys, or leaves it out and reports it. `swarmplan stack SPEC --explain` lists each change with its line. `examples/compose` is a
+worked example.
+
+- A service that the spec does not name runs on workers (on managers if there are no workers), with the `deploy` of the file. A
+  service with `profiles` runs only if the spec names it. A service that only the spec names needs an `image` in the spec.
+- `[services.NAME]` takes precedence over the file. `env` and `labels` are merged by name; other lists are appended.
+- `${NAME}` stays in the stack until deploy time. `--env-file FILE` and `--interpolate` (the environment) supply values now. With
+  them swarmplan reads every form that Compose reads, also `${NAME:+word}` and variables inside a default, which deploy cannot read.
+- If a number that the plan depends on (replicas, reservations, `max_replicas_per_node`) is a variable, its default is judged;
+  rule `value-known-at-deploy` reports it. A `deploy.mode` that is a variable without a default is an error, as are compose files
+  without any service: there is nothing to plan. For `deploy.mode` and `restart`, a default that Docker refuses counts as none.
+- Compose reads `.env` in the directory of the compose files; deploy and swarmplan do not. Rule `dot-env-unread` names the variables
+  that it would set; `--env-file .env` sets them.
+- Paths in compose files are relative to the directory of the first file; paths in the stack are relative to the directory of the
+  spec. If the stack has paths, NEXT.md deploys it from there.
+- `env_file` is read now and becomes `environment`, in Compose's syntax: quotes are removed; `\n` and `\$` in double quotes are
+  escapes; a quoted value may span lines; `NAME: value` is accepted. `$NAME` outside single quotes is a variable. Its value is one
+  given now, one of the service's own `environment`, or one from an earlier line; otherwise it stays until deploy time. (Compose
+  looks in the caller's environment first; with `--interpolate` swarmplan does too.) `format: raw` takes lines literally.
+- The name of a secret or config with a `file` depends on the content of the file.
+- Several files: mappings are merged, lists are appended; for scalars, `command`, `entrypoint` and the `test` of a healthcheck the
+  later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
+  document in a file is an error: Compose merges it, deploy reads only the first.
+- `x-…` keys are left out; YAML anchors in them are expanded where they are used.
+- swarmplan reads files of at most 4 MiB, with at most 2000 entries in one mapping or list and 20,000 ports in total.
+- Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
+- A decentralized plan has no stack: every host runs the compose files unchanged.
+
+Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. `network_mode: none`
+and networks of one node (macvlan, ipvlan, host) are errors: no engine attaches a service to one. Bridges become overlays.
+
+## Every key
+
+A key that is not in these tables is an error: deploy refuses the file. *Since* is the first version of the format with the key;
+*value* is what deploy accepts there.
+)";
+
+std::string_view words_of(docker::Treatment treatment) {
+  switch (treatment) {
+    case docker::Treatment::taken: return "accepts it";
+    case docker::Treatment::warned:
+    case docker::Treatment::deprecated: return "ignores it, with a warning";
+    case docker::Treatment::ignored: return "ignores it";
+    case docker::Treatment::forbidden:
+    case docker::Treatment::refused: break;
+  }
+  return "refuses the file";
+}
+
+std::string_view words_of(docker::Outcome outcome) {
+  switch (outcome) {
+    case docker::Outcome::kept: return "kept";
+    case docker::Outcome::rewritten: return "rewritten";
+    case docker::Outcome::left_out: return "left out";
+    case docker::Outcome::refused: break;
+  }
+  return "an error";
+}
+
+/// "a whole number: 0 or more"
+std::string words_of(const docker::Value& value) {
+  std::string words = value.shapes == docker::kAny ? "anything" : docker::words_of_shapes(value.shapes);
+  std::string_view separator = ": ";
+  for (const docker::FormCheck& check : docker::checks_of(value.form)) {
+    words += fmt::format("{}{}", std::exchange(separator, "; "), check.expected);
+  }
+  if (!value.required.empty()) words += fmt::format("; with {}", value.required);
+  if (value.has(docker::kSourced)) words += "; with source";
+  if (value.has(docker::kNoReal)) words += "; no point or exponent";
+  if (value.has(docker::kOneKey)) words += "; of one key";
+  if (value.has(docker::kOnce)) words += "; no item twice";
+  if (value.has(docker::kCast)) words += "; or a text with a variable";
+  return words;
+}
+
+}  // namespace
+
+std::string emit_compose_reference() {
+  constexpr std::string_view titles[] = {"Top-level keys", "Service: networks, ports, volumes, secrets",
+                                         "Service: deploy", "Service: container and process"};
+  std::string page(kIntroduction);
+  std::size_t next = 0;
+  for (const std::span<const docker::ComposeKey> table : docker::compose_keys()) {
+    page += fmt::format(
+        "\n### {}\n\n| key | since | value | docker stack deploy | in the stack | form for Swarm "
+        "|\n|---|---|---|---|---|---|\n",
+        titles[next++]);
+    for (const docker::ComposeKey& key : table)
+      page += fmt::format("| `{}` | {} | {} | {} | {} | {} |\n", key.path,
+                          key.since == docker::kNever ? std::string() : fmt::format("3.{}", key.since),
+                          key.since == docker::kNever ? std::string() : words_of(key.value), words_of(key.treatment),
+                          words_of(key.outcome), key.instead);
+  }
+  return page;
+}
+
+}  // namespace planner::reference

@@ -1,0 +1,150 @@
+// The parts of a report that only a running Swarm has: what is down, how many more managers may fail, what to do now,
+// and where the places of its nodes come from. The steps are those of runbook.cpp.
+#include <fmt/format.h>
+
+#include "planner/base/docker/address.hpp"
+#include "planner/base/model/place_labels.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/report/outlook.hpp"
+#include "planner/output/report/story.hpp"
+#include "planner/rules/return_words.hpp"
+
+namespace planner::report {
+namespace {
+
+constexpr std::size_t kNamesShown = 6;
+
+std::string state_words(const quorum::Quorum& now) {
+  return fmt::format("{} of {} managers {} up, {} are needed.", now.up, now.managers, now.up == 1 ? "is" : "are",
+                     now.majority);
+}
+
+Section state_section(const Outlook& outlook, const std::string& down) {
+  const quorum::Quorum& now = outlook.quorum;
+  const std::string state = state_words(now);
+  if (now.up < now.majority)
+    return {"",
+            {Paragraph{state, "THIS SWARM HAS NO QUORUM:", "", 0},
+             plain(fmt::format("Down: {}. Containers go on serving. Nothing is restarted, moved, scaled or deployed.",
+                               down))}};
+  if (now.tolerated == 0)
+    return {"",
+            {Paragraph{state, "ONE MORE MANAGER AND THIS SWARM STOPS:", "", 0}, plain(fmt::format("Down: {}.", down))}};
+  Section section = verdict_section(outlook);
+  section.blocks.insert(
+      section.blocks.begin(),
+      Paragraph{fmt::format("{} {} more may fail.", state, now.tolerated),
+                fmt::format("{} DOWN: {}.", text::upper(text::counted(now.managers - now.up, "manager")), down), "",
+                0});
+  return section;
+}
+
+/// A new cluster is forced only where the quorum is lost. No manager can take over an autolocked Swarm:
+/// https://github.com/moby/moby/issues/36852
+void add_force_step(const Outlook& outlook, const std::string& condition, Section& section) {
+  if (outlook.cluster.autolock) {
+    section.blocks.emplace_back(
+        Paragraph{fmt::format("Only {}: make a new Swarm. This one is autolocked: each manager that starts needs "
+                              "`docker swarm unlock`, and none can take over by --force-new-cluster.",
+                              condition),
+                  "", "2.", 0});
+    return;
+  }
+  const std::vector<model::NodeIndex> up = model::managers_up(outlook.cluster.topology);
+  if (up.empty()) {
+    section.blocks.emplace_back(
+        Paragraph{"Gone for good: only a backup of /var/lib/docker/swarm or a new Swarm helps.", "", "2.", 0});
+    return;
+  }
+  const model::Node& survivor = outlook.cluster.topology.nodes[up.front()];
+  section.blocks.emplace_back(Paragraph{
+      fmt::format("Only {}: switch off what is down, then run on {} and on no other manager:", condition, survivor.id),
+      "", "2.", 0});
+  section.blocks.emplace_back(Command{docker::force_command(survivor.address), 1});
+  section.blocks.emplace_back(Paragraph{"Never while the others may still run: there would be two Swarms.", "", "", 1});
+}
+
+Section steps_section(const Outlook& outlook, const std::vector<std::string>& down) {
+  const quorum::Quorum& now = outlook.quorum;
+  Section section{"Now", {}};
+  const int need = now.majority - now.up;
+  const std::string who = text::folded(down, kNamesShown);
+  if (need > 0) {
+    section.blocks.emplace_back(
+        Paragraph{fmt::format("S{}, or repair the network.", rules::start_words(need, down).substr(1)), "", "1.", 0});
+    add_force_step(outlook, rules::never_return_words(need, down), section);
+    return section;
+  }
+  section.blocks.emplace_back(Paragraph{
+      fmt::format("Start {}, or repair the network{}. Until then restart, drain or upgrade {}.", who,
+                  outlook.cluster.autolock ? ", and unlock what you start: `docker swarm unlock`" : "",
+                  now.tolerated == 0 ? std::string("no manager")
+                                     : fmt::format("at most {} at once", text::counted(now.tolerated, "manager"))),
+      "", "1.", 0});
+  section.blocks.emplace_back(Paragraph{down.size() == 1
+                                            ? "If it is gone for good, run on a living manager:"
+                                            : "If they are gone for good, run on a living manager, once for each:",
+                                        "", "2.", 0});
+  section.blocks.emplace_back(
+      Command{fmt::format("docker node demote {0} && docker node rm --force {0}", down.front()), 1});
+  const int wanted = now.managers % 2 == 0 ? now.managers - 1 : now.managers;
+  if (now.managers - static_cast<int>(down.size()) < wanted)
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("Restart docker on a worker, then promote it, until there are {} managers again.", wanted), "", "",
+        1});
+  return section;
+}
+
+/// What the layout survives if no manager is down: shows whether it has other problems too.
+Paragraph when_all_up(const Outlook& all_up) {
+  const Section verdict = verdict_section(all_up);
+  const auto& first = std::get<Paragraph>(verdict.blocks.front());
+  return {first.lead.empty() ? first.text : first.lead + " " + first.text, "With every manager up:", "", 0};
+}
+
+}  // namespace
+
+std::vector<Section> damaged_sections(const Report& report) {
+  const rules::Facts& facts = report.facts;
+  const Outlook outlook = outlook_of(facts.cluster, *facts.now), all_up = outlook_of(facts.cluster, *facts.quorum);
+  const std::vector<std::string> down = hosts_of(facts.cluster.topology, model::managers_down(facts.cluster.topology));
+  std::vector<Section> sections = {state_section(outlook, text::folded(down, kNamesShown)),
+                                   {"", {plain(layout_sentence(facts.cluster.topology))}}};
+  if (facts.now->up >= facts.now->majority) sections.push_back(losses_section(outlook));
+  sections.push_back(service_losses_section(report.services));
+  sections.push_back(steps_section(outlook, down));
+  sections.push_back({"", {when_all_up(all_up)}});
+  if (std::optional<Paragraph> capacity = capacity_paragraph(facts)) sections.back().blocks.emplace_back(*capacity);
+  return sections;
+}
+
+std::string places_words(const model::Live& live) {
+  std::vector<std::string> sources;
+  for (const auto& [level, label] : live.placed_by)
+    sources.push_back(label == model::kFromPlaceTable
+                          ? fmt::format("{} from your table", level)
+                          : fmt::format("{} from the {} {}", level,
+                                        label.find('{') == std::string::npos ? "node label" : "host name,", label));
+  return text::join(sources, ", ");
+}
+
+Section places_section(const model::Cluster& cluster) {
+  const model::Live& live = *cluster.live;
+  const std::string sources = places_words(live);
+  if (sources.empty())
+    return {"",
+            {Paragraph{"no node has a label for its zone or region, so the report covers only losses of single nodes. "
+                       "Label the nodes, or name the label: --by zone=LABEL.",
+                       "Places:", "", 0}}};
+  const std::vector<std::string> unplaced = hosts_of(cluster.topology, live.unplaced);
+  return {"",
+          {Paragraph{fmt::format(
+                         "{}{}.", sources,
+                         unplaced.empty()
+                             ? ""
+                             : fmt::format("; {} {} none: {}", text::counted(static_cast<int>(unplaced.size()), "node"),
+                                           unplaced.size() == 1 ? "has" : "have", text::folded(unplaced, kNamesShown))),
+                     "Places:", "", 0}}};
+}
+
+}  // namespace planner::report

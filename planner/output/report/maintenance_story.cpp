@@ -1,0 +1,317 @@
+// Reports what may be stopped together: the answer, one such set, and an order to reboot all nodes.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/output/report/outlook.hpp"
+#include "planner/output/report/simulation_report.hpp"
+
+namespace planner::report {
+namespace {
+
+constexpr std::size_t kStopNamesAtOnce = 3;
+constexpr std::size_t kBatchesAtMost = 12;
+
+bool has_goals(const model::Goals& goals) { return !goals.survive.empty() || !goals.capacity.empty(); }
+
+const failure::LargestStop& best_of(const Simulated& simulated) {
+  const failure::Maintenance& most = *simulated.maintenance;
+  return has_goals(simulated.cluster.goals) || !most.with_services ? most.with_goals : *most.with_services;
+}
+
+const failure::LargestStop& without_goals(const failure::Maintenance& most) {
+  return most.with_services ? *most.with_services : most.quorum_only;
+}
+
+std::vector<std::string> asked_of(const failure::FailureQuestion& asked) {
+  std::vector<std::string> names = asked.fail;
+  names.insert(names.end(), asked.drain.begin(), asked.drain.end());
+  return names;
+}
+
+/// A drained manager still votes, so the answer for it does not hold if it is stopped.
+std::string_view action_of(const failure::FailureQuestion& asked) {
+  if (asked.drain.empty()) return "stopped";
+  return asked.fail.empty() ? "drained" : "stopped or drained";
+}
+
+/// "at most 15 of 22 nodes may be stopped together"
+std::string answer_of(const Simulated& simulated) {
+  const failure::Maintenance& most = *simulated.maintenance;
+  const std::string judged = most.with_services ? "" : ", counting managers only";
+  const std::string_view edges = simulated.edges.empty() ? "" : "; edges not judged";
+  if (simulated.stop)
+    return fmt::format("{} {} be {}{}{}", text::folded(asked_of(simulated.simulation.asked), kStopNamesAtOnce),
+                       simulated.stop->allowed() ? "may" : "may not", action_of(simulated.simulation.asked),
+                       asked_of(simulated.simulation.asked).size() > 1 ? " together" : "", judged);
+  if (best_of(simulated).at_most == 0)
+    return fmt::format("no {} may be stopped{}{}", most.level,
+                       without_goals(most).largest > 0 ? " without using up a goal" : "", judged);
+  return fmt::format("{}{} of {} may be stopped{}{}{}",
+                     best_of(simulated).largest == best_of(simulated).at_most ? "at most " : "",
+                     best_of(simulated).largest, text::counted(most.domains, most.level),
+                     best_of(simulated).largest > 1 ? " together" : "", judged, edges);
+}
+
+/// Of a stop that is allowed.
+std::string kept_words(const Simulated& simulated) {
+  std::vector<std::string> kept{"the quorum is kept"};
+  if (simulated.maintenance->with_services)
+    kept.insert(kept.end(), {"every task has a node", "every service with several replicas keeps running"});
+  if (simulated.stop->uses_up_goals()) return fmt::format("Meanwhile {}.", text::enumerate(kept));
+  return fmt::format("Meanwhile {}, and every goal that is met now stays met.", fmt::join(kept, ", "));
+}
+
+/// A reason against the stop, unless a goal plans for it.
+Paragraph goals_used_up(const failure::StopJudged& stop) {
+  std::vector<std::string> goals = stop.goals;
+  goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
+  if (!stop.covered_by.empty())
+    return {fmt::format("{} plans for this loss, but not for another one on top of it. One more failure before these "
+                        "nodes return may break {}.",
+                        stop.covered_by, text::enumerate(goals)),
+            "CAREFUL:", "", 0};
+  return {fmt::format("{}. One more failure before these nodes return may break {}.", text::enumerate(goals),
+                      goals.size() == 1 ? "this goal" : "these goals"),
+          "GOAL MISSED MEANWHILE:", "", 0};
+}
+
+/// Says why not, or what is kept.
+Section reasons_section(const Simulated& simulated) {
+  const failure::StopJudged& stop = *simulated.stop;
+  Section section;
+  const auto add = [&](std::string lead, std::string text) {
+    section.blocks.emplace_back(Paragraph{std::move(text), std::move(lead), "", 0});
+  };
+  const std::optional<failure::QuorumAfter>& quorum = simulated.simulation.quorum;
+  if (!stop.quorum && quorum && quorum->kept && !simulated.in_doubt.empty())
+    add("THE QUORUM MAY BE LOST:", "it depends on where the managers without a place are.");
+  else if (!stop.quorum && quorum)
+    add("THE QUORUM IS LOST:", fmt::format("{} of {} managers {} left, {} are needed.", quorum->left, quorum->managers,
+                                           quorum->left == 1 ? "is" : "are", quorum->majority));
+  if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
+  if (!stop.needs.interrupted.empty())
+    add("INTERRUPTED:", fmt::format("these nodes may run all tasks of {}. Stop fewer nodes at a time.",
+                                    text::enumerate(stop.needs.interrupted)));
+  if (!stop.gone.empty()) add("NO REPLICA IS LEFT:", text::enumerate(stop.gone) + ".");
+  if (!stop.networks.empty())
+    add("NO ADDRESSES:",
+        fmt::format("new tasks get none on {}. The tasks of a stopped node keep theirs: drain it first.",
+                    text::enumerate(stop.networks)));
+  if (stop.needs.traffic) add("NO TRAFFIC:", "no load balancer is left.");
+  for (const std::string& goal : stop.broken) add("GOAL BROKEN:", goal + ".");
+  if (!stop.edges.empty()) add("EDGES:", text::enumerate(stop.edges) + ".");
+  if (stop.allowed()) section.blocks.emplace_back(plain(kept_words(simulated)));
+  if (stop.uses_up_goals() && stop.quorum) section.blocks.emplace_back(goals_used_up(stop));
+  return section;
+}
+
+/// The names of what may be stopped. `set` also has domains without a manager that pass traffic between managers.
+struct StopNames {
+  std::vector<std::string> with, without;
+};
+
+StopNames names_of(const model::Topology& topology, const failure::LargestStop& stop) {
+  StopNames names{{}, stop.others};
+  for (const std::string& id : stop.set) {
+    const auto domain = std::ranges::find(topology.domains, id, &model::FailureDomain::id);
+    const bool manager = domain == topology.domains.end() ||
+                         std::ranges::any_of(model::nodes_of(topology, *domain), [&](model::NodeIndex node) {
+                           return model::role_of(topology, node) == model::Role::manager;
+                         });
+    (manager ? names.with : names.without).push_back(id);
+  }
+  return names;
+}
+
+/// "3 nodes with managers and 12 without"
+std::string parts_of(const model::Topology& topology, const failure::LargestStop& stop, const std::string& level) {
+  const auto with = static_cast<int>(names_of(topology, stop).with.size()), without = stop.largest - with;
+  std::string text = with == 0 ? fmt::format("no {} with a manager", level)
+                               : fmt::format("{} with managers", text::counted(with, level));
+  if (without > 0) text += fmt::format(" and {} without", without);
+  if (stop.largest < stop.at_most) text += fmt::format(" (not proved: at most {})", stop.at_most);
+  return text;
+}
+
+void add_unknown(const failure::Maintenance& most, Section& section) {
+  if (!most.with_services) {
+    section.blocks.emplace_back(plain("This answer counts only managers, because the spec has no services."));
+    return;
+  }
+  if (!most.reserves)
+    section.blocks.emplace_back(plain(
+        "No service reserves CPUs or memory, so one node counts as enough for all tasks. Add `reserve` to count the "
+        "load."));
+  else if (!most.unsized.empty())
+    section.blocks.emplace_back(plain(fmt::format(
+        "The spec does not give the {} of some nodes: they count as unlimited.", text::enumerate(most.unsized))));
+}
+
+/// What the stop of any one domain or node would break.
+std::string why_none(const Simulated& simulated) {
+  const failure::Maintenance& most = *simulated.maintenance;
+  if (without_goals(most).largest > 0) return "use up a goal";
+  if (most.quorum_only.largest > 0) return "leave tasks without a node or interrupt a service with several replicas";
+  return "lose the quorum";
+}
+
+/// "You may stop 1 zone with managers. Meanwhile the quorum is kept."
+std::string allowance_of(const Simulated& simulated, const std::vector<std::string>& kept) {
+  const failure::Maintenance& most = *simulated.maintenance;
+  const failure::LargestStop& best = best_of(simulated);
+  if (best.at_most == 0 && simulated.simulation.quorum && !simulated.simulation.quorum->kept)
+    return "The quorum is lost already: first start managers.";
+  if (best.at_most == 0)
+    return fmt::format("Stopping {} {} would {}.", simulated.stop ? "one more" : "any", most.level,
+                       why_none(simulated));
+  return fmt::format("{} {}. Meanwhile {}.",
+                     !simulated.stop             ? "You may stop"
+                     : simulated.stop->allowed() ? "In addition you may stop"
+                                                 : "If you do it anyway, you may also stop",
+                     parts_of(simulated.cluster.topology, best, most.level), text::enumerate(kept));
+}
+
+Section largest_section(const Simulated& simulated) {
+  const failure::Maintenance& most = *simulated.maintenance;
+  const failure::LargestStop& best = best_of(simulated);
+  const bool goals = has_goals(simulated.cluster.goals);
+  Section section;
+  std::vector<std::string> missed = most.missed;
+  if (simulated.stop && simulated.stop->allowed())  // those that the stop uses up are named above
+    for (const auto* used : {&simulated.stop->goals, &simulated.stop->needs.goals})
+      for (const std::string& goal : *used) std::erase(missed, goal);
+  if (!missed.empty())
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("{}. The answer ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
+        simulated.stop && !simulated.stop->allowed() ? "MISSED THEN:" : "MISSED ALREADY:", "", 0});
+  std::vector<std::string> kept{"the quorum is kept"};
+  const bool room = std::ranges::find(most.missed, "room for all tasks") == most.missed.end();
+  if (most.with_services && room) kept.emplace_back("every task has a node");
+  if (most.with_services) kept.emplace_back("services with several replicas keep running");
+  if (goals)
+    kept.emplace_back(fmt::format("every {}goal{} stays met", most.missed.empty() ? "" : "other ",
+                                  simulated.edges.empty() ? "" : " except those on edges"));
+  section.blocks.emplace_back(plain(allowance_of(simulated, kept)));
+  const StopNames names = names_of(simulated.cluster.topology, best);
+  if (!names.with.empty()) section.blocks.emplace_back(Names{"with managers", names.with, 0});
+  if (!best.others.empty()) section.blocks.emplace_back(Names{"without", names.without, 0});
+  if (!simulated.edges.empty() && best.largest > 0)
+    section.blocks.emplace_back(Paragraph{
+        "whether the edges still reach a home, and how far it is. Ask for the places that you want to stop: --fail.",
+        "NOT JUDGED:", "", 0});
+  const failure::LargestStop& aside = without_goals(most);
+  if (goals && aside.largest > best.largest)
+    section.blocks.emplace_back(
+        plain(fmt::format("Without the goals you may stop {}; one more failure may then break a goal.",
+                          parts_of(simulated.cluster.topology, aside, most.level))));
+  add_unknown(most, section);
+  return section;
+}
+
+Section careful_section(const Simulated& simulated) {
+  const failure::StopRisks& risks = simulated.maintenance->risks;
+  Section section;
+  const auto add = [&](std::string text) {
+    section.blocks.emplace_back(Paragraph{std::move(text), "CAREFUL:", "", 0});
+  };
+  if (!simulated.in_doubt.empty())
+    add(fmt::format("{}. The answer counts {} as stopped with any place. Label all managers.",
+                    unplaced_words(simulated.cluster.topology, simulated.in_doubt, "place"),
+                    simulated.in_doubt.size() == 1 ? "it" : "them"));
+  if (!risks.not_replaced.empty())
+    add(
+        fmt::format("Swarm replaces no task of {}: the restart condition is none. Run `docker service update --force` "
+                    "after each stop.",
+                    text::enumerate(risks.not_replaced)));
+  if (!risks.data_left.empty())
+    add(fmt::format(
+        "tasks of {} start on another node without their data. First constrain them to the nodes that have it.",
+        text::enumerate(risks.data_left)));
+  return section;
+}
+
+std::string zone_of(const model::Topology& topology, model::NodeIndex node) {
+  const model::PlaceIndex place = model::place_of(topology, node);
+  return topology.places[model::ancestor(topology, place, model::Level::zone).value_or(place)].id;
+}
+
+/// Returns what is broken while the batch is away; empty if nothing is.
+std::string price_of(const failure::RebootBatch& batch) {
+  if (!batch.quorum) return ", loses the quorum meanwhile";
+  if (!batch.services) return ", stops a service meanwhile";
+  return batch.goals ? "" : ", misses a goal meanwhile";
+}
+
+void add_batches(const model::Topology& topology, const failure::RebootOrder& order, Section& section) {
+  std::vector<std::string> managers;
+  failure::RebootBatch worst;
+  for (const failure::RebootBatch& batch : order.batches) {
+    if (model::role_of(topology, batch.nodes.front()) != model::Role::manager) continue;
+    managers.push_back(topology.nodes[batch.nodes.front()].id);
+    worst.quorum = worst.quorum && batch.quorum;
+    worst.services = worst.services && batch.services;
+    worst.goals = worst.goals && batch.goals;
+  }
+  section.blocks.emplace_back(
+      Names{fmt::format("1. managers, one at a time, {}the leader last{}",
+                        model::managers_down(topology).empty() ? "" : "first those that are down, ", price_of(worst)),
+            managers, 0});
+  std::size_t number = 1;
+  for (const failure::RebootBatch& batch : order.batches) {
+    if (model::role_of(topology, batch.nodes.front()) == model::Role::manager) continue;
+    if (++number > kBatchesAtMost) continue;
+    section.blocks.emplace_back(
+        Names{fmt::format("{}. {}{}", number, zone_of(topology, batch.nodes.front()), price_of(batch)),
+              hosts_of(topology, batch.nodes), 0});
+  }
+  if (number > kBatchesAtMost)
+    section.blocks.emplace_back(plain(
+        fmt::format("and {}: --format json", text::counted(static_cast<int>(number - kBatchesAtMost), "more batch"))));
+}
+
+Section order_section(const Simulated& simulated) {
+  if (!simulated.order) return {};
+  const failure::RebootOrder& order = *simulated.order;
+  Section section{"To reboot all nodes", {}};
+  add_batches(simulated.cluster.topology, order, section);
+  section.blocks.emplace_back(plain(
+      "For each batch: drain its nodes, wait until they run no tasks, reboot them, and set those that were active "
+      "to active again:"));
+  section.blocks.emplace_back(Command{"docker node update --availability drain NODE", 0});
+  section.blocks.emplace_back(Command{"docker node ps --filter desired-state=running NODE", 0});
+  section.blocks.emplace_back(
+      plain("Before the next batch `docker node ls` must show Ready for every node and Leader or Reachable for every "
+            "manager, and `docker service ls` must show all replicas, such as 3/3."));
+  if (simulated.cluster.autolock)
+    section.blocks.emplace_back(
+        plain("The Swarm is autolocked: run `docker swarm unlock` on each manager after its "
+              "reboot. It has no vote before."));
+  if (!order.spread_again.empty()) {
+    section.blocks.emplace_back(plain("Swarm moves no task back by itself. After each batch also run:"));
+    for (std::size_t i = 0; i < std::min(order.spread_again.size(), kStopNamesAtOnce); ++i)
+      section.blocks.emplace_back(Command{failure::command_of(order.spread_again[i]), 0});
+    if (order.spread_again.size() > kStopNamesAtOnce)
+      section.blocks.emplace_back(plain(
+          fmt::format("and the same for {}: --format json",
+                      text::counted(static_cast<int>(order.spread_again.size() - kStopNamesAtOnce), "more service"))));
+    add_risks(order.spread_again, section);
+  }
+  return section;
+}
+
+}  // namespace
+
+Story maintenance_story(const Simulated& simulated) {
+  Story story{simulated.cluster.name, answer_of(simulated), simulated.file, {}};
+  if (simulated.stop) story.name = simulated.stop->allowed() ? "YES" : "NO";
+  if (simulated.stop) story.sections.push_back(reasons_section(simulated));
+  story.sections.push_back(largest_section(simulated));
+  story.sections.push_back(careful_section(simulated));
+  story.sections.push_back(order_section(simulated));
+  return story;
+}
+
+}  // namespace planner::report

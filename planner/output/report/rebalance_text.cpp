@@ -1,0 +1,77 @@
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/languages/languages.hpp"
+#include "planner/output/report/rebalance_formats.hpp"
+#include "planner/output/report/story.hpp"
+
+namespace planner::report {
+namespace {
+
+/// "a 4, b 2, c 0"
+std::string share_words(const failure::Rebalancing& rebalancing, int failure::Share::*when) {
+  std::vector<std::string> parts;
+  for (const failure::Share& share : rebalancing.shares)
+    parts.push_back(fmt::format("{} {}", share.value.empty() ? "no label" : share.value, share.*when));
+  return text::join(parts, ", ");
+}
+
+/// "restarts 6 tasks, one after the other"
+std::string restart_words(const failure::Rebalancing& rebalancing) {
+  return fmt::format("restarts {}, {}", text::counted(rebalancing.tasks, "task"),
+                     rebalancing.at_once == 0   ? "all at once"
+                     : rebalancing.at_once == 1 ? "one after the other"
+                                                : fmt::format("{} at a time", rebalancing.at_once));
+}
+
+}  // namespace
+
+Terminal emit_rebalance_text(const failure::Rebalance& rebalance, const std::string& cluster, const std::string& file,
+                             int columns) {
+  const auto updates = static_cast<int>(rebalance.updates.size());
+  Story story{cluster, updates == 0 ? "nothing to update" : text::counted(updates, "update"), file, {}};
+  story.columns = columns;
+  if (!rebalance.no_quorum.empty()) story.sections.push_back({"", {plain(rebalance.no_quorum)}});
+  Section section;
+  if (updates == 0 && rebalance.stuck.empty())
+    section.blocks.emplace_back(plain(rebalance.services == 0
+                                          ? "No service has several replicas."
+                                          : fmt::format("The tasks of {} with several replicas are spread evenly.",
+                                                        text::counted(rebalance.services, "service"))));
+  int number = 0;
+  for (const failure::Rebalancing& each : rebalance.updates) {
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("{}: now {}; then {}{}; {}.", each.update.service, share_words(each, &failure::Share::now),
+                    share_words(each, &failure::Share::then),
+                    each.even == each.runs ? "" : fmt::format(" in {} of {} runs of the model", each.even, each.runs),
+                    restart_words(each)),
+        "", fmt::format("{}.", ++number), 0});
+    if (!each.update.risk.empty()) section.blocks.emplace_back(Paragraph{each.update.risk + ".", "CAREFUL:", "", 0});
+    section.blocks.emplace_back(Command{failure::command_of(each.update), 0});
+  }
+  if (updates > 0) section.title = "In this order";
+  story.sections.push_back(std::move(section));
+  if (!rebalance.stuck.empty())
+    story.sections.push_back({"",
+                              {plain(fmt::format("Uneven afterwards, since too few nodes have room: {}.",
+                                                 text::enumerate(rebalance.stuck)))}});
+  return terminal_lines(story_text(std::move(story)));
+}
+
+Shell force_update_command(const failure::ForceUpdate& update) { return Shell::join(failure::words_of(update), " "); }
+
+Shell emit_rebalance_script(const failure::Rebalance& rebalance) {
+  Shell script = rebalance.no_quorum.empty() ? "" : Shell("# {}\n", shell_comment(rebalance.no_quorum));
+  for (const failure::Rebalancing& each : rebalance.updates) {
+    script += Shell("# {}: {}\n", shell_comment(each.update.service), shell_comment(restart_words(each)));
+    if (!each.update.risk.empty()) script += Shell("# Not run: {}\n# ", shell_comment(each.update.risk));
+    const Shell command = force_update_command(each.update);
+    script += (each.update.risk.empty() ? command : shell_comment(command)) + "\n";
+  }
+  return script;
+}
+
+}  // namespace planner::report

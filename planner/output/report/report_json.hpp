@@ -1,0 +1,42 @@
+#pragma once
+// The parts of the JSON report. Each has its own file.
+#include "planner/output/languages/json_text.hpp"
+#include "planner/output/report/report.hpp"
+
+namespace planner::report {
+
+/// Returns a number up to 2^53, the limit of exact doubles, and a decimal string beyond it.
+Json json_count(const std::string& decimal);
+
+Json json_roles(const model::RoleCounts& counts);
+
+/// Uses the keys of `lint --format json`.
+Json json_finding(const text::Finding& finding);
+
+/// `facts` must have a quorum.
+Json json_quorum(const rules::Facts& facts);
+
+/// Null if no service of the user runs in a Swarm.
+Json json_capacity(const rules::Facts& facts);
+/// Least, mean and most over the seeds.
+Json json_range(const failure::TaskRange& range);
+
+/// Null without losses.
+Json json_service_losses(const std::vector<failure::ServiceLoss>& losses);
+
+/// One object for each edge.
+Json json_edges(const rules::Facts& facts);
+
+/// The names that users call.
+Json json_endpoints(const rules::Facts& facts);
+
+/// Which share of the users each region gets, and what is too much for it. `facts` must have a load.
+Json json_load(const rules::Facts& facts);
+
+/// What each loss changes for the edges.
+Json json_edge_losses(const rules::Facts& facts);
+
+/// "serves", "through" and "rtt_ms"; nulls for a dark edge.
+Json json_served(const model::Topology& topology, const edges::EdgeServed& served);
+
+}  // namespace planner::report

@@ -1,0 +1,79 @@
+// "edges" and "edge_losses" of the JSON report.
+#include <nlohmann/json.hpp>
+
+#include "planner/output/report/report_json.hpp"
+
+namespace planner::report {
+namespace {
+
+Json json_rtt(const std::optional<double>& ms) { return ms ? Json(*ms) : Json(nullptr); }
+
+Json json_regions(const model::Topology& topology, const std::vector<model::PlaceIndex>& regions) {
+  Json json = Json::array();
+  for (const model::PlaceIndex region : regions) json.push_back(topology.places[region].id);
+  return json;
+}
+
+Json json_route(const model::Topology& topology, const edges::WayHome& way) {
+  Json json = {{"home", topology.places[way.home].id},
+               {"through", json_regions(topology, way.through)},
+               {"rtt_ms", json_rtt(way.rtt_ms)}};
+  if (way.estimated) json["estimated"] = true;
+  return json;
+}
+
+Json json_edge(const model::Topology& topology, const edges::EdgeReach& reach) {
+  const model::Place& place = topology.places[reach.edge];
+  Json json = {{"id", place.id}, {"home", json_regions(topology, place.home)}};
+  json["serves"] = reach.homes.empty() ? Json(nullptr) : Json(topology.places[reach.homes.front().home].id);
+  json["rtt_ms"] = reach.homes.empty() ? Json(nullptr) : json_rtt(reach.homes.front().rtt_ms);
+  json["ways"] = reach.ways;
+  if (reach.ways_at_most > reach.ways) json["ways_at_most"] = reach.ways_at_most;
+  json["shared"] = reach.shared;
+  json["routes"] = Json::array();
+  for (const edges::WayHome& way : reach.homes) json["routes"].push_back(json_route(topology, way));
+  return json;
+}
+
+}  // namespace
+
+Json json_served(const model::Topology& topology, const edges::EdgeServed& served) {
+  Json json = {{"id", topology.places[served.edge].id}};
+  json["serves"] = served.way ? Json(topology.places[served.way->home].id) : Json(nullptr);
+  json["through"] = served.way ? json_regions(topology, served.way->through) : Json::array();
+  json["rtt_ms"] = served.way ? json_rtt(served.way->rtt_ms) : Json(nullptr);
+  return json;
+}
+
+Json json_edges(const rules::Facts& facts) {
+  Json json = Json::array();
+  for (const edges::EdgeReach& reach : facts.edges.edges) json.push_back(json_edge(facts.cluster.topology, reach));
+  return json;
+}
+
+Json json_endpoints(const rules::Facts& facts) {
+  const model::Topology& topology = facts.cluster.topology;
+  Json json = Json::array();
+  for (const edges::Endpoint& endpoint : facts.endpoints) {
+    json.push_back({{"name", endpoint.name},
+                    {"kind", std::string(edges::name_of(endpoint.kind))},
+                    {"answers", json_regions(topology, endpoint.answers)},
+                    {"runs_in", json_regions(topology, endpoint.runs_in)},
+                    {"certificate", endpoint.certificate},
+                    {"fails_over", endpoint.fails_over}});
+    if (!endpoint.points_to.empty()) json.back()["points_to"] = endpoint.points_to;
+  }
+  return json;
+}
+
+Json json_edge_losses(const rules::Facts& facts) {
+  Json json = Json::array();
+  for (const edges::EdgeLoss& loss : facts.edges.losses) {
+    Json changed = Json::array();
+    for (const edges::EdgeServed& served : loss.changed) changed.push_back(json_served(facts.cluster.topology, served));
+    json.push_back({{"id", loss.id}, {"level", loss.level}, {"edges", std::move(changed)}});
+  }
+  return json;
+}
+
+}  // namespace planner::report

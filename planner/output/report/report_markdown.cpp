@@ -1,0 +1,77 @@
+// The report as Markdown, for pull requests and wikis. It has the same story as the text report.
+#include "planner/base/text/visible_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/report/report_formats.hpp"
+#include "planner/output/report/story.hpp"
+
+namespace planner::report {
+namespace {
+
+Markdown list_indent(int depth) { return Markdown("{:{}}", "", 3 * depth); }
+
+Markdown as_markdown(const Paragraph& paragraph) {
+  Markdown line = list_indent(paragraph.depth);
+  if (!paragraph.marker.empty()) line += Markdown("{} ", paragraph.marker);
+  if (!paragraph.lead.empty()) line += "**" + Markdown::of(paragraph.lead) + "**";
+  if (!paragraph.lead.empty() && !paragraph.text.empty()) line += " ";
+  return line + markdown_sentence(paragraph.text) + "\n";
+}
+
+Markdown as_markdown(const Command& command) {
+  return MarkdownLanguage::fenced("sh", text::visible_text(command.text), 3 * command.depth);
+}
+
+Markdown as_markdown(const Names& names) {
+  Markdown line = Markdown("{}- {}:", list_indent(names.depth), Markdown::of(names.label));
+  for (const std::string& name : names.names) line += " " + markdown_code(name);
+  return line + "\n";
+}
+
+Markdown as_markdown(const Table& table) {
+  Markdown text;
+  const auto row = [&](const std::vector<std::string>& cells) {
+    text += "|";
+    for (const std::string& cell : cells) text += " " + Markdown::of(cell) + " |";
+    text += "\n";
+  };
+  row(table.head);
+  text += "|";
+  for (std::size_t i = 0; i < table.head.size(); ++i) text += " --- |";
+  text += "\n";
+  for (const std::vector<std::string>& cells : table.rows) row(cells);
+  if (table.left_out > 0) text += Markdown("\nand {} more: `report --format json`\n", table.left_out);
+  return text;
+}
+
+Markdown as_markdown(const FindingList& list) {
+  Markdown text;
+  for (const text::Finding& finding : list.findings)
+    text +=
+        Markdown("- {} {}: {}\n", finding.severity == text::Severity::info ? "hint" : text::name_of(finding.severity),
+                 markdown_code(finding.rule), Markdown::of(finding.message));
+  if (list.findings.size() < list.all)
+    text += Markdown("- all {}: {}\n", text::counted(static_cast<int>(list.all), "finding"),
+                     markdown_code("swarmplan lint " + list.file));
+  return text;
+}
+
+}  // namespace
+
+Markdown markdown_block(const Block& block) {
+  return std::visit([](const auto& each) { return as_markdown(each); }, block);
+}
+
+Markdown emit_report_markdown(const Report& report) { return story_markdown(report_story(report)); }
+
+Markdown story_markdown(const Story& story) {
+  Markdown text = "# " + Markdown::of(story.name) + "\n\n";
+  text += Markdown::of(story.findings) + " in " + markdown_code(story.file) + "\n";
+  for (const Section& section : story.sections) {
+    if (!section.title.empty()) text += Markdown("\n## {}\n", section.title);
+    for (const Block& block : section.blocks) text += "\n" + markdown_block(block);
+  }
+  return text;
+}
+
+}  // namespace planner::report

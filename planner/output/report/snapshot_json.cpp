@@ -1,0 +1,104 @@
+// Objects stay as docker prints them, without what no report reads and what may be a secret: values of configs, join
+// tokens, certificates of nodes, options of drivers (a volume may have a password there), old versions of services.
+// Commands and labels stay, because they show what a service is.
+#include "planner/output/report/snapshot_json.hpp"
+
+#include <nlohmann/json.hpp>
+
+#include "planner/output/languages/json_text.hpp"
+
+namespace planner::report {
+namespace {
+
+/// The value at a path, or null. Never creates anything.
+Json* at_path(Json& value, std::initializer_list<const char*> path) {
+  Json* here = &value;
+  for (const char* key : path) {
+    if (!here->is_object() || !here->contains(key)) return nullptr;
+    here = &(*here)[key];
+  }
+  return here;
+}
+
+void drop(Json& value, std::initializer_list<const char*> path, std::initializer_list<const char*> keys) {
+  Json* here = at_path(value, path);
+  if (here == nullptr || !here->is_object()) return;
+  for (const char* key : keys) here->erase(key);
+}
+
+int empty_values(Json* object) {
+  if (object == nullptr || !object->is_object()) return 0;
+  for (auto& [key, option] : object->items()) option = "";
+  return static_cast<int>(object->size());
+}
+
+struct Trimmer {
+  bool environment, options;
+  LeftOut left_out = {};
+
+  void empty(Json* values) {
+    if (!options) left_out.options += empty_values(values);
+  }
+
+  /// "PASSWORD=x" → "PASSWORD".
+  void variables(Json* list) {
+    if (environment || list == nullptr || !list->is_array()) return;
+    for (Json& entry : *list) {
+      if (!entry.is_string()) continue;
+      const std::string text = entry.get<std::string>();
+      if (const std::size_t equals = text.find('='); equals != std::string::npos) {
+        entry = text.substr(0, equals);
+        ++left_out.variables;
+      }
+    }
+  }
+  void service(Json& service) {
+    drop(service, {}, {"PreviousSpec"});
+    variables(at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Env"}));
+    empty(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
+    Json* mounts = at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Mounts"});
+    if (mounts == nullptr || !mounts->is_array()) return;
+    for (Json& mount : *mounts) empty(at_path(mount, {"VolumeOptions", "DriverConfig", "Options"}));
+  }
+  /// A task repeats the service's template.
+  void task(Json& task) {
+    const Json* image = at_path(task, {"Spec", "ContainerSpec", "Image"});
+    const Json spec = image == nullptr ? Json::object() : Json{{"ContainerSpec", {{"Image", *image}}}};
+    task["Spec"] = spec;
+    drop(task, {}, {"NetworksAttachments", "Volumes"});
+  }
+  void trim(Json& value) {
+    if (at_path(value, {"Spec", "TaskTemplate"}) != nullptr) return service(value);
+    if (value.contains("ServiceID")) return task(value);
+    drop(value, {"Description", "Engine"}, {"Plugins"});
+    drop(value, {"Description"}, {"TLSInfo"});
+    drop(value, {}, {"JoinTokens", "Containers", "Peers", "Services"});
+    drop(value, {"TLSInfo"}, {"CertIssuerSubject", "CertIssuerPublicKey"});  // what is left ends some day
+    drop(value, {"Spec", "CAConfig"}, {"SigningCACert", "SigningCAKey", "ExternalCAs"});
+    if (Json* data = at_path(value, {"Spec", "Data"}); data != nullptr) *data = "";
+  }
+};
+
+}  // namespace
+
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options) {
+  Trimmer trimmer{environment, options};
+  JsonText text;
+  const auto add = [&](Json& value) {
+    if (!value.is_object()) return;
+    trimmer.trim(value);
+    text += text.empty() ? JsonText("[\n") : JsonText(",\n");
+    text += json_text(value, -1);
+  };
+  for (const std::string& answer : answers) {
+    Json json = Json::parse(answer, nullptr, false);
+    if (json.is_discarded()) return {};
+    if (!json.is_array()) add(json);
+    if (json.is_array())
+      for (Json& value : json) add(value);
+  }
+  text += text.empty() ? JsonText("[]\n") : JsonText("\n]\n");
+  return {std::move(text), trimmer.left_out};
+}
+
+}  // namespace planner::report

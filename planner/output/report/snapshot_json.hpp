@@ -1,0 +1,24 @@
+#pragma once
+// Combines what `docker … inspect` prints into one file: without secrets, small, and the same for the same Swarm.
+#include <span>
+#include <string>
+
+#include "planner/output/languages/languages.hpp"
+
+namespace planner::report {
+
+struct LeftOut {
+  int variables = 0;  // environment variables whose values are left out
+  int options = 0;    // the same for options of log and volume drivers
+};
+
+struct Snapshot {
+  JsonText text;  // a JSON array, one object on a line; empty if an answer is no JSON
+  LeftOut left_out;
+};
+
+/// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
+/// environment variables. `options`: those of log and volume drivers too.
+Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options = false);
+
+}  // namespace planner::report

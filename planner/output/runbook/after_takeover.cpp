@@ -1,0 +1,97 @@
+// The part of the runbook that follows when one manager leads again: more managers, the services, and new hosts.
+// Which step worked on which engine: docs/recovery.md, "Managers that never return".
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/failure/stranded_services.hpp"
+#include "planner/base/docker/membership.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/data_held.hpp"
+#include "planner/output/languages/languages.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
+#include "planner/output/runbook/runbook_steps.hpp"
+
+namespace planner::runbook {
+namespace {
+
+// Placeholders that the text explains.
+Shell on_leader(const Shell& command) { return on({"LEADER", ""}, command); }
+Shell on_host(const Shell& command) { return on({"HOST", ""}, command); }
+
+Markdown more_managers(const quorum::Quorum& quorum) {
+  const int wanted = quorum.managers % 2 == 0 ? quorum.managers - 1 : quorum.managers;
+  RunbookSteps steps;
+  steps.add("Restart docker on it.", " Else it may ask a dead manager:", on_host("sudo systemctl restart docker"));
+  steps.add("Promote it.", " This prints that it is promoted:", on_leader("docker node promote NAME"));
+  steps.add("Wait until it works",
+            Markdown(", two minutes at most. It must print `{}`; if not, see step 3:", docker::kWorkingManager),
+            membership_check({"HOST", ""}));
+  return Markdown(
+             "### 4. {}\n\nFor one worker after another, until {} are managers again. LEADER is "
+             "the host that took over, HOST the worker's address, NAME its host name.\n\n",
+             kReplaceDead, text::counted(std::max(wanted, 3), "node")) +
+         steps.text();
+}
+
+Markdown deployed_names(const rules::Facts& facts, const std::vector<std::string>& services) {
+  std::vector<std::string> names;
+  for (const std::string& service : services) names.push_back("`" + facts.cluster.name + "_" + service + "`");
+  return markdown_sentence(text::enumerate(names));
+}
+
+Markdown services_without_node(const rules::Facts& facts, const report::Outlook& outlook) {
+  Markdown text;
+  for (const report::Case& lost : outlook.cases) {
+    const failure::FailureReading reading = failure::read_failure(facts.cluster.topology, {{lost.id}, {}, {}});
+    if (!reading.errors.empty()) continue;
+    const std::vector<std::string> names = failure::stranded_services(facts.cluster, facts.stack, reading.failure);
+    if (!names.empty())
+      text += Markdown("- Without {}, {} cannot run: only nodes there meet the constraints.\n", markdown_code(lost.id),
+                       deployed_names(facts, names));
+  }
+  return text.empty() ? "" : text + "\n";
+}
+
+Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
+  std::vector<std::string> local;
+  for (const model::Service& service : facts.stack.services)
+    if (std::ranges::any_of(service.volumes,
+                            [&](const auto& mount) { return stackfile::is_local(facts.stack, mount); }))
+      local.push_back(service.name);
+  RunbookSteps steps;
+  steps.add("Do all replicas run?", " Each line must show as many as it wants, such as 3/3:",
+            on_leader("docker stack services " + Shell::of(facts.cluster.name)));
+  steps.add("If not",
+            ", this prints the reason for one service. \"no suitable node\" means that it waits for new hosts:",
+            on_leader("docker service ps --no-trunc SERVICE"));
+  Markdown text = "### 5. Check the services\n\n" + steps.text() + services_without_node(facts, outlook);
+  if (!local.empty())
+    text += Markdown(
+        "**Data on the lost hosts is lost.** {} {} volumes on the disk of the node: a task that moved started with an "
+        "empty one. Restore a backup before clients write to it.\n\n",
+        deployed_names(facts, local), local.size() == 1 ? "keeps" : "keep");
+  return text;
+}
+
+Markdown new_hosts(const model::Cluster& cluster) {
+  RunbookSteps steps;
+  add_way_back(steps, cluster);
+  steps.add(
+      "Restart docker on the host that took over.",
+      " On Docker 20.10 new tasks there may stay in Preparing until then:", on_leader("sudo systemctl restart docker"));
+  return Markdown("### 6. {}\n\nLEADER, HOST and NAME are those of step 4.\n\n", kNewHosts) + steps.text() +
+         "If a host rejects tasks with \"error creating vxlan interface: file exists\", reboot it: a restart of docker "
+         "does not remove that device.\n\n"
+         "An old host that returns after it was removed hangs. Run `docker swarm leave --force` on it first; then it "
+         "is a new host.\n\n";
+}
+
+}  // namespace
+
+Markdown after_takeover(const rules::Facts& facts, const report::Outlook& outlook) {
+  return more_managers(outlook.quorum) + services(facts, outlook) + new_hosts(facts.cluster);
+}
+
+}  // namespace planner::runbook

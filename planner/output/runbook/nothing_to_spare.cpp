@@ -1,0 +1,84 @@
+// The runbook for a loss that keeps the quorum and leaves no manager to spare.
+// Tried on real engines: docs/rehearsal.md. Docker: https://docs.docker.com/engine/swarm/admin_guide/
+#include <fmt/format.h>
+
+#include <utility>
+#include <vector>
+
+#include "planner/base/docker/membership.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/runbook/quorum_lost.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
+#include "planner/output/runbook/runbook_steps.hpp"
+
+namespace planner::runbook {
+namespace {
+
+constexpr std::size_t kNamedAtMost = 200;
+
+/// By level: what may be lost, if exactly a majority is left then.
+std::vector<std::pair<std::string, std::vector<std::string>>> tight_losses(const model::Topology& topology,
+                                                                           const quorum::Quorum& quorum) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> losses;
+  for (const std::string& level : topology.levels) {
+    std::vector<std::string> names;
+    for (const quorum::DomainQuorum& each : quorum.domains) {
+      const model::FailureDomain& domain = topology.domains[each.domain];
+      if (domain.level == level && each.managers > 0 && each.side == quorum.majority)
+        names.push_back("`" + domain.id + "`");
+    }
+    if (level == "node" && quorum.tolerated == 1) names.emplace_back("any manager");
+    if (!names.empty()) losses.emplace_back(level, std::move(names));
+  }
+  return losses;
+}
+
+void add_replacement(RunbookSteps& steps, const Host& leader, bool autolock) {
+  const Host host{"HOST", ""};
+  steps.add("Choose a worker elsewhere to replace it",
+            ", and restart docker there. Else it may ask the dead manager. HOST is its address, NAME its host name:",
+            on(host, "sudo systemctl restart docker"));
+  steps.add("Promote it.", " This prints that it is promoted:", on(leader, "docker node promote NAME"));
+  steps.add("Wait until it works", Markdown(", two minutes at most. It must print `{}`:", docker::kWorkingManager),
+            membership_check(host));
+  steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
+            autolock ? ", restart docker there, and unlock it:" : Markdown(", restart docker there:"),
+            on(host, "sudo systemctl restart docker") + (autolock ? Shell(kUnlockHost) : ""));
+}
+
+}  // namespace
+
+Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum) {
+  const auto losses = tight_losses(cluster.topology, quorum);
+  if (losses.empty()) return "";
+  std::vector<std::string> levels;
+  Markdown list;
+  for (const auto& [level, names] : losses) {
+    levels.push_back("one " + level);
+    list += Markdown("- {}: {}\n", level, markdown_sentence(text::folded(names, kNamedAtMost)));
+  }
+  const Host leader{"LEADER", ""};
+  RunbookSteps steps;
+  steps.add("Stop nothing else.", " Restart, drain and upgrade no manager until all are back.");
+  steps.add("Who is missing?", " LEADER is any manager that is left. This calls the missing ones Unreachable:",
+            on(leader, "docker node ls"));
+  steps.add("Start them, or repair the link.",
+            cluster.autolock ? " Each manager that starts asks for the unlock key, and counts only when it has it: "
+                               "`docker swarm unlock`. Nothing is lost."
+                             : Markdown(" They return by themselves, with nothing lost."));
+  steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. One dead manager after another:",
+            on(leader, "docker node demote DEAD"));
+  steps.add("Remove it", ", and each other NODE that never comes back:", on(leader, "docker node rm --force NODE"));
+  add_replacement(steps, leader, cluster.autolock);
+  steps.add("When new hosts of the same names are there", ", go on:");
+  add_way_back(steps, cluster);
+  return Markdown(
+             "## {}\n\nAfter the loss of {} the Swarm still has a leader, with {} of {} managers, and none to spare: "
+             "if "
+             "one more is lost, see quorum-lost. These are:\n\n{}\n",
+             kNothingToSpare, text::join(levels, " or "), quorum.majority, quorum.managers, list) +
+         steps.text();
+}
+
+}  // namespace planner::runbook

@@ -1,0 +1,18 @@
+#pragma once
+// The runbooks for a quorum that is lost or at risk, as Markdown, with the host names and addresses of one layout.
+#include <string>
+
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/model/cluster.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+#include "planner/rules/facts.hpp"
+
+namespace planner::runbook {
+
+/// `facts` must have a quorum.
+Markdown quorum_lost_runbook(const rules::Facts& facts);
+
+/// For a loss that keeps the quorum and leaves no manager to spare. Empty if no single loss does that.
+Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& quorum);
+
+}  // namespace planner::runbook

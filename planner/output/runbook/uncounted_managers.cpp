@@ -1,0 +1,108 @@
+// The part of the runbook for managers that run and still do not count: the Swarm is autolocked, or their certificates
+// have expired.
+// Which step worked on which engine: docs/recovery.md, "Managers that never return".
+// Docker: https://github.com/moby/moby/issues/36852, https://docs.docker.com/engine/swarm/swarm_manager_locking/
+#include <fmt/format.h>
+
+#include "planner/base/docker/address.hpp"
+#include "planner/base/docker/membership.hpp"
+#include "planner/output/runbook/runbook_headings.hpp"
+#include "planner/output/runbook/runbook_steps.hpp"
+
+namespace planner::runbook {
+namespace {
+
+Markdown autolocked() {
+  RunbookSteps steps;
+  steps.add("Unlock it.", " Without a leader this command does not return, but it unlocks:", kUnlockHost);
+  return Markdown(
+             "#### \"{}\"\n\nThe Swarm is autolocked. A manager asks for the unlock key after each restart, and counts "
+             "only when it has it.\n\n",
+             kUnlock) +
+         steps.text() +
+         "Start and unlock managers until they have a leader. `--force-new-cluster` cannot work on an autolocked "
+         "Swarm: if you ran it, restart docker on that host and unlock it. If too few managers can ever return, only a "
+         "new Swarm helps: `docker swarm leave --force` on every host, then `bootstrap.sh`, secrets, configs and the "
+         "stack. While there is a leader, `docker swarm update --autolock=false` switches the lock off.\n\n";
+}
+
+/// Docker starts the manager anew when it gets the key. If it does so before the network controller has let go of the
+/// locked one, the new one is forgotten: seen in 11 of 12 cases with the state in memory, in none on a disk.
+/// https://github.com/moby/moby: UnlockSwarm, Controller.SetClusterProvider
+Markdown without_networks() {
+  const Host host{"HOST", ""}, leader{"LEADER", ""};
+  RunbookSteps steps;
+  steps.add("Can it create a network?",
+            " This must print `unlock-check`; if not, go on. If it does, this host is well:",
+            on(host, "'docker network create -d overlay unlock-check >&2; docker network rm unlock-check'"));
+  steps.add("Switch the lock off.", "", on(leader, "docker swarm update --autolock=false"));
+  steps.add("Wait until its key is open.", " This must print `0`:", on(host, kCountLockedKeys));
+  steps.add("Restart docker there.", "", on(host, "sudo systemctl restart docker"));
+  steps.add("Wait until it works.", Markdown(" This must print `{}`:", docker::kWorkingManager),
+            membership_check(host));
+  steps.add("Lock the Swarm again.", " This prints a new key. A manager that is off meanwhile asks for the old one:",
+            on(leader, "docker swarm update --autolock=true"));
+  steps.add("Wait until its key is locked.",
+            " After a restart before that it asks for no key, or for an old one. This must print `ENCRYPTED`:",
+            on(host, "sudo grep -m 1 -o ENCRYPTED /var/lib/docker/swarm/certificates/swarm-node.key"));
+  return Markdown(
+             "#### {}\n\nAfter `docker swarm unlock` docker may lack its overlay networks, most likely on a fast disk: "
+             "tasks there are Rejected (\"cannot create a swarm scoped network\"), and a deploy says \"no VNI "
+             "provided\". When there is a leader, do this for one unlocked manager after another. HOST is its address, "
+             "LEADER any manager.\n\n",
+             kUnlockedNetworks) +
+         steps.text();
+}
+
+Markdown expired() {
+  const Host host{"HOST", ""};
+  RunbookSteps steps;
+  steps.add("Stop docker.", "", on(host, "sudo systemctl stop docker.socket docker"));
+  steps.add("Copy the state of the Swarm.", "",
+            on(host, "sudo cp -a /var/lib/docker/swarm /var/lib/docker/swarm.before"));
+  steps.add("Remove the file that makes docker join by the old certificate.", "",
+            on(host, "sudo rm /var/lib/docker/swarm/docker-state.json"));
+  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
+  steps.add("Take over.", " This must print `Swarm initialized`:", on(host, take_over_command("HOST")));
+  steps.add("Wait until its certificate is renewed.",
+            " If docker restarts before, it does not start the manager. This must print `will not expire`:",
+            on(host, "sudo openssl x509 -noout -checkend 3600 -in /var/lib/docker/swarm/certificates/swarm-node.crt"));
+  steps.add("Restart docker there.",
+            " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
+  steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"));
+  return Markdown(
+             "#### \"certificate has expired\"\n\nThe host was off for too long. Certificates last 90 days and are "
+             "renewed only while docker runs. If other managers have a leader, go on with \"{}\". If the certificates "
+             "of all managers have expired, ONE of them takes over, on that host only. Services and secrets are "
+             "kept:\n\n",
+             kExpiredHost) +
+         steps.text();
+}
+
+Markdown expired_host() {
+  const Host host{"HOST", ""}, leader{"LEADER", ""};
+  RunbookSteps steps;
+  steps.add("Let it go.", " The first half may say that NAME is no manager any more:",
+            on(leader, "'docker node demote NAME; docker node rm --force NAME'"));
+  steps.add("It leaves:", "", on(host, "docker swarm leave --force"));
+  steps.add("It joins again.",
+            " Run on HOST what this prints, and then `labels.sh` here: it is a new node. Of a worker it is `join-token "
+            "worker`:",
+            on(leader, "docker swarm join-token manager"));
+  return Markdown(
+             "#### {}\n\nFor one host after another whose certificate has expired. HOST is its address, NAME its host "
+             "name, LEADER a manager that has a leader.\n\n",
+             kExpiredHost) +
+         steps.text();
+}
+
+}  // namespace
+
+Markdown uncounted_managers(int step) {
+  return Markdown("### {}. A manager is up and does not count\n\nHOST is its address. This prints the reason:\n\n",
+                  step) +
+         markdown_commands(on({"HOST", ""}, "docker info --format '{{.Swarm.Error}}'")) + "\n" + autolocked() +
+         without_networks() + expired() + expired_host();
+}
+
+}  // namespace planner::runbook

@@ -1,0 +1,141 @@
+// bootstrap.sh: makes bare machines into the Swarm of the plan, from the operator's machine.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "embedded/bootstrap.sh.hpp"
+#include "embedded/label_nodes.sh.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/input/stackfile/stack.hpp"
+#include "planner/output/languages/languages.hpp"
+#include "planner/output/scripts/label_groups.hpp"
+#include "planner/output/scripts/machine_lines.hpp"
+#include "planner/output/scripts/script_files.hpp"
+
+namespace planner::scripts {
+namespace {
+
+/// Appends the machines, grouped by role and availability: "  machines_are worker active a=10.0.0.1 b= …".
+void append_machines(Shell& script, const model::Topology& topology, model::Role role) {
+  constexpr std::size_t kWidth = 110;
+  std::size_t line_start = 0;
+  std::optional<model::Availability> run;
+  for (const model::Pool& pool : topology.pools) {
+    if (!pool.in_swarm || pool.role != role) continue;
+    for (const model::NodeIndex index : model::nodes_of(pool)) {
+      const model::Node& node = topology.nodes[index];
+      if (run != pool.availability) {
+        if (run) script += "\n";
+        run = pool.availability;
+        line_start = script.size();
+        script +=
+            Shell("  machines_are {} {}", role == model::Role::manager ? "manager" : "worker", model::name_of(*run));
+      } else if (script.size() - line_start > kWidth) {
+        line_start = script.size();
+        script += " \\\n   ";
+      }
+      script += " ";
+      script += Shell::of(node.id + "=" + node.address);
+    }
+  }
+  if (run) script += "\n";
+}
+
+/// Docker ignores the mask without a pool, so if either is set, both are passed.
+std::vector<std::string> init_options(const model::Cluster& cluster) {
+  const model::Network& network = cluster.network;
+  std::vector<std::string> options;
+  if (!network.address_pool_is_swarms_default || network.mask) {
+    for (const std::string& pool : network.address_pools) {
+      options.emplace_back("--default-addr-pool");
+      options.push_back(pool);
+    }
+    if (network.mask) {
+      options.emplace_back("--default-addr-pool-mask-length");
+      options.push_back(std::to_string(*network.mask));
+    }
+  }
+  if (network.data_path_port) {
+    options.emplace_back("--data-path-port");
+    options.push_back(std::to_string(*network.data_path_port));
+  }
+  if (network.dispatcher_heartbeat) {
+    options.emplace_back("--dispatcher-heartbeat");
+    options.push_back(std::to_string(std::llround(network.dispatcher_heartbeat->seconds * 1000)) + "ms");
+  }
+  if (cluster.autolock) options.emplace_back("--autolock");
+  return options;
+}
+
+/// The format of `docker info`: "[10.0.0.0/8] /24 4789".
+std::string described(const model::Network& network) {
+  std::string text = "[";
+  for (const std::string& pool : network.address_pools) text += (text.size() > 1 ? " " : "") + pool;
+  return text + "] /" + std::to_string(network.mask.value_or(docker::kDefaultNetworkMask)) + " " +
+         std::to_string(network.data_path_port.value_or(docker::kDefaultDataPathPort));
+}
+
+void append_plan(Shell& script, const model::Cluster& cluster) {
+  append_label_plan(script, cluster.topology);
+  script += "\n# The machines, in the order in which they join.\nmachines_of_plan() {\n";
+  for (const model::Role role :
+       {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service})
+    append_machines(script, cluster.topology, role);
+  script += "}\n\n# Given at init, never changed later.\n";
+  script += Shell("address_pools=({})\n", Shell::join(cluster.network.address_pools, " "));
+  script += Shell("init_options=({})\n", Shell::join(init_options(cluster), " "));
+  script += "network=" + Shell::of(described(cluster.network)) + "\n";
+  const std::optional<int> mtu = stackfile::underlay_mtu(cluster);
+  script += Shell("ingress_mtu={}\n", mtu && *mtu < docker::kDefaultMtu ? Shell("{}", *mtu) : "");
+}
+
+/// The operator's machine is outside of the tunnels, in which the nodes' addresses are.
+void append_way_in(Shell& script, const model::Topology& topology) {
+  script += "\n# ssh goes to the public addresses: those of the plan are inside the tunnels.\ndeclare -A public_of=(";
+  for (const model::Node& node : topology.nodes) {
+    if (!topology.pools[node.pool].in_swarm || node.public_address.empty()) continue;
+    script += "\n  [";
+    script += Shell::of(node.id);
+    script += "]=";
+    script += Shell::of(node.public_address);
+  }
+  script += "\n)\n";
+}
+
+bool has_manager(const model::Topology& topology) {
+  return std::any_of(topology.pools.begin(), topology.pools.end(), [](const model::Pool& pool) {
+    return pool.in_swarm && pool.role == model::Role::manager && pool.node_count > 0;
+  });
+}
+
+Shell refusing(Shell script, std::string_view reason) {
+  script += "# Printed by swarmplan.\nprintf 'bootstrap.sh: %s\\n' ";
+  script += Shell::of(reason);
+  script += " >&2\nexit 2\n";
+  return script;
+}
+
+}  // namespace
+
+Shell emit_bootstrap_script(const report::Report& report) {
+  const model::Cluster& cluster = report.facts.cluster;
+  Shell script = "#!/usr/bin/env bash\n# Makes the Swarm " + shell_comment(cluster.name) + ".\n";
+  if (!has_manager(cluster.topology))
+    return refusing(script, "the plan has no manager, and a Swarm needs one: add a manager to at least one zone");
+  if (cluster.network.address_pools.empty())
+    return refusing(script,
+                    "nodes have addresses in 10.0.0.0/8 and in every other private range, so no address pool for the "
+                    "Swarm's own networks is free: set address_pool under [network] to a range that no machine uses");
+  script += embedded::bootstrap_sh::head;
+  append_remote_functions(script, "bootstrap.sh");
+  script += embedded::bootstrap_sh::docker;
+  script += embedded::label_nodes_sh::functions;
+  append_plan(script, cluster);
+  if (cluster.network.wireguard_port) append_way_in(script, cluster.topology);
+  script += embedded::bootstrap_sh::main;
+  return script;
+}
+
+}  // namespace planner::scripts

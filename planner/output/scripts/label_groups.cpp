@@ -1,0 +1,91 @@
+#include "planner/output/scripts/label_groups.hpp"
+
+#include <unordered_map>
+
+#include "planner/base/model/node_labels.hpp"
+#include "planner/output/languages/languages.hpp"
+
+namespace planner::scripts {
+namespace {
+
+const model::Pool& pool_at(const model::Topology& topology, model::PoolIndex index) { return topology.pools[index]; }
+
+/// Labels contain no NUL, so equal keys mean equal sets.
+std::string key_of(const model::Labels& labels) {
+  std::string key;
+  for (const auto& [name, value] : labels) {
+    key += name;
+    key += '\0';
+    key += value;
+    key += '\0';
+  }
+  return key;
+}
+
+void append_labels(Shell& script, const model::Labels& labels) {
+  script += "  labelled";
+  for (const auto& [name, value] : labels) {
+    script += " ";
+    script += Shell::of(name + "=" + value);
+  }
+  script += "\n";
+}
+
+void append_names(Shell& script, const model::Topology& topology, const LabelGroup& group) {
+  constexpr std::size_t kWidth = 110;
+  std::size_t line_start = 0;
+  for (const model::PoolIndex index : group.pools) {
+    const model::Pool& pool = pool_at(topology, index);
+    for (const model::NodeIndex node : model::nodes_of(pool)) {
+      if (line_start == 0) {
+        line_start = script.size();
+        script += "  nodes";
+      } else if (script.size() - line_start > kWidth) {
+        script += " \\\n   ";
+        line_start = script.size();
+      }
+      script += " ";
+      script += Shell::of(topology.nodes[node].id);
+    }
+  }
+  if (line_start != 0) script += "\n";
+}
+
+void append_pools(Shell& script, const model::Topology& topology, const LabelGroup& group) {
+  for (const model::PoolIndex index : group.pools) {
+    const model::Pool& pool = pool_at(topology, index);
+    if (!pool.scaling) continue;
+    script +=
+        Shell("  pool {} {} {}\n", fmt::format("{} {}s", topology.places[pool.place].id, model::name_of(pool.role)),
+              pool.scaling->min, pool.match);
+  }
+}
+
+}  // namespace
+
+std::vector<LabelGroup> group_by_labels(const model::Topology& topology) {
+  std::vector<LabelGroup> groups;
+  std::unordered_map<std::string, std::size_t> known;
+  const std::vector<std::string> levels = model::level_labels(topology);
+  for (const model::PoolIndex index : topology.pools.indices()) {
+    const model::Pool& pool = pool_at(topology, index);
+    if (!pool.in_swarm || (pool.node_count == 0 && !pool.scaling)) continue;
+    model::Labels labels = model::labels_of_pool(topology, index, levels);
+    const auto [at, is_new] = known.try_emplace(key_of(labels), groups.size());
+    if (is_new) groups.push_back({std::move(labels), {}});
+    groups[at->second].pools.push_back(index);
+  }
+  return groups;
+}
+
+void append_label_plan(Shell& script, const model::Topology& topology) {
+  script += "\n# The plan: each set of labels, followed by the nodes and pools that have it.\nplan() {\n  :\n";
+  for (const LabelGroup& group : group_by_labels(topology)) {
+    append_labels(script, group.labels);
+    append_names(script, topology, group);
+    append_pools(script, topology, group);
+  }
+  script += "}\n";
+}
+
+}  // namespace planner::scripts
