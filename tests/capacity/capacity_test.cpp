@@ -1,5 +1,6 @@
 // Capacity after losses, from a spec: tries every loss node by node, without classes and flows.
 #include "planner/analysis/capacity/capacity.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -188,7 +189,7 @@ TEST_CASE("capacity: a start-first update needs room for one extra task") {
 TEST_CASE("capacity: random specs equal brute force for every domain of every level") {
   std::mt19937 random(23);
   int failing = 0, holding = 0, overlapping = 0;
-  for (int round = 0; round < 150; ++round) {
+  for (int round = 0; round < test::cases(150); ++round) {
     const std::string text = random_text(random);
     CAPTURE(text);
     const model::Cluster cluster = read(text);
@@ -217,7 +218,7 @@ TEST_CASE("capacity: random specs equal brute force for every domain of every le
 TEST_CASE("capacity: a goal of two domains uses the worst pair, including domains without usable nodes") {
   std::mt19937 random(29);
   int missed = 0, met = 0;
-  for (int round = 0; round < 150; ++round) {
+  for (int round = 0; round < test::cases(150); ++round) {
     const std::string text = random_text(random);
     CAPTURE(text);
     model::Cluster cluster = read(text);

@@ -1,5 +1,6 @@
 // Compares every verdict with trying every node for every task.
 #include "planner/analysis/capacity/fit.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -126,7 +127,7 @@ TEST_CASE("fit: the largest possible amounts") {
 TEST_CASE("fit: small random questions are all decided correctly") {
   std::mt19937 random(13);
   int yes = 0, no = 0, packing = 0, together = 0;
-  for (int round = 0; round < 4000; ++round) {
+  for (int round = 0; round < test::cases(4000); ++round) {
     CAPTURE(round);
     const capacity::FitQuestion question = random_question(random);
     const capacity::Fit fit = capacity::judge_fit(question);
@@ -150,7 +151,7 @@ TEST_CASE("fit: small random questions are all decided correctly") {
 TEST_CASE("fit: without steps the answer is unknown, never wrong") {
   std::mt19937 random(17);
   int unknown = 0;
-  for (int round = 0; round < 1000; ++round) {
+  for (int round = 0; round < test::cases(1000); ++round) {
     const capacity::FitQuestion question = random_question(random);
     const capacity::Fit fit = capacity::judge_fit(question, static_cast<std::int64_t>(random() % 6U));
     if (fit.fits == capacity::Fits::unknown)

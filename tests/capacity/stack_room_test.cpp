@@ -1,5 +1,6 @@
 // Where services of a stack file may run, compared with a search that removes every domain and every node.
 #include "planner/analysis/capacity/stack_room.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -87,7 +88,7 @@ std::vector<std::set<model::NodeIndex>> losses_of(const model::Topology& topolog
 TEST_CASE("random layouts and stacks: nodes, single points of failure, other services with the same name") {
   std::mt19937 random(20261126);
   int reported = 0, answered = 0, free = 0;
-  for (int round = 0; round < 400; ++round) {
+  for (int round = 0; round < test::cases(400); ++round) {
     const RandomSpec spec = random_spec(random, {.groups = true, .racks = true, .domains = true});
     const model::Topology& topology = spec.cluster.topology;
     const std::vector<Wish> wishes = random_wishes(random, topology);

@@ -1,4 +1,5 @@
 #include "planner/analysis/chance/importance.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,7 +10,7 @@ namespace planner::test::importance_test {
 TEST_CASE("importances equal differences of exact probabilities, to twelve digits") {
   std::mt19937 random(20260201);
   int tiny = 0;
-  for (int round = 0; round < 80; ++round) {
+  for (int round = 0; round < test::cases(80); ++round) {
     chance::LossModel model = random_loss_model(random);
     const int managers = static_cast<int>(model.manager_p.size());
     std::vector<std::vector<int>> sets(2);

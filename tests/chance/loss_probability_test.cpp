@@ -1,4 +1,5 @@
 #include "planner/analysis/chance/loss_probability.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -55,7 +56,7 @@ chance::LossModel crossed() {
 TEST_CASE("the probability of loss equals the sum over all states, to twelve digits") {
   std::mt19937 random(20260101);
   int small = 0, crossing = 0;
-  for (int round = 0; round < 600; ++round) {
+  for (int round = 0; round < test::cases(600); ++round) {
     chance::LossModel model = random_loss_model(random);
     for (std::size_t d = 0; d < model.domains.size() && round % 3 == 0; d += 2) model.domains[d].p *= 1e-20;
     const Exact exact = exact_loss(model);
@@ -81,7 +82,7 @@ TEST_CASE("very small probabilities keep their digits") {
 
 TEST_CASE("independent managers fail at their own rates") {
   std::mt19937 random(20260102);
-  for (int round = 0; round < 300; ++round) {
+  for (int round = 0; round < test::cases(300); ++round) {
     const chance::LossModel model = random_loss_model(random);
     // Gives each manager its own copy of its domains.
     std::vector<double> p;
@@ -166,7 +167,7 @@ TEST_CASE("a sum that hits a limit reports it, and its bound is correct") {
 
 TEST_CASE("an additional zone, and a manager that moves there") {
   std::mt19937 random(20260103);
-  for (int round = 0; round < 40; ++round) {
+  for (int round = 0; round < test::cases(40); ++round) {
     const chance::LossModel model = random_loss_model(random);
     const std::vector<double> own = {random_p(random), random_p(random)};
     std::vector<int> around;

@@ -1,4 +1,5 @@
 #include "planner/analysis/chance/loss_with_links.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -160,7 +161,7 @@ Linked mesh(int sites, double site_p, double manager_p, double link_p) {
 TEST_CASE("the loss with links equals the sum over all states, to twelve digits") {
   std::mt19937 random(20260301);
   int cut_off = 0, parts = 0, small = 0;
-  for (int round = 0; round < 400; ++round) {
+  for (int round = 0; round < test::cases(400); ++round) {
     const auto [model, routing] = random_linked(random);
     const Exact exact = exact_loss_with_links(model, routing);
     const chance::LossWithLinks loss = chance::loss_with_links(model, routing);
@@ -179,7 +180,7 @@ TEST_CASE("the loss with links equals the sum over all states, to twelve digits"
 
 TEST_CASE("a full mesh of reliable links gives the loss without links") {
   std::mt19937 random(20260302);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     Linked linked = random_linked(random);
     linked.routing.links.clear();
     for (int site = 0; site < linked.routing.sites; ++site)

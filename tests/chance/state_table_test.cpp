@@ -1,5 +1,6 @@
 // The table of all states of the managers, against exact fractions.
 #include "planner/analysis/chance/state_table.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -36,7 +37,7 @@ chance::LossModel crossing(int domains) {
 TEST_CASE("the table has the chance of a loss, of one more zone, and every importance, to twelve digits") {
   std::mt19937 random(20260401);
   int tiny = 0;
-  for (int round = 0; round < 250; ++round) {
+  for (int round = 0; round < test::cases(250); ++round) {
     CAPTURE(round);
     const chance::LossModel model = uncertain(random_loss_model(random));
     const int managers = static_cast<int>(model.manager_p.size());

@@ -11,6 +11,7 @@
 #include "tests/cli/outcome.hpp"
 #include "tests/diagram/svg_boxes.hpp"
 #include "tests/languages/hostile_strings.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/random_spec.hpp"
 #include "tests/report/report_fixture.hpp"
 
@@ -84,7 +85,7 @@ TEST_CASE("nothing overlaps in the pictures of all examples, also while a place 
 
 TEST_CASE("nothing overlaps in pictures of random layouts") {
   std::mt19937 random(11);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     SpecWish wish{.links = draw(random, 2) == 0,
                   .groups = draw(random, 2) == 0,
                   .racks = draw(random, 2) == 0,

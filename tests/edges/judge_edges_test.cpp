@@ -1,5 +1,6 @@
 // Compares what edges reach with every simple path in small random networks.
 #include "planner/analysis/edges/judge_edges.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -127,7 +128,7 @@ struct Compared {
 void compare_random_networks(bool tunnels) {
   std::mt19937 random(5);
   int valid = 0, several = 0, dark = 0, met = 0;
-  for (int round = 0; round < 3000; ++round) {
+  for (int round = 0; round < test::cases(3000); ++round) {
     const std::string text = random_network(random, tunnels);
     const layout::Reading reading = layout::read_cluster(text, "cluster.toml");
     if (!reading.cluster) continue;

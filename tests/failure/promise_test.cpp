@@ -1,5 +1,6 @@
 // Does a goal cover this loss? Tries every combination of domains that the goal allows.
 #include "planner/analysis/failure/promise.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -123,7 +124,7 @@ TEST_CASE("a goal is met unless it covers the loss, with links, groups, racks an
 TEST_CASE("a cut breaks no survival goal") {
   std::mt19937 random(64);
   int lost = 0;
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const RandomSpec spec = random_spec(random, {.groups = true, .goals = true});
     const auto places = static_cast<int>(spec.cluster.topology.places.size());
     failure::FailureQuestion question;

@@ -1,6 +1,7 @@
 // What services ask of the nodes that go on: against the scheduler's own placements, and the largest stop against every
 // subset.
 #include "planner/analysis/failure/service_needs.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -64,7 +65,7 @@ TEST_CASE("a set that may be stopped leaves a task running wherever the schedule
     const failure::Simulation simulation = failure::simulate_failure(judged.cluster, {}, none);
     const failure::SwarmLayout swarm = failure::swarm_layout(judged.cluster, judged.stack, none, simulation);
     failure::ServiceNeeds needs(judged.cluster, *judged.model, failure::without_tasks(none));
-    for (int round = 0; round < 40; ++round) {
+    for (int round = 0; round < test::cases(40); ++round) {
       capacity::Stopped stopped = failure::without_tasks(none);
       std::map<std::string, bool> is_stopped;
       for (const model::NodeIndex node : stopped.nodes.indices()) {

@@ -8,6 +8,7 @@
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/findings/lint_text.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::lint_text_hostile_test {
 namespace {
@@ -73,7 +74,7 @@ TEST_CASE("hostile bytes are escaped everywhere") {
 
 TEST_CASE("random bytes never reach the terminal, at any position") {
   std::mt19937 random(7);
-  for (int round = 0; round < 2000; ++round) {
+  for (int round = 0; round < test::cases(2000); ++round) {
     std::string text;
     const auto size = random() % 300;
     for (unsigned i = 0; i < size; ++i) {

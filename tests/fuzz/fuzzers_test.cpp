@@ -1,5 +1,6 @@
 // What the fuzzers try, on the inputs that they once found and on a few random ones.
 #include "tests/fuzz/fuzzers.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -67,14 +68,14 @@ TEST_CASE("inputs made of random choices keep their properties") {
       CAPTURE(input);
       REQUIRE(named(name).broken(input) == "");
     }
-  for (int round = 0; round < 300; ++round) REQUIRE(broken_by_arguments(random_bytes(random, 20)) == "");
-  for (int round = 0; round < 100; ++round) REQUIRE(broken_by_manifest(random_bytes(random, 40)) == "");
+  for (int round = 0; round < test::cases(300); ++round) REQUIRE(broken_by_arguments(random_bytes(random, 20)) == "");
+  for (int round = 0; round < test::cases(100); ++round) REQUIRE(broken_by_manifest(random_bytes(random, 40)) == "");
 }
 
 TEST_CASE("many made specs are valid, so that they reach the later stages") {
   std::mt19937 random(7);
   int valid = 0;
-  for (int round = 0; round < 40; ++round)
+  for (int round = 0; round < test::cases(40); ++round)
     valid += layout::read_cluster(made_spec(random_bytes(random, 300)), "spec.toml").cluster.has_value();
   CHECK(valid >= 15);
 }

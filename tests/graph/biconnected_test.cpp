@@ -1,5 +1,6 @@
 // Compares articulation points and bridges with removing each vertex and each edge.
 #include "planner/base/graph/biconnected.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -56,7 +57,7 @@ TEST_CASE("parallel edges are not bridges, and loops have no effect") {
 TEST_CASE("random graphs, connected or not, with parallel edges") {
   std::mt19937 random(5);
   std::size_t articulation = 0, bridges = 0;
-  for (int round = 0; round < 1000; ++round) {
+  for (int round = 0; round < test::cases(1000); ++round) {
     const int vertices = 1 + static_cast<int>(random() % 9U);
     const auto any = [&] { return static_cast<int>(random() % static_cast<unsigned>(vertices)); };
     graph::Graph graph{vertices, {}};

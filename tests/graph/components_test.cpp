@@ -1,4 +1,5 @@
 #include "planner/base/graph/components.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -17,7 +18,7 @@ TEST_CASE("components are numbered by their lowest vertex") {
 
 TEST_CASE("components of random graphs equal those found by spreading labels") {
   std::mt19937 random(11);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const int vertices = 1 + static_cast<int>(random() % 10U);
     const auto any = [&] { return static_cast<int>(random() % static_cast<unsigned>(vertices)); };
     graph::Graph graph{vertices, {}};

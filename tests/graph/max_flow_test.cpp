@@ -1,5 +1,6 @@
 // Compares the maximum flow with every cut.
 #include "planner/base/graph/max_flow.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -69,7 +70,7 @@ TEST_CASE("no path, no edges, parallel edges, large capacities") {
 TEST_CASE("random networks: the flow is valid and equals the minimum cut") {
   std::mt19937 random(7);
   std::int64_t sum = 0;
-  for (int round = 0; round < 1000; ++round) {
+  for (int round = 0; round < test::cases(1000); ++round) {
     const int vertices = 2 + static_cast<int>(random() % 6U);
     const auto any = [&] { return static_cast<int>(random() % static_cast<unsigned>(vertices)); };
     graph::FlowNetwork network{vertices, {}};

@@ -1,5 +1,6 @@
 // Compares distances with Bellman and Ford's algorithm.
 #include "planner/base/graph/shortest_paths.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -42,7 +43,7 @@ TEST_CASE("the shorter of two paths, the shorter of two edges, and around a clos
 
 TEST_CASE("random graphs with integer lengths, some of them 0") {
   std::mt19937 random(3);
-  for (int round = 0; round < 500; ++round) {
+  for (int round = 0; round < test::cases(500); ++round) {
     const int vertices = 1 + static_cast<int>(random() % 9U);
     const auto any = [&] { return static_cast<int>(random() % static_cast<unsigned>(vertices)); };
     graph::Graph graph{vertices, {}};

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::links_test {
 namespace {
@@ -158,7 +159,7 @@ const std::string two = "[a]\nz = { managers = 1 }\n[b]\nz = { managers = 1 }\n"
 TEST_CASE("random meshes, stars and pairs become one link a pair") {
   std::mt19937 random(111);
   int valid = 0, refused = 0, parted = 0;
-  for (int round = 0; round < 600; ++round) {
+  for (int round = 0; round < test::cases(600); ++round) {
     Draft draft{places, {}};
     for (const char* region : {"b", "c", "g.d", "g.e", "h.f", "x", "h.y"})  // most regions link to an earlier one
       if (round % 2 == 0 && below(random, 12) > 0) {

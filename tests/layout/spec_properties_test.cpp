@@ -9,13 +9,14 @@
 #include "tests/fuzz/spec_text_properties.hpp"
 #include "tests/layout/spec_corpus.hpp"
 #include "tests/layout/toml_generator.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::spec_properties_test {
 
 TEST_CASE("generated TOML is valid, passes unchanged, and can be read and formatted") {
   Random random{1};
   int with_lists = 0;
-  for (int i = 0; i < 5000; ++i) {
+  for (int i = 0; i < test::cases(5000); ++i) {
     const std::string text = random_toml(random);
     CAPTURE(text);
     const std::string_view plain = std::string_view(text).substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
@@ -35,7 +36,7 @@ TEST_CASE("damaged texts satisfy every property") {
   for (const char* name : {"valid.txt", "invalid.txt", "zones.txt"})
     for (CorpusText& text : corpus_file(name)) seeds.push_back(std::move(text));
   int refused = 0, accepted = 0;
-  for (int i = 0; i < 8000; ++i) {
+  for (int i = 0; i < test::cases(8000); ++i) {
     const std::string seed = i % 3 == 0 ? random_toml(random) : seeds[pick(random, seeds.size())].text;
     const std::string text = damaged(random, seed);
     CAPTURE(text);

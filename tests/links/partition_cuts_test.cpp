@@ -1,5 +1,6 @@
 // Compares link cuts and mixed cuts with every subset.
 #include "planner/analysis/links/partition_cuts.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -76,7 +77,7 @@ NamedRouting ring_with_chords(std::mt19937& random) {
 TEST_CASE("link cuts of random routings equal brute force, by table and by search, all sizes and limited ones") {
   std::mt19937 random(1);
   std::size_t found = 0, large = 0;
-  for (int round = 0; round < 600; ++round) {
+  for (int round = 0; round < test::cases(600); ++round) {
     const NamedRouting named = any_routing(random, 7, 9);
     const Cuts all = brute_cuts(named, false, 9);
     check_equal(links::link_cuts(named.routing, named.names()), all);
@@ -95,7 +96,7 @@ TEST_CASE("link cuts of random routings equal brute force, by table and by searc
 TEST_CASE("mixed cuts of random routings equal brute force, by table and by search, all sizes and limited ones") {
   std::mt19937 random(2);
   std::size_t found = 0;
-  for (int round = 0; round < 120; ++round) {
+  for (int round = 0; round < test::cases(120); ++round) {
     const NamedRouting named = round < 3 ? random_routing(random, 6, 9, 9) : any_routing(random, 5, 6);
     const Cuts all = brute_cuts(named, true, 16);
     check_equal(links::mixed_cuts(named.routing, named.names()), all);
@@ -170,7 +171,7 @@ TEST_CASE("a star of 24 links: C(24, 13) ways to leave eleven others at the hub"
 TEST_CASE("table and search share only the model and agree on 24 links") {
   std::mt19937 random(5);
   std::size_t found = 0;
-  for (int round = 0; round < 20; ++round) {
+  for (int round = 0; round < test::cases(20); ++round) {
     const NamedRouting named = ring_with_chords(random);
     const links::CutModel model = links::cut_model(named.routing, named.names(), false);
     REQUIRE(model.elements.size() <= 24);
@@ -189,7 +190,7 @@ TEST_CASE("table and search share only the model and agree on 24 links") {
 TEST_CASE("above 24 elements, sets have at most three elements") {
   std::mt19937 random(3);
   std::size_t found = 0;
-  for (int round = 0; round < 8; ++round) {
+  for (int round = 0; round < test::cases(8); ++round) {
     const NamedRouting fewer = random_routing(random, 5, 10, 7);
     NamedRouting named = fewer;
     named.routing.links.resize(25);  // links without a join, which are in no set
@@ -212,7 +213,7 @@ TEST_CASE("above 24 elements, sets have at most three elements") {
 TEST_CASE("a search that hit a limit reports only real cuts, and its completed sizes are complete") {
   std::mt19937 random(4);
   int stopped = 0, part_way = 0;
-  for (int round = 0; round < 6; ++round) {
+  for (int round = 0; round < test::cases(6); ++round) {
     const NamedRouting named = random_routing(random, 7, 9, 9);
     const Cuts all = brute_cuts(named, true, 16);
     const links::CutModel model = links::cut_model(named.routing, named.names(), true);

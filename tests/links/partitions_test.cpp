@@ -1,6 +1,7 @@
 // Compares articulation points and bridges with removing each element; checks that the order of the input is
 // irrelevant.
 #include "planner/analysis/links/partitions.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -32,7 +33,7 @@ std::size_t count_sides(const links::Routing& routing, const std::vector<bool>& 
 TEST_CASE("articulation points and bridges of random routings equal removal") {
   std::mt19937 random(6);
   std::size_t articulation = 0, bridges = 0, wide = 0;
-  for (int round = 0; round < 600; ++round) {
+  for (int round = 0; round < test::cases(600); ++round) {
     const NamedRouting named = any_routing(random, 7, 9);
     const links::Routing& routing = named.routing;
     const std::vector<bool> parts(routing.site_of_part.size(), false), links(routing.links.size(), false);
@@ -67,7 +68,7 @@ TEST_CASE("articulation points and bridges of random routings equal removal") {
 TEST_CASE("bridges report when a limit was reached") {
   std::mt19937 random(7);
   int stopped = 0;
-  for (int round = 0; round < 100; ++round) {
+  for (int round = 0; round < test::cases(100); ++round) {
     const NamedRouting named = any_routing(random, 7, 9);
     const links::SinglePartings full = links::single_partings(named.routing, named.names());
     const links::SinglePartings part = links::single_partings(named.routing, named.names(), 20);
@@ -81,7 +82,7 @@ TEST_CASE("bridges report when a limit was reached") {
 
 TEST_CASE("links and sites in another order give the same sets") {
   std::mt19937 random(8);
-  for (int round = 0; round < 40; ++round) {
+  for (int round = 0; round < test::cases(40); ++round) {
     const NamedRouting named = any_routing(random, 6, 8);
     NamedRouting turned = named;
     std::ranges::reverse(turned.routing.links);

@@ -1,5 +1,6 @@
 // Compares sides with labels that spread along joins.
 #include "planner/analysis/links/sides.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -47,7 +48,7 @@ TEST_CASE("a site is up while one of its parts is, and a join needs the parts th
 
 TEST_CASE("sides of random routings and losses equal brute force") {
   std::mt19937 random(21);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const NamedRouting named = random_routing(random, 1 + static_cast<int>(random() % 7U),
                                               static_cast<int>(random() % 10U), 1 + static_cast<int>(random() % 9U));
     const links::Routing& routing = named.routing;
@@ -79,7 +80,7 @@ TEST_CASE("each join becomes an edge with its link") {
 TEST_CASE("the loss of all parts that are not needed separates no managers") {
   std::mt19937 random(5);
   int spared = 0;
-  for (int round = 0; round < 500; ++round) {
+  for (int round = 0; round < test::cases(500); ++round) {
     const links::Routing routing = random_routing(random, 2 + round % 7, round % 15, 2 + round % 3).routing;
     links::RoutingLoss loss{random_flags(random, routing.site_of_part.size(), 5),
                             random_flags(random, routing.links.size(), 9)};

@@ -1,5 +1,6 @@
 // Both ends of every way agree on it: the property on which WireGuard depends.
 #include "planner/analysis/links/tunnel_ways.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -56,7 +57,7 @@ TEST_CASE("without links every region has a direct way to every other") {
 
 TEST_CASE("the way back is the way there, also where several are equally long") {
   std::mt19937 random(7);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const int count = 3 + static_cast<int>(random() % 6);
     model::Cluster cluster = regions(count);
     for (int i = 1; i < count; ++i) link(cluster, i, static_cast<int>(random() % static_cast<unsigned>(i)), 10);

@@ -1,5 +1,6 @@
 // The spec that `import` writes describes the same layout as the dump, in all that both can say.
 #include "planner/input/live/import_spec.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -269,7 +270,7 @@ TEST_CASE("the label that names the places stays inside its comment") {
 
 TEST_CASE("the layout of an imported spec is that of the dump") {
   std::mt19937 random(7);
-  for (int round = 0; round < 100; ++round) check_same(random_dump(random).dump());
+  for (int round = 0; round < test::cases(100); ++round) check_same(random_dump(random).dump());
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 // A running Swarm as a layout: places from labels and host names, the managers that can vote, and the quorum from now
 // on.
 #include "planner/input/live/live_cluster.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -177,7 +178,7 @@ TEST_CASE("nobody is sent to force a new cluster on an autolocked Swarm") {
 
 TEST_CASE("what survives from now on agrees with brute force") {
   std::mt19937 random(5);
-  for (int round = 0; round < 300; ++round) {
+  for (int round = 0; round < test::cases(300); ++round) {
     std::vector<TestNode> nodes;
     const int managers = 1 + static_cast<int>(random() % 9), zones = 1 + static_cast<int>(random() % 4);
     int up = 0;

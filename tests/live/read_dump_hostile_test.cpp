@@ -4,6 +4,7 @@
 #include "planner/input/live/read_dump.hpp"
 #include "tests/fuzz/mutation.hpp"
 #include "tests/fuzz/stack_text_properties.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::read_dump_hostile_test {
 namespace {
@@ -141,7 +142,7 @@ TEST_CASE("node dump: thousands of damaged dumps satisfy every property") {
       "{",   "}",           "[",          "]",       ",",    ":",  "\"", "\\",           "\\u0000", "null",
       "1e9", "\"Labels\":", "\"Spec\":{", "\"ID\":", "\xff", "日", "\n", "\xEF\xBB\xBF", "[{",      "}]"};
   std::mt19937 random(21);
-  for (int round = 0; round < 6000; ++round) {
+  for (int round = 0; round < test::cases(6000); ++round) {
     const std::string text = test::mutated(whole, pieces, random);
     CAPTURE(text);
     REQUIRE(test::broken_dump_property(text) == "");

@@ -8,6 +8,7 @@
 
 #include "planner/analysis/capacity/fit.hpp"
 #include "tests/placement/swarm_case.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::fit_and_scheduler_test {
 
@@ -87,7 +88,7 @@ int pending_after(const Layout& layout, std::uint64_t seed, std::optional<Servic
 TEST_CASE("fit: whatever the scheduler places fits") {
   std::mt19937 random(31);
   int placed = 0, impossible = 0;
-  for (int round = 0; round < 1500; ++round) {
+  for (int round = 0; round < test::cases(1500); ++round) {
     const capacity::FitQuestion question = random_question(random, 4);
     const capacity::Fit fit = capacity::judge_fit(question);
     const Layout layout = layout_of(question);
@@ -105,7 +106,7 @@ TEST_CASE("fit: whatever the scheduler places fits") {
 TEST_CASE("fit: a single service that fits is placed completely with every seed; else as much of it as fits") {
   std::mt19937 random(37);
   int fitting = 0;
-  for (int round = 0; round < 500; ++round) {
+  for (int round = 0; round < test::cases(500); ++round) {
     const capacity::FitQuestion question = random_question(random, 1);
     const capacity::Fit fit = capacity::judge_fit(question);
     for (std::uint64_t seed = 1; seed <= 5; ++seed) {
@@ -122,7 +123,7 @@ TEST_CASE("fit: a single service that fits is placed completely with every seed;
 TEST_CASE("fit: a start-first update completes if one extra task fits, with any parallelism") {
   std::mt19937 random(41);
   int ends = 0, stuck = 0;
-  for (int round = 0; round < 600; ++round) {
+  for (int round = 0; round < test::cases(600); ++round) {
     capacity::FitQuestion question = random_question(random, 1);
     if (capacity::judge_fit(question).fits != capacity::Fits::yes) continue;
     const Layout layout = layout_of(question, &question.tasks[0], static_cast<int>(random() % 4U));

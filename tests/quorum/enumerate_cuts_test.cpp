@@ -1,5 +1,6 @@
 // Compares enumerated cut sets with all subsets; sets of limited size.
 #include "planner/analysis/quorum/enumerate_cuts.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -56,7 +57,7 @@ void check_within(const quorum::CutSets& found, const IdSets& all, int within) {
 
 TEST_CASE("every minimal cut set is visited once") {
   std::mt19937 random(101);
-  for (int round = 0; round < 400; ++round) {
+  for (int round = 0; round < test::cases(400); ++round) {
     const std::vector<int> weights = random_weights(random);
     const int fatal = 1 + any(random, weight_of(weights, (std::uint64_t{1} << weights.size()) - 1) + 1);
     const int most = any(random, static_cast<int>(weights.size()) + 2);
@@ -98,7 +99,7 @@ TEST_CASE("64 domains use one bit each") {
 TEST_CASE("sets of limited size are the small ones among all sets") {
   std::mt19937 random(102);
   int overlapping = 0;
-  for (int round = 0; round < 120; ++round) {
+  for (int round = 0; round < test::cases(120); ++round) {
     model::Cluster cluster = random_layout(random, 10);
     if (round % 2 == 0) declare_at_random(cluster, random);
     const std::vector<model::NodeIndex> managers = model::managers_of(cluster.topology);

@@ -1,5 +1,6 @@
 // Single points of failure, losses that leave no spare, and managers that add no tolerance, by trying each.
 #include "planner/analysis/quorum/one_away.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -64,7 +65,7 @@ void check(const model::Cluster& cluster) {
 
 TEST_CASE("single points of failure and losses that leave no spare, without links") {
   std::mt19937 random(81);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const RandomSpec spec = random_spec(random, {.groups = true, .racks = true, .edges = true, .domains = true});
     CAPTURE(spec.text);
     check(spec.cluster);
@@ -73,7 +74,7 @@ TEST_CASE("single points of failure and losses that leave no spare, without link
 
 TEST_CASE("single points of failure and losses that leave no spare, with links") {
   std::mt19937 random(82);
-  for (int round = 0; round < 200; ++round) {
+  for (int round = 0; round < test::cases(200); ++round) {
     const RandomSpec spec = random_spec(
         random, {.hub = true, .links = true, .groups = true, .edges = true, .domains = true, .workers = false});
     CAPTURE(spec.text);
@@ -84,7 +85,7 @@ TEST_CASE("single points of failure and losses that leave no spare, with links")
 TEST_CASE("a manager adds no tolerance if every level survives as much without it") {
   std::mt19937 random(83);
   int nothing = 0, something = 0;
-  for (int round = 0; round < 150; ++round) {
+  for (int round = 0; round < test::cases(150); ++round) {
     const RandomSpec spec = random_spec(random, {.links = round % 2 == 0,
                                                  .racks = true,
                                                  .domains = round % 3 == 0,

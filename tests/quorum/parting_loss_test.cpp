@@ -1,6 +1,7 @@
 // Losses that partition the managers, compared with every choice of domains and single managers, and their effect on
 // the quorum.
 #include "planner/analysis/links/parting_loss.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -146,7 +147,7 @@ TEST_CASE("a partitioning loss equals the worst of all choices") {
 TEST_CASE("levels, domains and goals of a quorum with links equal brute force") {
   std::mt19937 random(52);
   int parted_levels = 0, parted_domains = 0, parted_goals = 0;
-  for (int round = 0; round < 300; ++round) {
+  for (int round = 0; round < test::cases(300); ++round) {
     const RandomSpec spec = random_spec(random, linked);
     CAPTURE(spec.text);
     const auto quorum = links::analyse_quorum(spec.cluster);
@@ -185,7 +186,7 @@ TEST_CASE("levels, domains and goals of a quorum with links equal brute force") 
 TEST_CASE("a level reports how many lost domains partition it") {
   std::mt19937 random(53);
   int reported = 0;
-  for (int round = 0; round < 150; ++round) {
+  for (int round = 0; round < test::cases(150); ++round) {
     const RandomSpec spec = random_spec(random, linked);
     CAPTURE(spec.text);
     const auto quorum = links::analyse_quorum(spec.cluster);
@@ -227,7 +228,7 @@ z = { managers = 3 }
 TEST_CASE("a search that hit a limit reports it") {
   std::mt19937 random(54);
   int stopped = 0;
-  for (int round = 0; round < 100; ++round) {
+  for (int round = 0; round < test::cases(100); ++round) {
     const RandomSpec spec = random_spec(random, linked);
     const std::vector<model::NodeIndex> managers = all_managers(spec.cluster);
     const links::SiteMap map = links::map_sites(spec.cluster, managers);

@@ -1,5 +1,6 @@
 // Patterns expand to exactly the minimal cut sets, without duplicates.
 #include "planner/analysis/quorum/patterns.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -95,7 +96,7 @@ const std::vector<std::string> names = {"a", "b-1", "b.x", "c", "d", "e", "f", "
 
 TEST_CASE("patterns expand to the minimal cut sets") {
   std::mt19937 random(91);
-  for (int round = 0; round < 300; ++round) {
+  for (int round = 0; round < test::cases(300); ++round) {
     const auto count = at(1 + below(random, 9));
     const std::vector<std::string> ids(names.begin(), names.begin() + static_cast<std::ptrdiff_t>(count));
     const std::vector<quorum::Domain> domains = random_domains(random, ids, 1 + below(random, 4));

@@ -1,5 +1,6 @@
 // Compares analyse_quorum with every subset, and with known answers.
 #include "planner/analysis/quorum/quorum.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -118,12 +119,12 @@ TEST_CASE("the documents' layout has the documented numbers") {
 
 TEST_CASE("levels, mixed cut sets and losses equal brute force on nested layouts") {
   std::mt19937 random(20240611);
-  for (int i = 0; i < 150; ++i) check_all(random_layout(random, 12));
+  for (int i = 0; i < test::cases(150); ++i) check_all(random_layout(random, 12));
 }
 
 TEST_CASE("levels, mixed cut sets and losses equal brute force with domains that overlap") {
   std::mt19937 random(20240612);
-  for (int i = 0; i < 150; ++i) {
+  for (int i = 0; i < test::cases(150); ++i) {
     model::Cluster cluster = random_layout(random, 9);
     declare_at_random(cluster, random);
     check_all(cluster);

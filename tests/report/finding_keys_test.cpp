@@ -1,5 +1,6 @@
 // A finding keeps its key when its file is reordered, formatted anew, or edited elsewhere.
 #include "planner/output/report/finding_keys.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -77,7 +78,7 @@ TEST_CASE("a thousand reorderings and reformattings leave every key as it is") {
   CHECK(std::ranges::find(keys, "stack-key-ignored\tstack.yml\tservices.web.container_name") != keys.end());
   const yaml::YamlValue root = *yaml::read_yaml(kStack, "stack.yml").root;
   std::mt19937 random(11);
-  for (int round = 0; round < 1000; ++round) {
+  for (int round = 0; round < test::cases(1000); ++round) {
     yaml::YamlValue copy = root;
     shuffle(copy, random);
     const std::string text = loosened(yaml::print_yaml(copy), random);

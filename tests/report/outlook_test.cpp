@@ -1,4 +1,5 @@
 #include "planner/output/report/outlook.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -39,7 +40,7 @@ bool is_manager(const model::Topology& topology, const std::string& host) {
 TEST_CASE("every case of the runbook is a loss that stops the Swarm, and its cure restores it") {
   std::mt19937 random(7);
   int checked = 0;
-  for (int round = 0; round < 400; ++round) {
+  for (int round = 0; round < test::cases(400); ++round) {
     const model::Cluster cluster = random_layout(random);
     const std::optional<quorum::Quorum> quorum = links::analyse_quorum(cluster);
     if (!quorum) continue;

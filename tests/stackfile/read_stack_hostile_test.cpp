@@ -4,6 +4,7 @@
 #include "planner/input/stackfile/read_stack.hpp"
 #include "tests/fuzz/mutation.hpp"
 #include "tests/fuzz/stack_text_properties.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::read_stack_hostile_test {
@@ -276,7 +277,7 @@ TEST_CASE("stack file: thousands of damaged files satisfy every property") {
       "|\n",         ">-\n",     "'",    "\"",      "[",        "{",         "}",  "]",    "---", "...", "~",
       "null",        "%TAG ! x", "\x04", "日",      "\xE2\x80", "#",         "0x", ".inf", "${",  "\\u", "@"};
   std::mt19937 random(20);
-  for (int round = 0; round < 4000; ++round) {
+  for (int round = 0; round < test::cases(4000); ++round) {
     const std::string text = test::mutated(whole, pieces, random);
     CAPTURE(text);
     REQUIRE(test::broken_stack_property(text) == "");

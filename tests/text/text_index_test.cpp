@@ -1,4 +1,5 @@
 #include "planner/base/text/text_index.hpp"
+#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -39,7 +40,7 @@ text::SourceRange walked(std::string_view text, std::size_t offset) {
 
 TEST_CASE("random texts, including long lines: equal to a scan, in both directions") {
   std::mt19937 random(7);
-  for (int round = 0; round < 20; ++round) {
+  for (int round = 0; round < test::cases(20); ++round) {
     std::string text;
     const std::string pieces[] = {"a", "ü", "€", "😀", "\n", "bcdefgh"};
     const int breaks = round % 2 == 0 ? 400 : 6;  // many short lines or one long one
