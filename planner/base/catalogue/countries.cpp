@@ -1,6 +1,4 @@
-// Source: zone.tab of the time zone database, https://www.iana.org/time-zones, public domain: for each country the
-// position of the largest city of each time zone. Of a country with several the first is the one nearest to most of its
-// people.
+// Tables of countries: their positions and their internet users.
 #include "planner/base/catalogue/countries.hpp"
 
 #include <algorithm>
@@ -8,6 +6,10 @@
 
 namespace planner::catalogue {
 namespace {
+
+// Source: zone.tab of the time zone database, https://www.iana.org/time-zones, public domain: for each country the
+// position of the largest city of each time zone. Of a country with several the first is the one nearest to most of its
+// people.
 
 struct City {
   std::string_view country;
@@ -124,6 +126,48 @@ constexpr std::array<City, 418> kRows{{
 }};
 // clang-format on
 
+// Source: The World Factbook, https://www.cia.gov/the-world-factbook/, edition of 2025, public domain: population times
+// the percentage of internet users. Territories that it counts with their country have no row.
+
+struct Users {
+  std::string_view country;
+  int thousands;
+};
+
+// clang-format off
+constexpr std::array<Users, 229> kUsers{{
+    {"AD", 81}, {"AE", 10094}, {"AF", 8905}, {"AG", 80}, {"AI", 16}, {"AL", 2118}, {"AM", 2371}, {"AO", 17543},
+    {"AR", 40422}, {"AS", 17}, {"AT", 8716}, {"AU", 26666}, {"AW", 121}, {"AZ", 9518}, {"BA", 3032}, {"BB", 243},
+    {"BD", 78467}, {"BE", 11362}, {"BF", 3993}, {"BG", 5390}, {"BH", 1567}, {"BI", 1495}, {"BJ", 4860}, {"BL", 5},
+    {"BM", 71}, {"BN", 487}, {"BO", 8705}, {"BR", 185942}, {"BS", 395}, {"BT", 786}, {"BW", 2042}, {"BY", 8704},
+    {"BZ", 304}, {"CA", 36836}, {"CD", 36902}, {"CF", 460}, {"CG", 2317}, {"CH", 8658}, {"CI", 13061}, {"CK", 5},
+    {"CL", 18137}, {"CM", 13238}, {"CN", 1097601}, {"CO", 38379}, {"CR", 4509}, {"CU", 7142}, {"CV", 452}, {"CW", 104},
+    {"CX", 1}, {"CY", 1212}, {"CZ", 9321}, {"DE", 78972}, {"DJ", 659}, {"DK", 6051}, {"DM", 63}, {"DO", 9264},
+    {"DZ", 36756}, {"EC", 14229}, {"EE", 1247}, {"EG", 82395}, {"ER", 1283}, {"ES", 44916}, {"ET", 20633}, {"FI", 5217},
+    {"FJ", 752}, {"FK", 3}, {"FM", 41}, {"FO", 52}, {"FR", 59606}, {"GA", 1810}, {"GB", 66001}, {"GD", 85},
+    {"GE", 4019}, {"GG", 59}, {"GH", 24735}, {"GI", 28}, {"GL", 40}, {"GM", 1161}, {"GN", 3881}, {"GQ", 1078},
+    {"GR", 8861}, {"GT", 10223}, {"GU", 137}, {"GW", 704}, {"GY", 651}, {"HK", 7013}, {"HN", 5527}, {"HR", 3379},
+    {"HT", 4641}, {"HU", 9067}, {"ID", 195675}, {"IE", 5076}, {"IL", 8180}, {"IN", 794817}, {"IQ", 35193},
+    {"IR", 71342}, {"IS", 364}, {"IT", 53005}, {"JE", 43}, {"JM", 2439}, {"JO", 10521}, {"JP", 107186}, {"KE", 19513},
+    {"KG", 5536}, {"KH", 10511}, {"KI", 103}, {"KM", 328}, {"KN", 42}, {"KR", 49942}, {"KW", 3173}, {"KY", 54},
+    {"KZ", 19002}, {"LA", 5090}, {"LB", 4506}, {"LC", 125}, {"LI", 39}, {"LK", 11246}, {"LR", 1335}, {"LS", 1067},
+    {"LT", 2506}, {"LU", 665}, {"LV", 1737}, {"LY", 6552}, {"MA", 34023}, {"MC", 32}, {"MD", 2863}, {"ME", 540},
+    {"MF", 16}, {"MG", 6269}, {"MH", 54}, {"MK", 1860}, {"ML", 7922}, {"MM", 34180}, {"MN", 2724}, {"MO", 574},
+    {"MP", 13}, {"MR", 1925}, {"MS", 3}, {"MT", 480}, {"MU", 1049}, {"MV", 331}, {"MW", 3917}, {"MX", 105899},
+    {"MY", 34207}, {"MZ", 6841}, {"NA", 1826}, {"NC", 252}, {"NE", 6284}, {"NF", 1}, {"NG", 95294}, {"NI", 3909},
+    {"NL", 17299}, {"NO", 5455}, {"NP", 17547}, {"NR", 8}, {"NU", 1}, {"NZ", 4955}, {"OM", 3771}, {"PA", 3538},
+    {"PE", 26215}, {"PF", 223}, {"PG", 2466}, {"PH", 99353}, {"PK", 69403}, {"PL", 33322}, {"PM", 4}, {"PR", 2597},
+    {"PS", 4781}, {"PT", 8767}, {"PW", 6}, {"PY", 5931}, {"QA", 2568}, {"RO", 16152}, {"RS", 5654}, {"RU", 128924},
+    {"RW", 4632}, {"SA", 36544}, {"SB", 318}, {"SC", 85}, {"SD", 13121}, {"SE", 10218}, {"SG", 5716}, {"SH", 3},
+    {"SI", 1888}, {"SK", 5007}, {"SL", 1960}, {"SM", 31}, {"SN", 11497}, {"SO", 5691}, {"SR", 510}, {"SS", 1143},
+    {"ST", 139}, {"SV", 4308}, {"SX", 42}, {"SY", 8492}, {"SZ", 660}, {"TC", 57}, {"TD", 2558}, {"TG", 3383},
+    {"TH", 63023}, {"TJ", 6039}, {"TK", 1}, {"TL", 478}, {"TM", 1206}, {"TN", 8613}, {"TO", 62}, {"TR", 73624},
+    {"TT", 1199}, {"TV", 9}, {"TW", 21241}, {"TZ", 20052}, {"UA", 29243}, {"UG", 7630}, {"US", 314355}, {"UY", 3104},
+    {"UZ", 32943}, {"VA", 1}, {"VC", 76}, {"VE", 19688}, {"VG", 31}, {"VI", 66}, {"VN", 83217}, {"VU", 146}, {"WF", 7},
+    {"WS", 122}, {"YE", 4831}, {"ZA", 46428}, {"ZM", 7267}, {"ZW", 6640},
+}};
+// clang-format on
+
 }  // namespace
 
 std::vector<model::Coordinates> points_of(std::string_view country) {
@@ -138,6 +182,11 @@ std::vector<std::string_view> all_countries() {
   for (const City& city : kRows)
     if (countries.empty() || countries.back() != city.country) countries.push_back(city.country);
   return countries;
+}
+
+int internet_users(std::string_view country) {
+  const auto* row = std::ranges::lower_bound(kUsers, country, {}, &Users::country);
+  return row == kUsers.end() || row->country != country ? 0 : row->thousands;
 }
 
 }  // namespace planner::catalogue
