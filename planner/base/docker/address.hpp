@@ -1,6 +1,8 @@
 #pragma once
-// Addresses as Swarm reads them in constraints on node.ip, and the endpoints of managers.
+// Addresses as Swarm reads them in constraints on node.ip, the endpoints of managers, and IPv4 networks for address
+// pools.
 #include <array>
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -39,5 +41,19 @@ std::string manager_endpoint(std::string_view address);
 std::string force_command(std::string_view address);
 /// The same as words, not quoted.
 std::vector<std::string> force_words(std::string_view address);
+
+/// Reads a dotted quad. Returns nullopt if malformed.
+std::optional<Subnet> parse_ipv4(std::string_view text);
+
+/// Reads "10.0.0.0/8", and clears the host bits. Returns nullopt if malformed.
+std::optional<Subnet> parse_cidr(std::string_view text);
+
+bool overlap(const Subnet& a, const Subnet& b);
+
+/// What a subnet has for endpoints: its own address, that of the gateway and the last are taken.
+std::int64_t endpoint_addresses(int prefix);
+
+/// Returns the prefix length of the smallest subnet with that many addresses: 22 for a /22.
+int prefix_for(std::int64_t endpoints);
 
 }  // namespace planner::docker

@@ -4,8 +4,9 @@
 
 #include <algorithm>
 #include <array>
+#include <charconv>
+#include <string>
 
-#include "planner/base/docker/compose_key_tables.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/variables.hpp"
@@ -133,6 +134,16 @@ bool may_be_named(const ComposeKey& key, std::string_view name) {
   if (!key.value.has(kPlainName)) return !name.empty() || key.value.has(kEmptyName);
   return !name.empty() &&
          std::ranges::all_of(name, [](char c) { return text::is_ascii_alnum(c) || c == '.' || c == '_' || c == '-'; });
+}
+
+std::optional<int> parse_format_version(std::string_view text) {
+  if (text.empty() || text == "3") return kNewestFormat;
+  if (!text.starts_with("3.")) return std::nullopt;
+  const std::string_view digits = text.substr(2);
+  int minor = -1;
+  const auto [end, error] = std::from_chars(digits.data(), digits.data() + digits.size(), minor);
+  const bool plain = error == std::errc() && end == digits.data() + digits.size() && digits == std::to_string(minor);
+  return plain && minor >= 0 && minor <= kNewestFormat ? std::optional(minor) : std::nullopt;
 }
 
 }  // namespace planner::docker

@@ -3,6 +3,7 @@
 // github.com/docker/cli cli/compose: schema/data/config_schema_v3.{0..13}.json (places, versions and types of keys),
 // types/types.go (ignored and forbidden keys), convert/*.go (keys that are read). For the Compose Specification, which
 // deploy does not follow: github.com/compose-spec/compose-spec.
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -106,5 +107,16 @@ const ComposeKey* find_compose_key(std::string_view path);
 /// Finds a key below `parent` ("services.*"), including "x-…" and names (`*`). Returns null if neither deploy nor the
 /// Compose Specification has the key; deploy then refuses the file.
 const ComposeKey* find_compose_key(std::string_view parent, std::string_view key);
+
+/// Reads the `version` of a stack or compose file.
+/// "3.8" → 8; "" and "3" → the newest. Returns nullopt if deploy does not have the version.
+std::optional<int> parse_format_version(std::string_view text);
+
+// The parts of the table of keys. Each has its own file.
+
+std::span<const ComposeKey> object_keys();
+std::span<const ComposeKey> connection_keys();
+std::span<const ComposeKey> deploy_keys();
+std::span<const ComposeKey> process_keys();
 
 }  // namespace planner::docker

@@ -1,5 +1,5 @@
 // Keys for what a service shares with others: names, networks, ports, volumes, secrets, configs.
-#include "planner/base/docker/compose_key_tables.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 namespace planner::docker {
 namespace {

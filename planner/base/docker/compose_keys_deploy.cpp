@@ -1,5 +1,5 @@
 // The keys of `deploy`.
-#include "planner/base/docker/compose_key_tables.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 namespace planner::docker {
 namespace {

@@ -1,5 +1,5 @@
 // Top-level keys except services.
-#include "planner/base/docker/compose_key_tables.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 namespace planner::docker {
 namespace {

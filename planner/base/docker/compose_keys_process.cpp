@@ -1,5 +1,5 @@
 // Keys for the process in a container, and for what it may use of its node.
-#include "planner/base/docker/compose_key_tables.hpp"
+#include "planner/base/docker/compose_keys.hpp"
 
 namespace planner::docker {
 namespace {

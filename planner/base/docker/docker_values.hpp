@@ -1,5 +1,5 @@
 #pragma once
-// Numbers and sizes as docker reads them.
+// Numbers, sizes and durations ("1m30s") as docker reads them.
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -38,5 +38,9 @@ std::string docker_text(const yaml::YamlValue& scalar);
 
 /// "a,b=c" → its non-empty parts.
 std::vector<std::string> split_options(std::string_view text);
+
+/// Returns seconds. Reads numbers with the units ns, us, µs, ms, s, m or h and an optional sign; "0" needs no unit.
+/// Returns nullopt if Go's time.ParseDuration refuses it, for example if it exceeds 292 years.
+std::optional<double> parse_docker_duration(std::string_view text);
 
 }  // namespace planner::docker

@@ -1,5 +1,5 @@
 #pragma once
-// Reads the short forms of ports and volumes: "8080-8081:80-81/udp", "data:/var/lib/data:ro".
+// Reads the short forms of ports, volumes and commands: "8080-8081:80-81/udp", "data:/var/lib/data:ro", "sh -c app".
 #include <optional>
 #include <string>
 #include <string_view>
@@ -45,5 +45,10 @@ bool is_propagation(std::string_view option);
 
 /// Returns nullopt if Docker's client refuses it. Source: github.com/docker/cli cli/compose/loader/volume.go
 std::optional<ShortVolume> parse_volume(std::string_view text);
+
+/// Splits a command that is written as one text, as Docker's client does.
+/// "sh -c 'exec app'" → sh, -c, exec app. A # that begins a word starts a comment. Returns nullopt if a quote does not
+/// close or nothing follows the last backslash. Source: github.com/google/shlex
+std::optional<std::vector<std::string>> split_words(std::string_view text);
 
 }  // namespace planner::docker

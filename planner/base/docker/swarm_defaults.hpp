@@ -13,4 +13,8 @@ constexpr int kDefaultMtu = 1500;  // that an overlay network assumes beneath it
 constexpr std::int64_t kLeastMemory = 4 * 1024 * 1024;  // bytes
 constexpr std::int64_t kLeastNanoCpus = 1'000'000;
 
+/// Bytes that a tunnel takes from each packet, if its ends have IPv6 addresses; 60 with IPv4. wg-quick subtracts 80
+/// too: https://git.zx2c4.com/wireguard-tools/tree/src/wg-quick/linux.bash (set_mtu_up)
+constexpr int kWireguardOverhead = 80;
+
 }  // namespace planner::docker

@@ -7,9 +7,7 @@
 #include <string>
 
 #include "planner/base/docker/docker_values.hpp"
-#include "planner/base/docker/duration.hpp"
 #include "planner/base/docker/image_name.hpp"
-#include "planner/base/docker/shell_words.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/task_template.hpp"

@@ -1,16 +1,44 @@
-// A hash is a row of parts, each after a dollar sign: its method, settings, the salt, the hash itself. The last part
-// has a fixed length, except for argon2. Source: man 5 crypt;
-// https://httpd.apache.org/docs/2.4/misc/password_encryptions.html
-#include "planner/base/docker/password_hash.hpp"
+// Recognises passwords by the name of their variable, and hashes by their form.
+#include "planner/base/docker/passwords.hpp"
 
 #include <algorithm>
 #include <array>
 #include <optional>
 
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 
 namespace planner::docker {
 namespace {
+
+constexpr auto kEnds = std::to_array<std::string_view>(
+    {"_pass",       "_pw",      "_pwd",        "_salt",          "access_key",  "api_key",         "apikey",
+     "app_key",     "auth_key", "credentials", "encryption_key", "license_key", "master_key",      "passphrase",
+     "passwd",      "password", "private_key", "secret",         "secret_key",  "secret_key_base", "secretkey",
+     "signing_key", "token"});
+constexpr auto kSwitches = std::to_array<std::string_view>({"true", "false", "yes", "no", "on", "off", "1", "0"});
+
+bool is_known_now(std::string_view value) {
+  return !value.empty() && !holds_variable(value) && value.find("{{") == value.npos;
+}
+
+/// postgres://user:password@host/shop
+bool has_url_with_password(std::string_view value) {
+  constexpr std::string_view kMark = "://";
+  for (std::size_t at = value.find(kMark); at != value.npos; at = value.find(kMark)) {
+    value.remove_prefix(at + kMark.size());
+    const std::string_view authority = value.substr(0, value.find_first_of("/ "));
+    const std::size_t colon = authority.find(':'), end = authority.rfind('@');
+    if (end == authority.npos || colon > end) continue;
+    const std::string_view password = authority.substr(colon + 1, end - colon - 1);
+    if (is_known_now(password) && !password.ends_with('}')) return true;  // the colon of ${USER:-shop} begins none
+  }
+  return false;
+}
+
+// A hash is a row of parts, each after a dollar sign: its method, settings, the salt, the hash itself. The last part
+// has a fixed length, except for argon2. Source: man 5 crypt;
+// https://httpd.apache.org/docs/2.4/misc/password_encryptions.html
 
 struct Method {
   std::string_view name;
@@ -58,6 +86,14 @@ std::vector<std::size_t> hash_at(std::string_view text, std::size_t at) {
 }
 
 }  // namespace
+
+bool holds_password(std::string_view name, std::string_view value) {
+  if (has_url_with_password(value)) return true;
+  const std::string low = text::lower_case(name);
+  return std::ranges::any_of(kEnds, [&](std::string_view end) { return low.ends_with(end); }) &&
+         !low.ends_with("proxy_pass") && is_known_now(value) && !value.starts_with('/') &&
+         std::ranges::find(kSwitches, text::lower_case(value)) == kSwitches.end();
+}
 
 std::vector<std::size_t> dollars_of_hashes(std::string_view text) {
   std::vector<std::size_t> dollars;

@@ -1,0 +1,19 @@
+#pragma once
+// Recognises passwords in the variables of containers: by the names that images give them, or as hashes.
+#include <cstddef>
+#include <string_view>
+#include <vector>
+
+namespace planner::docker {
+
+/// Whether `name` ends like a password, token or key, and `value` is one: not a path, a switch, or known only later.
+/// A URL with a password counts under any name.
+bool holds_password(std::string_view name, std::string_view value);
+
+// Hashes of passwords as htpasswd, mkpasswd and their kin print them: $apr1$SALT$HASH. Their dollar signs look like
+// variables of a stack file.
+
+/// The offsets of all dollar signs that belong to a whole hash. Doubled ones ($$) do not count.
+std::vector<std::size_t> dollars_of_hashes(std::string_view text);
+
+}  // namespace planner::docker
