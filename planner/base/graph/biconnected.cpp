@@ -1,3 +1,5 @@
+// Connected components, and what disconnects them.
+//
 // Question: which single vertices and edges keep the graph connected?
 // Idea: in a depth-first tree, let low(v) be the earliest discovered vertex that the subtree of v reaches by one edge
 // outside the tree. If the subtree reaches nothing above itself, only the edge to its parent connects it.
@@ -11,6 +13,7 @@
 #include <algorithm>
 #include <boost/graph/adjacency_list.hpp>
 #include <boost/graph/biconnected_components.hpp>
+#include <boost/graph/connected_components.hpp>
 #include <cstddef>
 #include <iterator>
 #include <utility>
@@ -34,6 +37,15 @@ std::vector<std::pair<int, int>> joined_twice(const Graph& graph) {
 }
 
 }  // namespace
+
+std::vector<int> components(const Graph& graph) {
+  boost::adjacency_list<boost::vecS, boost::vecS, boost::undirectedS> adjacency(at(graph.vertices));
+  for (const auto& [a, b] : graph.edges) add_edge(at(a), at(b), adjacency);
+  // Boost starts each component at the lowest remaining vertex, which gives the promised numbers.
+  std::vector<int> component(at(graph.vertices), 0);
+  if (graph.vertices > 0) boost::connected_components(adjacency, component.data());
+  return component;
+}
 
 SinglePoints single_points(const Graph& graph) {
   boost::adjacency_list<boost::vecS, boost::vecS, boost::undirectedS> adjacency(at(graph.vertices));

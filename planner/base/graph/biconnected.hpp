@@ -1,10 +1,13 @@
 #pragma once
-// Articulation points and bridges: vertices and edges whose loss disconnects the graph.
+// Connected components, and the articulation points and bridges whose loss disconnects them.
 #include <vector>
 
 #include "planner/base/graph/graph.hpp"
 
 namespace planner::graph {
+
+/// The component of each vertex. Components are numbered from 0 by their lowest vertex. Linear time.
+std::vector<int> components(const Graph& graph);
 
 struct SinglePoints {
   std::vector<int> articulation;  // vertices whose loss disconnects their component; sorted
