@@ -9,7 +9,6 @@
 #include "planner/base/model/compose.hpp"
 #include "planner/base/model/data_plane.hpp"
 #include "planner/base/model/engine_group.hpp"
-#include "planner/base/model/link.hpp"
 #include "planner/base/model/service.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/base/text/allowances.hpp"

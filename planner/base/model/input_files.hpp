@@ -1,14 +1,26 @@
 #pragma once
-// Access to the files that a spec names, and values for the variables in them.
+// The input besides a spec or dump: the files that it names, values for their variables, and the places of nodes.
 #include <cstdint>
 #include <functional>
 #include <map>
 #include <optional>
 #include <string>
-
-#include "planner/base/model/place_labels.hpp"
+#include <string_view>
+#include <vector>
 
 namespace planner::model {
+
+/// The user's options for the places of nodes in a running Swarm. planner::live reads them.
+struct PlaceLabels {
+  std::vector<std::string> by;  // "zone=az": the node label az; "zone={1}": the first group of `hosts`. Empty: the
+                                // labels that are commonly used
+  std::string hosts;            // a regular expression for whole host names; may be empty
+  std::string file = {};        // of a table of places, in place of these; may be empty
+  std::string table = {};       // its content
+};
+
+/// Stands for a label where places come from such a table.
+inline constexpr std::string_view kFromPlaceTable = "{table}";
 
 struct FileReading {
   std::optional<std::string> text;
