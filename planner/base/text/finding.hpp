@@ -1,5 +1,6 @@
 #pragma once
 // A message about a position in a user's file.
+#include <cstddef>
 #include <string>
 #include <string_view>
 
@@ -27,6 +28,13 @@ struct Finding {
   SourceRange where{};
   std::string place{};  // id of the place, node, domain or service; may be empty
   std::string help{};   // the cure; may be empty for a syntax error
+};
+
+struct Mistake {
+  std::size_t at = 0;
+  std::size_t length = 1;  // bytes to underline
+  std::string message;
+  std::string help;
 };
 
 }  // namespace planner::text

@@ -1,4 +1,5 @@
-// Optimal string alignment distance: dynamic programming over prefixes, with an extra case for swapped neighbours.
+// Compares words by their beginnings and by optimal string alignment distance: dynamic programming over prefixes, with
+// an extra case for swapped neighbours.
 #include "planner/base/text/nearest.hpp"
 
 #include <algorithm>
@@ -7,6 +8,26 @@
 #include "planner/base/text/ascii.hpp"
 
 namespace planner::text {
+namespace {
+
+/// Are the letters of `shorter` in `longer`, in order and from the first one on?
+bool leaves_out_letters(std::string_view shorter, std::string_view longer) {
+  if (shorter.size() < 2 || shorter.front() != longer.front()) return false;
+  for (const char letter : longer)
+    if (!shorter.empty() && shorter.front() == letter) shorter.remove_prefix(1);
+  return shorter.empty();
+}
+
+/// The first word for which `fits`, if there is no second one.
+template <class Fits>
+std::string_view only(std::span<const std::string_view> words, const Fits& fits) {
+  const auto first = std::ranges::find_if(words, fits);
+  if (first == words.end() || std::any_of(first + 1, words.end(), fits)) return "";
+  return *first;
+}
+
+}  // namespace
+
 int edit_distance(std::string_view a, std::string_view b) {
   std::vector<std::vector<int>> table(a.size() + 1, std::vector<int>(b.size() + 1));
   for (std::size_t i = 0; i <= a.size(); ++i) table[i][0] = static_cast<int>(i);
@@ -36,6 +57,17 @@ std::string_view nearest(std::string_view written, std::span<const std::string_v
     }
   }
   return best;
+}
+
+std::string_view meant_word(std::string_view written, std::span<const std::string_view> words) {
+  if (written.empty()) return "";
+  const std::string lower = lower_case(written);
+  const auto begins = [&](std::string_view word) {
+    return !word.empty() && (word.starts_with(lower) || lower.starts_with(word));
+  };
+  if (const std::string_view word = nearest(written, words); !word.empty()) return word;
+  if (const std::string_view word = only(words, begins); !word.empty()) return word;
+  return only(words, [&](std::string_view word) { return !word.empty() && leaves_out_letters(lower, word); });
 }
 
 }  // namespace planner::text
