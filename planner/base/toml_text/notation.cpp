@@ -24,7 +24,7 @@
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/toml_text/character.hpp"
-#include "planner/base/toml_text/string_syntax.hpp"
+#include "planner/base/toml_text/token_scan.hpp"
 #include "planner/base/toml_text/zone_header.hpp"
 
 namespace planner::toml_text {

@@ -13,7 +13,6 @@
 
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/text_position.hpp"
-#include "planner/base/toml_text/redefinition.hpp"
 #include "planner/base/toml_text/syntax_hints.hpp"
 #include "planner/base/toml_text/token_scan.hpp"
 #include "planner/base/toml_text/toml_parser.hpp"

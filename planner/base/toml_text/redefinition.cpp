@@ -1,7 +1,5 @@
 // toml++ does not say where the first declaration is. To find it, toml++ reads the text before the duplicate, and the
 // parts of the duplicate's key are looked up in the result.
-#include "planner/base/toml_text/redefinition.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +9,7 @@
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
+#include "planner/base/toml_text/syntax_hints.hpp"
 #include "planner/base/toml_text/token_scan.hpp"
 
 namespace planner::toml_text {

@@ -12,7 +12,6 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/toml_text/character.hpp"
-#include "planner/base/toml_text/string_syntax.hpp"
 #include "planner/base/toml_text/token_scan.hpp"
 #include "planner/base/toml_text/toml_parser.hpp"
 #include "planner/base/toml_text/zone_header.hpp"

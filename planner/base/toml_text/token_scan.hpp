@@ -52,4 +52,13 @@ std::string_view text_in(const TokenScan& scan, const Stretch& stretch);
 /// space between them are one value.
 std::size_t end_of_bare_value(std::string_view text, std::size_t at);
 
+struct StringExtent {
+  std::size_t end = 0;  // after the closing quotes; if unclosed, the end of the line or text
+  bool closed = false;
+  bool multiline = false;  // in """ or '''
+};
+
+/// Finds the string whose first quote is at `at`. Considers only quotes and backslashes.
+StringExtent string_extent(std::string_view text, std::size_t at);
+
 }  // namespace planner::toml_text

@@ -2,7 +2,7 @@
 #include "planner/base/toml_text/zone_header.hpp"
 
 #include "planner/base/toml_text/character.hpp"
-#include "planner/base/toml_text/string_syntax.hpp"
+#include "planner/base/toml_text/token_scan.hpp"
 
 namespace planner::toml_text {
 namespace {
