@@ -1,7 +1,8 @@
-#include "planner/base/yaml/yaml_mistake.hpp"
-
+// Explains the errors of libyaml in our own words.
 #include <algorithm>
 #include <array>
+
+#include "planner/base/yaml/yaml_nodes.hpp"
 
 namespace planner::yaml {
 namespace {

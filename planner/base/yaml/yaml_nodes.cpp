@@ -12,7 +12,6 @@
 #include <utility>
 
 #include "planner/base/text/size_limits.hpp"
-#include "planner/base/yaml/yaml_mistake.hpp"
 
 namespace planner::yaml {
 namespace {

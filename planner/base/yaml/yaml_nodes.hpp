@@ -1,12 +1,13 @@
 #pragma once
-// Parses YAML into its nodes as written: an alias is the index of its anchor's node.
+// Parses YAML into its nodes as written (an alias is the index of its anchor's node), and explains the errors of
+// libyaml.
 #include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "planner/base/text/mistake.hpp"
+#include "planner/base/text/finding.hpp"
 
 namespace planner::yaml {
 
@@ -37,5 +38,15 @@ struct YamlNodes {
 
 /// Parses the first document. The text has to be UTF-8. Refuses more than `deepest` levels.
 YamlNodes read_yaml_nodes(std::string_view yaml, std::size_t deepest);
+
+struct YamlMistake {
+  std::string_view problem;  // the text of libyaml
+  bool at_start;             // points at the start of the key or quote, not where parsing stopped
+  std::string_view message;
+  std::string_view help;
+};
+
+/// `at` is the text from the position of the problem on.
+YamlMistake explain(std::string_view problem, std::string_view at);
 
 }  // namespace planner::yaml

@@ -10,7 +10,7 @@
 
 #include "planner/base/text/source_range.hpp"
 #include "planner/base/text/text_edit.hpp"
-#include "planner/base/text/text_index.hpp"
+#include "planner/base/text/text_position.hpp"
 #include "planner/base/yaml/yaml_nodes.hpp"
 
 namespace planner::yaml {

@@ -14,7 +14,6 @@
 #include "planner/base/text/allowances.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/size_limits.hpp"
-#include "planner/base/text/text_index.hpp"
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/yaml/yaml_nodes.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"

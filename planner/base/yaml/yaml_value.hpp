@@ -1,5 +1,6 @@
 #pragma once
-// A YAML value with its position. Aliases and merge keys are already resolved.
+// A YAML value with its position, and its size for limits on memory. Aliases and merge keys are already resolved.
+#include <cstddef>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -51,6 +52,17 @@ inline const YamlField* YamlValue::find(std::string_view key) const {
 inline const YamlValue* YamlValue::get(std::string_view key) const {
   const YamlField* entry = find(key);
   return entry == nullptr ? nullptr : &entry->value;
+}
+
+/// What a value counts besides its key and its text.
+constexpr std::size_t kBytesOfValue = 100;
+
+/// The bytes of all keys and texts, and kBytesOfValue for each value.
+inline std::size_t size_of(const YamlValue& value) {
+  std::size_t size = kBytesOfValue + value.text.size() + value.tag.size();
+  for (const YamlValue& item : value.items) size += size_of(item);
+  for (const YamlField& entry : value.entries) size += entry.key.size() + size_of(entry.value);
+  return size;
 }
 
 }  // namespace planner::yaml
