@@ -7,7 +7,6 @@
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/docker_values.hpp"
-#include "planner/base/docker/duration.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"

@@ -1,8 +1,10 @@
-// The .env file next to the compose files: Compose takes variables from it, docker stack deploy ignores it.
+// The .env file next to the compose files: Compose takes variables and COMPOSE_PROFILES from it, docker stack deploy
+// ignores it.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/env_file.hpp"
 #include "planner/input/compose/steps.hpp"
 
@@ -17,6 +19,17 @@ void add_bare_names(const yaml::YamlValue& root, std::set<std::string, std::less
     if (const yaml::YamlField* environment = service.value.find("environment"))
       for (const yaml::YamlField& entry : environment->value.entries)
         if (entry.value.is_null()) names.insert(entry.key);
+}
+
+constexpr std::string_view kProfilesVariable = "COMPOSE_PROFILES";
+
+std::vector<std::string> names_in(std::string_view text) {
+  std::vector<std::string> names = docker::split_options(text);
+  for (std::string& name : names) {
+    name.erase(0, std::min(name.find_first_not_of(' '), name.size()));
+    name.erase(name.find_last_not_of(' ') + 1);
+  }
+  return names;
 }
 
 }  // namespace
@@ -42,6 +55,22 @@ model::DotEnv find_dot_env(Conversion& conversion, const yaml::YamlValue& root) 
                    "variables before each deploy",
                    fmt::join(result.names, ", "), result.file)});
   return result;
+}
+
+Profiles find_profiles(Conversion& conversion) {
+  if (const auto& given = conversion.inputs.variables)
+    if (const auto found = given->find(kProfilesVariable); found != given->end())
+      return {.names = names_in(found->second), .given = true};
+  Profiles profiles{.file = conversion.dot_env()};
+  const model::FileReading reading = conversion.read_env(profiles.file);
+  if (!reading.text) return profiles;
+  for (const docker::EnvLine& line : docker::read_env_file(*reading.text).lines)
+    if (line.name == kProfilesVariable && line.value) profiles.names = names_in(*line.value);
+  return profiles;
+}
+
+bool is_chosen(const Profiles& profiles, std::string_view profile) {
+  return std::ranges::any_of(profiles.names, [&](const std::string& name) { return name == "*" || name == profile; });
 }
 
 }  // namespace planner::compose

@@ -1,11 +1,11 @@
-#include "planner/input/compose/file_placement.hpp"
-
+// Finds services of a compose file that choose their nodes themselves.
 #include <algorithm>
 #include <string>
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
 namespace {

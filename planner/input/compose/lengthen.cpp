@@ -6,8 +6,7 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/base/yaml/yaml_size.hpp"
-#include "planner/input/compose/long_forms.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
@@ -56,6 +55,27 @@ void lengthen_grants(yaml::YamlValue& service, std::string_view key) {
     yaml::set(grant, "source", yaml::new_text(item.text, item));
     item = std::move(grant);
   }
+}
+
+/// environment becomes a mapping, env_file a list of {path, required, format}. Like Compose, a later step reads env
+/// files after all compose files are merged.
+void lengthen_environment(Conversion& conversion, yaml::YamlValue& service, const std::string& path) {
+  lengthen_pairs(conversion, service, "environment", path, true);
+  yaml::YamlValue* files = yaml::value_in(service, "env_file");
+  if (files == nullptr || files->is_null()) return;
+  yaml::YamlValue list = yaml::new_sequence(*files);
+  list.tag = files->tag;
+  if (files->is_sequence())
+    list.items = std::move(files->items);
+  else
+    list.items.push_back(std::move(*files));
+  for (yaml::YamlValue& item : list.items) {
+    if (!item.is_scalar()) continue;
+    yaml::YamlValue file = yaml::new_mapping(item);
+    yaml::set(file, "path", yaml::new_text(item.text, item));
+    item = std::move(file);
+  }
+  *files = std::move(list);
 }
 
 void lengthen_service(Conversion& conversion, yaml::YamlValue& service, const std::string& path) {

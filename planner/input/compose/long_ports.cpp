@@ -9,7 +9,7 @@
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/compose/long_forms.hpp"
+#include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
 namespace {

@@ -11,13 +11,10 @@
 #include <utility>
 
 #include "planner/base/docker/compose_keys.hpp"
-#include "planner/base/docker/format_version.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/base/yaml/yaml_size.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "planner/input/compose/file_placement.hpp"
-#include "planner/input/compose/profiles.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"

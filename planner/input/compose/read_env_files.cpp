@@ -10,10 +10,10 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/env_file.hpp"
-#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {

@@ -1,6 +1,4 @@
 // Swarm resolves service names and network aliases. Other names that Compose gives a container become aliases.
-#include "planner/input/compose/rewrite_connections.hpp"
-
 #include <fmt/format.h>
 
 #include <set>
@@ -9,6 +7,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {
 namespace {

@@ -12,7 +12,6 @@
 #include "planner/base/docker/task_template.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/compose/rewrite_connections.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::compose {

@@ -1,7 +1,12 @@
 #pragma once
-// The steps that convert the tree of a compose file to services, in order. Each has its own file.
+// The steps that convert the tree of a compose file to services, in order, and the parts that they share.
+#include <string>
+#include <string_view>
+#include <vector>
+
 #include "planner/base/docker/template.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/conversion.hpp"
 
 namespace planner::compose {
@@ -31,5 +36,40 @@ void check_service(Conversion& conversion, yaml::YamlField& service);
 
 /// Applies the spec's settings to a service of the compose files. The spec wins; lists are appended.
 model::Service with_spec(model::Service compose, const model::Service& spec);
+
+// Converts short forms to mappings.
+
+/// "8080:80/udp", ranges, numbers → target, published, protocol, mode. Reports ports that Swarm cannot publish.
+void lengthen_ports(Conversion& conversion, yaml::YamlValue& service, const std::string& path);
+
+/// "data:/var/lib/data:ro" → type, source, target … Keeps an entry whose type depends on a variable.
+void lengthen_volumes(Conversion& conversion, yaml::YamlValue& service, const std::string& path);
+
+/// "K=V" → a mapping. Docker replaces variables in list items and not in the keys of a mapping; here all names are as
+/// in a list: $NAME is a variable, $$ a dollar.
+void lengthen_pairs(Conversion& conversion, yaml::YamlValue& map, std::string_view key, const std::string& path,
+                    bool null_if_bare);
+
+/// Converts container_name, links and network_mode.
+void rewrite_connections(Conversion& conversion, yaml::YamlValue& root);
+
+/// Appends to a list of the service and creates it if necessary.
+void add_to_list(yaml::YamlValue& service, std::string_view key, yaml::YamlValue item);
+
+// The profiles that COMPOSE_PROFILES switches on, as docker compose reads it.
+
+struct Profiles {
+  std::vector<std::string> names{};  // * for all
+  bool given = false;                // by --env-file or --interpolate; otherwise only `file` has them
+  std::string file{};                // the .env file next to the compose files
+};
+
+Profiles find_profiles(Conversion& conversion);
+
+bool is_chosen(const Profiles& profiles, std::string_view profile);
+
+/// True for a global service, and for one with a constraint on managers, a node or a label. Such services do not get
+/// the constraint on workers that others get. `service` is in the long form.
+bool places_itself(const yaml::YamlValue& service);
 
 }  // namespace planner::compose
