@@ -120,13 +120,13 @@ bool yields_role(const toml::table& table) {
 }
 
 bool report_misspelt_role(Decoder& decoder, const Item& place, const Path& path) {
-  constexpr std::string_view kRoles[] = {"managers", "loadbalancer", "loadbalancers", "workers",
-                                         "services", "nodes",        "racks"};
+  constexpr std::string_view kRoleKeys[] = {"managers", "loadbalancer", "loadbalancers", "workers",
+                                            "services", "nodes",        "racks"};
   bool reported = false;
   for (const Item& item : items_of(*place.value->as_table())) {
     const Path inner{&path, item.key};
     if (find_attribute(item.key)) continue;
-    if (!text::nearest(item.key, kRoles).empty()) {
+    if (!text::nearest(item.key, kRoleKeys).empty()) {
       report_unknown_key(decoder, item, path.text(), known_in_place());
       reported = true;
     } else if (item.value->is_table()) {

@@ -7,7 +7,6 @@
 
 #include "planner/base/toml_text/character.hpp"
 #include "planner/base/toml_text/notation.hpp"
-#include "planner/base/toml_text/string_syntax.hpp"
 #include "planner/base/toml_text/token_scan.hpp"
 
 namespace planner::layout {

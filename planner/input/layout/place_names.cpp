@@ -3,8 +3,7 @@
 #include <algorithm>
 
 #include "planner/base/docker/address.hpp"
-#include "planner/base/docker/cidr.hpp"
-#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/names.hpp"
 
 namespace planner::layout {

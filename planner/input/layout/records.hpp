@@ -17,4 +17,10 @@ extern const Record kFailureRecord;
 /// Returns whether the key is one of `managers loadbalancer loadbalancers workers services nodes racks`.
 bool is_role_key(std::string_view key);
 
+// What several declarations use.
+
+inline constexpr std::string_view kRoles[] = {"manager", "loadbalancer", "worker", "service"};
+
+extern const Record kDefaultRecord;  // the fields of a role in [defaults]
+
 }  // namespace planner::layout

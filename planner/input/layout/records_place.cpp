@@ -5,7 +5,6 @@
 #include "planner/base/text/size_limits.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
-#include "planner/input/layout/records_parts.hpp"
 #include "planner/input/layout/spec.hpp"
 
 namespace planner::layout {

@@ -1,7 +1,7 @@
 // Settings for `docker swarm init`: an address pool that contains no node.
 #include <fmt/format.h>
 
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/input/layout/resolve.hpp"
 
 namespace planner::layout {
