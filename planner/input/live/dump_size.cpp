@@ -1,10 +1,10 @@
-#include "planner/input/live/dump_size.hpp"
-
+// Counts the objects of a dump before they are kept.
 #include <fmt/format.h>
 
 #include <tuple>
 
 #include "planner/base/text/size_limits.hpp"
+#include "planner/input/live/dump_parts.hpp"
 
 namespace planner::live {
 

@@ -9,11 +9,10 @@
 #include <span>
 #include <tuple>
 
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/input/layout/engine_groups.hpp"
 #include "planner/input/layout/place_names.hpp"
-#include "planner/input/live/live_services.hpp"
 
 namespace planner::live {
 namespace {

@@ -4,6 +4,8 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/model/service.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/live/dump.hpp"
 #include "planner/input/live/places.hpp"
 
@@ -19,5 +21,14 @@ std::vector<std::string> node_names(const Dump& dump);
 
 /// The dump has tasks, and none of them is on a node that is up: no forecast can tell which will start.
 bool nothing_runs(const Dump& dump);
+
+// The services of a running Swarm in the model's terms, and where their tasks run.
+
+/// In the order of the dump. Constraints and preferences are those of the running service, so no role is assumed.
+/// A layout knows nodes by their `names`, so a constraint on node.id becomes one on node.hostname.
+std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names);
+
+/// Definitions as in a stack file, with the subnets that the networks have.
+std::vector<yaml::YamlField> networks_of(const Dump& dump);
 
 }  // namespace planner::live

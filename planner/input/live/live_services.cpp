@@ -1,10 +1,10 @@
-#include "planner/input/live/live_services.hpp"
-
+// The services of a running Swarm in the model's terms, and where their tasks run.
 #include <algorithm>
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/live/live_cluster.hpp"
 
 namespace planner::live {
 namespace {

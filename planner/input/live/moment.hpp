@@ -1,7 +1,9 @@
 #pragma once
-// Moments as seconds since 1970, in UTC.
+// Moments as seconds since 1970, in UTC: the timestamps of a dump, and when the certificate of a Swarm's own authority
+// expires.
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 namespace planner::live {
 
@@ -14,5 +16,9 @@ std::int64_t moment_of(const std::string& text);
 
 /// "2026-03-01"
 std::string date_of(std::int64_t seconds);
+
+/// Returns the end of the X.509 certificate in a PEM text, in seconds since 1970. Of several certificates, as while the
+/// authority is replaced, the one that lasts longest counts. Returns 0 if there is none that can be read.
+std::int64_t certificate_end(std::string_view pem);
 
 }  // namespace planner::live

@@ -6,7 +6,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/base/model/place_labels.hpp"
+#include "planner/base/model/input_files.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/input/live/dump.hpp"
 

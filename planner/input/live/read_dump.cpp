@@ -8,12 +8,10 @@
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/sources.hpp"
-#include "planner/base/text/text_index.hpp"
-#include "planner/input/live/certificate.hpp"
-#include "planner/input/live/dump_size.hpp"
+#include "planner/base/text/text_position.hpp"
+#include "planner/input/live/dump_parts.hpp"
 #include "planner/input/live/json_values.hpp"
 #include "planner/input/live/moment.hpp"
-#include "planner/input/live/read_settings.hpp"
 
 namespace planner::live {
 namespace {

@@ -1,6 +1,4 @@
 // Reads the `Spec` of a service in a dump. Source: github.com/moby/moby api/types/swarm.
-#include "planner/input/live/read_settings.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,6 +8,7 @@
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/live/dump_parts.hpp"
 #include "planner/input/live/stack_values.hpp"
 
 namespace planner::live {

@@ -1,11 +1,25 @@
 #pragma once
-// Reads the `Spec` of a service in a dump.
+// The steps of reading a dump: counting its objects before they are kept, and reading the `Spec` of each service.
+#include <cstddef>
+#include <string>
 #include <vector>
 
 #include "planner/input/live/dump.hpp"
 #include "planner/input/live/json_values.hpp"
 
 namespace planner::live {
+
+struct DumpSize {
+  std::size_t objects = 0, nodes = 0, services = 0, entries = 0;
+
+  void add(const DumpSize& more);
+};
+
+/// Labels, options and items of lists. Skips two large parts that are never read.
+std::size_t entries_in(const JsonValue& value);
+
+/// Empty within the limits.
+std::string why_too_large(const DumpSize& size);
 
 /// Fills all of the service but its position.
 void read_settings(const JsonValue& spec, model::Service& service);
