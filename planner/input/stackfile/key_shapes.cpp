@@ -11,7 +11,6 @@
 
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/docker_values.hpp"
-#include "planner/base/docker/format_version.hpp"
 #include "planner/base/docker/unknown_key.hpp"
 #include "planner/base/docker/value_forms.hpp"
 #include "planner/base/docker/variables.hpp"

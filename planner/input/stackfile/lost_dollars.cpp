@@ -1,8 +1,6 @@
 // Reports cases that are almost always mistakes: a password hash, $apr1$salt$hash; a dollar inside a word of the
 // environment, pa$word; a command with $NAME in a service that sets NAME for its container; and $$NAME where no shell
 // replaces it.
-#include "planner/input/stackfile/lost_dollars.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>

@@ -19,4 +19,8 @@ StackFile read_stack(yaml::YamlValue root, std::string_view file);
 /// Accepts all YAML that parses. Limits: planner/base/yaml/yaml_tree.hpp.
 StackReading read_stack_file(std::string_view yaml, std::string_view file);
 
+/// The stack file as it is deployed from a shell that sets none of its variables.
+/// Leaves `environment` and values with an empty default as they are. Returns nullopt if nothing else has a default.
+std::optional<StackFile> with_defaults(const StackFile& file);
+
 }  // namespace planner::stackfile

@@ -1,6 +1,4 @@
 // Each was seen on engines: tests/swarm/deploy_rows/tasks.yaml.
-#include "planner/input/stackfile/rejected_values.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -14,6 +12,7 @@
 #include "planner/base/docker/task_template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::stackfile {

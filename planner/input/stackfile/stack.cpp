@@ -8,11 +8,8 @@
 
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
-#include "planner/base/docker/wireguard.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
-#include "planner/input/stackfile/stack_tree.hpp"
-#include "planner/input/stackfile/storage_environment.hpp"
 #include "planner/input/stackfile/swarm_terms.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
 

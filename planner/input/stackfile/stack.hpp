@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::stackfile {
 
@@ -44,5 +45,16 @@ const model::Service& declared_service(const model::Cluster& cluster, const mode
 
 /// True if the service publishes a port through the routing mesh.
 bool is_on_mesh(const model::Service& service);
+
+/// Configures Appwrite to store its files, builds and deployments where [storage] says.
+/// Adds variables to every service of Appwrite and to the executor of its functions, recognised by image or by existing
+/// variables. Keeps what a service sets itself, and adds a note. Never writes keys and secrets: they stay variables of
+/// the deploy.
+void add_storage_environment(const model::Cluster& cluster, Stack& stack);
+
+/// What `docker stack deploy` reads, as a tree of YAML.
+/// Returns the whole content of stack.yml. Each value has the position of the compose file's value that it comes from,
+/// else that of its service in the spec.
+yaml::YamlValue stack_tree(const Stack& stack, const model::Cluster& cluster);
 
 }  // namespace planner::stackfile

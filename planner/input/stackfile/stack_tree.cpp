@@ -1,7 +1,5 @@
 // The tree of stack.yml for `docker stack deploy`, in version 3.8 of the file format or later.
 // Source of every type and default: github.com/docker/cli cli/compose (schema/data, loader, types).
-#include "planner/input/stackfile/stack_tree.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -11,6 +9,7 @@
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/stackfile/service_tree.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::stackfile {

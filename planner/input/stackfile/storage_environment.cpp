@@ -5,14 +5,13 @@
 // The executor also accepts one URL for everything, OPR_EXECUTOR_CONNECTION_STORAGE, which takes precedence unless
 // empty. We do not use it: a secret with / + or @ changes the URL; a URL requires a host, which then replaces Amazon's
 // own; and an endpoint with https:// does not fit into it.
-#include "planner/input/stackfile/storage_environment.hpp"
-
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/docker/read_value.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::stackfile {
 namespace {

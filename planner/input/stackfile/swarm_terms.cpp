@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/base/docker/docker_values.hpp"
-#include "planner/base/docker/shell_words.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/read_service.hpp"
