@@ -4,10 +4,9 @@
 // A lost node gives nothing back: its tasks keep their addresses, and their replacements want new ones, until the node
 // is removed from the Swarm or 24 hours have passed. Seen on engines 20.10 and 28; the time is that of
 // github.com/moby/swarmkit manager/dispatcher/dispatcher.go defaultNodeDownPeriod.
-#include "planner/analysis/capacity/address_shortages.hpp"
-
 #include <algorithm>
 
+#include "planner/analysis/capacity/capacity_model.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::capacity {

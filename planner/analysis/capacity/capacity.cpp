@@ -6,9 +6,8 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/analysis/capacity/address_shortages.hpp"
 #include "planner/analysis/capacity/capacity_losses.hpp"
-#include "planner/analysis/capacity/loss_gravity.hpp"
+#include "planner/analysis/capacity/capacity_model.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::capacity {

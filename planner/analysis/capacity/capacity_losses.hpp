@@ -1,5 +1,6 @@
 #pragma once
-// Lists the losses that must be judged. Losses that take equally many nodes of each kind are judged once.
+// Lists the losses that must be judged, and ranks them by their effect on the tasks. Losses that take equally many
+// nodes of each kind are judged once.
 #include <cstdint>
 #include <functional>
 #include <span>
@@ -55,5 +56,11 @@ void each_loss(const model::Topology& topology, const CapacityModel& model, cons
 /// usable node, so it also visits losses of fewer domains.
 void each_loss_of_goal(const model::Topology& topology, const CapacityModel& model, const LossLevel& level, int count,
                        const std::function<bool(const Lost&, const std::vector<std::int64_t>&, std::int64_t)>& visit);
+
+/// Returns the number of tasks without a node, or for a resource the missing share. 0 if unknown, −1 if all tasks fit.
+double gravity(const Fit& fit);
+
+/// The same, but ignores services without any remaining node; −1 if there are no others. `left` is by kind of node.
+double crowding(const CapacityModel& model, const Fit& fit, const std::vector<std::int64_t>& left);
 
 }  // namespace planner::capacity

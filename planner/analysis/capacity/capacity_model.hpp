@@ -1,5 +1,6 @@
 #pragma once
-// Converts a spec to the question for judge_fit: kinds of equivalent nodes, and the needs of each task.
+// Converts a spec to the question for judge_fit: kinds of equivalent nodes, and the needs of each task. Also checks the
+// one need that judge_fit does not know: addresses on overlay networks.
 #include <optional>
 #include <string>
 #include <vector>
@@ -53,5 +54,11 @@ std::vector<std::int64_t> count_left(const model::Topology& topology, const Capa
 
 /// Returns the question for these numbers of remaining nodes.
 FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_t>& left);
+
+/// Once only the nodes of `question` are left, or with the tasks that it has more than the model.
+AddressCount count_addresses(const CapacityModel& model, const TightNetwork& tight, const FitQuestion& question);
+
+/// Adds a shortage for each network that is too small; then not all fits.
+void add_address_shortages(const CapacityModel& model, const FitQuestion& question, Fit& fit);
 
 }  // namespace planner::capacity

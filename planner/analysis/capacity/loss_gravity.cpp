@@ -1,7 +1,7 @@
-#include "planner/analysis/capacity/loss_gravity.hpp"
-
+// Ranks losses by their effect on the tasks.
 #include <algorithm>
 
+#include "planner/analysis/capacity/capacity_losses.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::capacity {

@@ -4,6 +4,7 @@
 #include <limits>
 #include <map>
 
+#include "planner/base/docker/constraint.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
@@ -187,6 +188,14 @@ std::vector<std::pair<std::string, std::string>> names_of(const model::Service& 
   return names;
 }
 
+/// Leaves out constraints that are not known, so that a reported shortage holds for every value.
+model::Service scheduled(model::Service service, const StackRoom& room) {
+  std::erase_if(service.constraints, [](const model::Text& text) { return !text || !docker::parse_constraint(*text); });
+  service.per_place = room.answered_elsewhere;
+  service.where = service.replicas.where;
+  return service;
+}
+
 }  // namespace
 
 std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services) {
@@ -216,6 +225,19 @@ std::string only_idle_nodes(const StackRoom& room) {
   if (room.paused) return "only one paused node meets its constraints, and paused nodes take no new task";
   return room.drained == 1 ? "only one drained node meets its constraints, and drained nodes take no task"
                            : "only drained nodes meet its constraints, and drained nodes take no task";
+}
+
+StackOnLayout judge_stack(const model::Cluster& cluster, const stackfile::StackFile& file) {
+  StackOnLayout judged;
+  judged.rooms = rooms_of(cluster.topology, file.services);
+  judged.stack.services.reserve(file.services.size());
+  for (std::size_t i = 0; i < file.services.size(); ++i)
+    judged.stack.services.push_back(scheduled(file.services[i], judged.rooms[i]));
+  if (const yaml::YamlValue* networks = file.root.get("networks"))
+    judged.stack.definitions.networks = networks->entries;
+  judged.stack.mtu = stackfile::underlay_mtu(cluster);
+  judged.capacity = judge_capacity(cluster, judged.stack);
+  return judged;
 }
 
 }  // namespace planner::capacity

@@ -1,10 +1,11 @@
 #pragma once
-// Finds the nodes of a layout on which the services of a user's stack file may run.
+// Judges a user's stack file on a layout: the nodes on which its services may run, and whether their tasks fit.
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "planner/analysis/capacity/capacity.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
@@ -41,5 +42,14 @@ std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vect
 
 /// "only drained nodes meet its constraints, and drained nodes take no task"
 std::string only_idle_nodes(const StackRoom& room);
+
+struct StackOnLayout {
+  std::vector<StackRoom> rooms;      // by service of the file
+  stackfile::Stack stack;            // the services as the scheduler considers them; in the same order
+  std::optional<Capacity> capacity;  // nullopt if the layout is too large to judge
+};
+
+/// Assumes that no other stack runs on the layout. `cluster` must be centralized and have nodes.
+StackOnLayout judge_stack(const model::Cluster& cluster, const stackfile::StackFile& file);
 
 }  // namespace planner::capacity
