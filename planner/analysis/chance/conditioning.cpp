@@ -18,11 +18,10 @@
 // Cost: at worst 2^s evaluations, each only of the nodes that the last decision changes.
 // Source: the factoring theorem (Shannon's expansion); truncation by mass as in fault tree tools, with a reported bound
 // for the rest.
-#include "planner/analysis/chance/conditioning.hpp"
-
 #include <algorithm>
 #include <utility>
 
+#include "planner/analysis/chance/failure_tree.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {

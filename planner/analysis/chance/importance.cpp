@@ -28,7 +28,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/analysis/chance/conditioning.hpp"
+#include "planner/analysis/chance/failure_tree.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {

@@ -1,5 +1,7 @@
 #pragma once
-// The input for the probability of losing the quorum: what can fail, and how often.
+// The input for the probability of losing the quorum: what can fail, and how often. Managers can be added and removed,
+// to see what one more zone would change.
+#include <span>
 #include <vector>
 
 namespace planner::chance {
@@ -17,5 +19,14 @@ struct LossModel {
   std::vector<double> manager_p;        // unavailability of each manager by itself (level node)
   std::vector<FallibleDomain> domains;  // those with p > 0
 };
+
+/// Adds a manager in a new zone, with the highest number. `own` are the unavailabilities of the domains that contain
+/// only this manager (its zone, and its region if new). `around` are the existing domains that contain it, too.
+LossModel with_manager(LossModel model, double manager_p, std::span<const double> own,
+                       std::span<const int> around = {});
+
+/// Removes a manager. Later ones move up by one number. To move a manager to a new zone, call with_manager first, then
+/// this.
+LossModel without_manager(LossModel model, int manager);
 
 }  // namespace planner::chance

@@ -18,7 +18,7 @@
 
 #include <vector>
 
-#include "planner/analysis/chance/conditioning.hpp"
+#include "planner/analysis/chance/failure_tree.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {

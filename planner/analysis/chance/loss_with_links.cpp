@@ -30,8 +30,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/analysis/chance/conditioning.hpp"
-#include "planner/analysis/chance/majority_side.hpp"
+#include "planner/analysis/chance/failure_tree.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {

@@ -13,13 +13,12 @@
 //
 // Cost: links × partitions × sites; partitions number at most 2^links and at most the Bell number of the sites.
 // Source: the decomposition method for network reliability, Carlier and Lucet, 1996.
-#include "planner/analysis/chance/majority_side.hpp"
-
 #include <algorithm>
 #include <cstddef>
 #include <map>
 #include <utility>
 
+#include "planner/analysis/chance/loss_with_links.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::chance {

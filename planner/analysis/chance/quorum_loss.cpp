@@ -6,8 +6,8 @@
 
 #include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/analysis/chance/importance.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/chance/loss_with_links.hpp"
-#include "planner/analysis/chance/one_more_zone.hpp"
 #include "planner/analysis/chance/state_table.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/analysis/quorum/domains.hpp"

@@ -1,4 +1,4 @@
-#include "planner/analysis/chance/one_more_zone.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 
 #include <cstddef>
 
