@@ -7,10 +7,9 @@
 #include <iterator>
 #include <tuple>
 
-#include "planner/analysis/drift/lost_quorum.hpp"
+#include "planner/analysis/drift/differences.hpp"
 #include "planner/analysis/drift/match_nodes.hpp"
-#include "planner/analysis/drift/node_differences.hpp"
-#include "planner/analysis/drift/service_differences.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/natural_order.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -108,6 +107,21 @@ Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, c
   }
   std::ranges::stable_sort(drift.differences, goes_first);
   return drift;
+}
+
+std::string lost_quorum(const live::Dump& dump) {
+  int managers = 0, up = 0;
+  for (const live::DumpedNode& node : dump.nodes) {
+    managers += node.manager ? 1 : 0;
+    up += node.manager && !live::is_down(node) ? 1 : 0;
+  }
+  const int majority = quorum::majority_of(managers);
+  if (managers == 0 || up >= majority) return {};
+  return fmt::format(
+      "The Swarm has no quorum, so nothing can be changed: {} of {} {} up and {} {} needed. First get the quorum back: "
+      "swarmplan report {} says how.",
+      up, text::counted(managers, "manager"), up == 1 ? "is" : "are", majority, majority == 1 ? "is" : "are",
+      text::shell_word(dump.file));
 }
 
 }  // namespace planner::drift

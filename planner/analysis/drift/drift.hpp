@@ -60,4 +60,7 @@ struct Drift {
 Drift find_drift(const model::Cluster& planned, const stackfile::Stack& stack, const live::Dump& dump,
                  const std::string& spec);
 
+/// Returns why no manager takes changes; empty if one does, or if the dump does not say it.
+std::string lost_quorum(const live::Dump& dump);
+
 }  // namespace planner::drift

@@ -1,10 +1,10 @@
-#include "planner/analysis/drift/node_differences.hpp"
-
+// Compares the nodes of a running Swarm with those of its spec.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
+#include "planner/analysis/drift/differences.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/node_match.hpp"

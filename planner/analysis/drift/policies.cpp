@@ -1,11 +1,11 @@
+// The policies of a service, part by part, and their defaults.
 // Source of the defaults: github.com/moby/swarmkit api/defaults/service.go. A health check takes its own from the
 // image.
-#include "planner/analysis/drift/policies.hpp"
-
 #include <fmt/format.h>
 
 #include <optional>
 
+#include "planner/analysis/drift/setting_comparison.hpp"
 #include "planner/base/docker/duration.hpp"
 
 namespace planner::drift {

@@ -1,5 +1,4 @@
-#include "planner/analysis/drift/service_differences.hpp"
-
+// Compares the services of a running Swarm with those of a spec's stack.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -8,6 +7,7 @@
 #include <span>
 #include <string_view>
 
+#include "planner/analysis/drift/differences.hpp"
 #include "planner/analysis/drift/setting_differences.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/docker/image_name.hpp"

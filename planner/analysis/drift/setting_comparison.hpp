@@ -1,9 +1,15 @@
 #pragma once
-// What the comparisons of a service's settings share: the plan, what runs, and what they have found.
+// What the comparisons of a service's settings share: the plan, what runs, what they have found, and the parts of a
+// policy. The parts have the names that `docker service update` gives them: the failure action of an update is
+// "failure-action", as in --update-failure-action.
+#include <map>
 #include <optional>
+#include <span>
 #include <string>
+#include <string_view>
 
 #include "planner/analysis/drift/setting_differences.hpp"
+#include "planner/base/model/service.hpp"
 
 namespace planner::drift {
 
@@ -42,5 +48,22 @@ void compare_mounts(Comparison& in);
 void compare_networks(Comparison& in);
 void compare_secrets_and_configs(Comparison& in);
 void compare_labels(Comparison& in);
+
+using PolicyParts = std::map<std::string, model::Text, std::less<>>;
+
+/// Those that have a value.
+PolicyParts parts_of(const model::UpdatePolicy& policy);
+PolicyParts parts_of(const model::RestartPolicy& policy);
+PolicyParts parts_of(const model::Healthcheck& check);  // without its test
+
+/// A part, and its value where nobody gives one.
+struct UsualPart {
+  std::string_view name, value;
+};
+
+extern const std::span<const UsualPart> usual_update, usual_restart, usual_check;  // also of a rollback
+
+/// "1m30s" is "90s".
+bool is_same_value(std::string_view a, std::string_view b);
 
 }  // namespace planner::drift

@@ -9,7 +9,6 @@
 #include <map>
 #include <span>
 
-#include "planner/analysis/drift/policies.hpp"
 #include "planner/analysis/drift/setting_comparison.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/read_value.hpp"

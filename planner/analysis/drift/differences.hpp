@@ -1,5 +1,5 @@
 #pragma once
-// Compares the services of a running Swarm with those of a spec's stack.
+// Compares the nodes and the services of a running Swarm with those of its spec.
 #include <string>
 #include <vector>
 
@@ -7,6 +7,13 @@
 #include "planner/analysis/drift/match_nodes.hpp"
 
 namespace planner::drift {
+
+/// A pool that scales and does not say which nodes are its own: any worker may be one.
+bool some_pool_is_open(const model::Topology& planned);
+
+/// In the order of the dump, absent nodes last.
+std::vector<Difference> node_differences(const model::Topology& planned, const live::Dump& dump,
+                                         const MatchedNodes& matched, const std::string& spec);
 
 struct ServiceDifferences {
   std::vector<Difference> differences;
