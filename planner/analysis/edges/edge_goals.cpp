@@ -8,13 +8,12 @@
 //
 // Cost: for each edge (domains on a way)^k searches for a way, counted as steps. Source: own; a bounded search tree, as
 // in Downey and Fellows, Parameterized Complexity, 1999.
-#include "planner/analysis/edges/edge_goals.hpp"
-
 #include <algorithm>
 #include <cmath>
 #include <limits>
 #include <set>
 
+#include "planner/analysis/edges/judge_edges.hpp"
 #include "planner/analysis/edges/way_home.hpp"
 #include "planner/analysis/links/measured_rtts.hpp"
 #include "planner/base/text/index.hpp"

@@ -1,12 +1,22 @@
 #pragma once
-// The names that users call, and where their requests run.
+// The names that users call, and where their requests run, also after the routing mesh has passed them on.
 #include <string>
 #include <vector>
 
-#include "planner/analysis/edges/mesh_traffic.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::edges {
+
+struct MeshTraffic {
+  std::string service;
+  std::vector<model::PlaceIndex> regions;  // where its tasks may run; sorted
+  double leaves_zone = 0;  // 0 … 1 of its requests: they run in another zone than their load balancer's
+  double leaves_region = 0;
+};
+
+/// An estimate for each of the spec's services that publishes a port through the mesh and has a node.
+std::vector<MeshTraffic> mesh_traffic(const model::Cluster& cluster, const stackfile::Stack& stack);
 
 /// `region`: ID.REGION.ZONE, always enters at that region. `nearest`: ID.ZONE, executed at the nearest edge or region.
 /// `record`: a name of [dns].records, which leads there too. `domain`: one of [dns].domains, which leads to either.

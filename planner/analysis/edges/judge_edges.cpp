@@ -10,7 +10,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/edges/separate_ways.hpp"
+#include "planner/analysis/edges/way_home.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::edges {

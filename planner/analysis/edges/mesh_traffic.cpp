@@ -6,12 +6,11 @@
 // Example: three zones with a load balancer and a third of the tasks each. Two of three requests leave their zone.
 //
 // Cost: services times pools. Source: https://docs.docker.com/engine/swarm/ingress/
-#include "planner/analysis/edges/mesh_traffic.hpp"
-
 #include <algorithm>
 #include <map>
 
 #include "planner/analysis/capacity/stack_room.hpp"
+#include "planner/analysis/edges/endpoints.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/node_labels.hpp"
 

@@ -14,11 +14,10 @@
 // Cost: a few shortest paths and one flow for most edges; the search is exponential at worst, because the problem is
 // NP-complete with domains across the tree, so it counts its steps. Sources: Menger, Zur allgemeinen Kurventheorie,
 // 1927; Hu, Diverse routing in optical mesh networks, 2003.
-#include "planner/analysis/edges/separate_ways.hpp"
-
 #include <algorithm>
 #include <iterator>
 
+#include "planner/analysis/edges/way_home.hpp"
 #include "planner/base/graph/max_flow.hpp"
 #include "planner/base/text/index.hpp"
 
