@@ -1,17 +1,27 @@
 #pragma once
-// Finds how many domains of a level may be stopped at once for upgrades, moves or patches.
+// Finds how many domains of a level may be stopped at once for upgrades, moves or patches, and which services lose
+// something for good when their nodes are stopped.
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "planner/analysis/capacity/capacity_model.hpp"
 #include "planner/analysis/failure/failure.hpp"
 #include "planner/analysis/failure/service_needs.hpp"
-#include "planner/analysis/failure/stop_risks.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::failure {
+
+/// Names of services, as the spec has them.
+struct StopRisks {
+  std::vector<std::string> not_replaced;  // their restart condition is none
+  std::vector<std::string> data_left;     // they may move to another node, and their data does not
+};
+
+/// `model` must belong to `stack`.
+StopRisks stop_risks(const stackfile::Stack& stack, const capacity::CapacityModel& model);
 
 /// One step tries one set. This limit takes about half a second for ordinary layouts.
 constexpr std::int64_t kMaintenanceSteps = 20'000;

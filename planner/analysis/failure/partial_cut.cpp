@@ -8,11 +8,11 @@
 //
 // Cost: for each class of places with a leader, nodes plus classes squared.
 // Source: swarmkit connectionbroker/broker.go, Select; manager/state/raft/raft.go, CheckQuorum; docs/distance.md.
-#include "planner/analysis/failure/partial_cut.hpp"
-
 #include <algorithm>
 #include <map>
 #include <set>
+
+#include "planner/analysis/failure/reach.hpp"
 
 namespace planner::failure {
 namespace {

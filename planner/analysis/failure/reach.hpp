@@ -1,5 +1,6 @@
 #pragma once
-// Finds which places still reach each other after a failure, and the sides into which it partitions the Swarm.
+// Finds which places still reach each other after a failure, and the sides into which it partitions the Swarm. If a cut
+// leaves places connected through a third, the leader decides which nodes Swarm marks Down.
 #include <vector>
 
 #include "planner/analysis/failure/failure.hpp"
@@ -33,5 +34,16 @@ Reachability reachability(const model::Cluster& cluster, const links::SiteMap& m
 
 /// Returns for each part whether the failure takes it, or a place around it, entirely.
 std::vector<bool> parts_down(const links::SiteMap& map, const model::Topology& topology, const Failure& failure);
+
+struct UnderLeaders {
+  std::vector<model::NodeIndex> leaders;  // any one of them leads; sorted
+  std::vector<model::NodeIndex> down;     // up and on the leader's side, but marked Down; sorted
+};
+
+/// Groups `leaders`, the managers that may lead, by what follows. They are on `side`. Returns nothing if all places of
+/// this side reach each other.
+std::vector<UnderLeaders> down_by_leader(const model::Topology& topology, const Failure& failure,
+                                         const Reachability& reached, const Side& side,
+                                         const std::vector<model::NodeIndex>& leaders);
 
 }  // namespace planner::failure

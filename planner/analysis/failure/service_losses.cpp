@@ -10,8 +10,8 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/analysis/failure/capacity_after.hpp"
 #include "planner/analysis/failure/swarm_layout.hpp"
-#include "planner/analysis/failure/unaddressed.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/base/text/index.hpp"
 

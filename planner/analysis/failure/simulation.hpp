@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "planner/analysis/failure/failure.hpp"
-#include "planner/analysis/failure/partial_cut.hpp"
 #include "planner/analysis/failure/reach.hpp"
 
 namespace planner::failure {

@@ -10,13 +10,12 @@
 // are valid. No set of eleven is: the zone of the last worker may fail.
 //
 // Cost: exponential in the number of groups, so the steps are limited. Source: own.
-#include "planner/analysis/failure/stop_others.hpp"
-
 #include <algorithm>
 #include <map>
 #include <numeric>
 #include <tuple>
 
+#include "planner/analysis/failure/stop_search.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::failure {

@@ -1,10 +1,11 @@
 #pragma once
-// Searches for the largest set of domains or nodes that may be stopped together.
+// Searches for the largest set of domains, managers or other nodes that may be stopped together.
 #include <cstdint>
 #include <string>
 #include <vector>
 
 #include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/failure/service_needs.hpp"
 #include "planner/analysis/links/parting_loss.hpp"
 #include "planner/analysis/quorum/domains.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
@@ -52,5 +53,14 @@ struct StopSearch {
 /// With `goals` every survival and capacity goal in `counted` and `needs` must hold too. `overlapping`: a manager may
 /// be in two members.
 LargestStop find_largest(StopSearch search, bool goals, bool overlapping);
+
+struct OthersStopped {
+  std::vector<model::NodeIndex> nodes;  // in node order
+  int at_most = 0;                      // upper bound; equals the number of `nodes` if that is proved optimal
+};
+
+/// Applies in addition to `stopped`. One step tries one set.
+OthersStopped stop_others(const model::Cluster& cluster, ServiceNeeds& needs, const capacity::Stopped& stopped,
+                          bool goals, std::int64_t steps);
 
 }  // namespace planner::failure
