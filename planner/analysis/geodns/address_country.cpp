@@ -1,11 +1,13 @@
+// Looks up the country of an address in a database that the user has.
+//
 // The file begins with a binary tree over the bits of addresses. A record of a node is the next node, or the number of
 // nodes for "unknown", or beyond that the position of a value in the section behind the tree. A map at the end of the
 // file tells the sizes. Source: https://maxmind.github.io/MaxMind-DB/
-#include "planner/analysis/geodns/address_country.hpp"
-
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+
+#include "planner/analysis/geodns/country_database.hpp"
 
 namespace planner::geodns {
 namespace {

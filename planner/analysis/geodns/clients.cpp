@@ -4,14 +4,13 @@
 // for each of them that another region is nearest to. Route 53 and Bunny compare coordinates, so there each part of a
 // country has an order of its own; the same parts stand for that. Users of a country are spread over its parts like its
 // people.
-#include "planner/analysis/geodns/clients.hpp"
-
 #include <algorithm>
 #include <array>
 #include <span>
 #include <string_view>
 #include <utility>
 
+#include "planner/analysis/geodns/region_load.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/base/catalogue/internet_users.hpp"
 #include "planner/base/catalogue/provinces.hpp"

@@ -1,13 +1,21 @@
 #pragma once
-// Which region answers each country after a failure.
+// Which region answers each country after a failure. If an edge is up but reaches no home, its HAProxy still accepts
+// connections and fails each request, so only a health check that asks for a path notices.
 #include <optional>
 #include <string_view>
 #include <vector>
 
 #include "planner/analysis/failure/failure.hpp"
+#include "planner/analysis/geodns/entrances.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::geodns {
+
+/// True if the check has a path, and no service at the edges answers on its port. Requires [dns].
+bool check_reaches_home(const model::Cluster& cluster);
+
+/// The regions that pass the health check after the failure.
+Entrances entrances_after(const model::Cluster& cluster, const failure::Failure& failure);
 
 struct CountryServed {
   std::string_view country;                 // "FR"

@@ -16,15 +16,17 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <numbers>
 #include <numeric>
 #include <tuple>
 
-#include "planner/analysis/geodns/dark_edges.hpp"
-#include "planner/analysis/geodns/great_circle.hpp"
+#include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/base/catalogue/countries.hpp"
 
 namespace planner::geodns {
 namespace {
+
+constexpr double kEarthKm = 6371.0088;  // mean radius, IUGG
 
 /// Entrances are sorted by id.
 std::tuple<int, std::size_t> rank(const Choice& choice) { return {choice.km, choice.entrance}; }
@@ -96,6 +98,13 @@ std::vector<NetworkRow> network_rows(const model::Cluster& cluster, const Entran
 }
 
 }  // namespace
+
+double distance_km(const model::Coordinates& a, const model::Coordinates& b) {
+  constexpr double kRadian = std::numbers::pi / 180;
+  const double lat = std::sin((b.lat - a.lat) * kRadian / 2), lon = std::sin((b.lon - a.lon) * kRadian / 2);
+  const double half = lat * lat + std::cos(a.lat * kRadian) * std::cos(b.lat * kRadian) * lon * lon;
+  return 2 * kEarthKm * std::asin(std::min(1.0, std::sqrt(half)));
+}
 
 Order order_for(const Entrances& entrances, std::span<const model::Coordinates> points) {
   Order order;
@@ -178,6 +187,22 @@ DecisionTable make_decision_table(const model::Cluster& cluster, const failure::
 
 DecisionTable make_decision_table(const model::Cluster& cluster) {
   return table_of(cluster, find_entrances(cluster.topology, failure::read_failure(cluster.topology, {}).failure));
+}
+
+bool is_sure(const Order& order) {
+  constexpr double hardly_farther = 1.15;  // our threshold
+  if (!order.also_nearest.empty()) return false;
+  if (order.choices.size() < 2) return true;
+  const int first = order.choices[0].km, second = order.choices[1].km;
+  return second < first || second >= first * hardly_farther;  // a nearer one comes second where [dns].overrides says so
+}
+
+std::vector<std::string> clients_against_distance(const DecisionTable& table) {
+  std::vector<std::string> clients;
+  for (const Row& row : table.rows)
+    if (!is_by_distance(table, row.order)) clients.emplace_back(row.country);
+  for (const NetworkRow& network : table.networks) clients.push_back(network.name);
+  return clients;
 }
 
 }  // namespace planner::geodns

@@ -1,6 +1,7 @@
 #pragma once
 // Which load balancers DNS gives to the clients of each country: regions in the order of their distance. Every format
 // of a DNS server or provider is made from this table, and `dns resolve` answers from it.
+#include <array>
 #include <cstddef>
 #include <span>
 #include <string>
@@ -10,8 +11,12 @@
 #include "planner/analysis/geodns/entrances.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/model/topology.hpp"
 
 namespace planner::geodns {
+
+/// Great circle on a sphere of 6371.0088 km.
+double distance_km(const model::Coordinates& a, const model::Coordinates& b);
 
 struct Choice {
   std::size_t entrance = 0;  // its position in Entrances::regions
@@ -68,5 +73,18 @@ DecisionTable make_decision_table(const model::Cluster& cluster, const failure::
 
 /// The table while everything works.
 DecisionTable make_decision_table(const model::Cluster& cluster);
+
+/// False if the nearest region may be another one: for a part of the country, or because the second is hardly farther,
+/// and distance is not latency.
+bool is_sure(const Order& order);
+
+/// Names in [dns].providers for which `plan` writes files.
+constexpr std::array<std::string_view, 5> kKnownProviders{"bunny", "gdnsd", "octodns", "powerdns", "route53"};
+
+/// Those that give every client the nearest region, whatever the spec says.
+constexpr std::array<std::string_view, 2> kDistanceProviders{"bunny", "route53"};
+
+/// The clients that get another region than the nearest, or not all of them: "FR", "203.0.113.0/24".
+std::vector<std::string> clients_against_distance(const DecisionTable& table);
 
 }  // namespace planner::geodns

@@ -1,5 +1,5 @@
 #pragma once
-// The regions that DNS may give to clients.
+// The load balancers that clients may get from DNS, and the regions that have them.
 #include <map>
 #include <optional>
 #include <string>
@@ -9,6 +9,21 @@
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::geodns {
+
+/// A node, a pool that scales by itself, or a managed load balancer.
+struct Balancer {
+  model::PlaceIndex region{};
+  model::PlaceIndex place{};               // zone or rack; of a managed one the place that has the endpoint
+  std::optional<model::PoolIndex> pool{};  // nullopt: managed
+  std::optional<model::NodeIndex> node{};  // nullopt: managed, or a pool that scales
+  std::string address{};                   // IPv4, IPv6, or a host name, as clients reach it; may be empty
+};
+
+/// Load balancers that are up, by region. A drained node serves no clients.
+std::vector<Balancer> find_balancers(const model::Topology& topology, const failure::Failure& failure);
+
+/// Returns whether the loss of the domain takes the load balancer.
+bool takes(const model::Topology& topology, const model::FailureDomain& domain, const Balancer& balancer);
 
 /// Its own location, else that of the first place inside it that has one, else that of a place around it.
 std::optional<model::Coordinates> location_of(const model::Topology& topology, model::PlaceIndex place);

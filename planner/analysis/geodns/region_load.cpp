@@ -20,8 +20,7 @@
 #include <span>
 #include <utility>
 
-#include "planner/analysis/geodns/dark_edges.hpp"
-#include "planner/analysis/geodns/unstated_load.hpp"
+#include "planner/analysis/geodns/countries_after.hpp"
 
 namespace planner::geodns {
 namespace {

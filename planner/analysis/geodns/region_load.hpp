@@ -6,11 +6,24 @@
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
-#include "planner/analysis/geodns/balancers.hpp"
-#include "planner/analysis/geodns/clients.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
+#include "planner/analysis/geodns/entrances.hpp"
 
 namespace planner::geodns {
+
+struct Clients {
+  double users = 0;  // 0 … 1 of all
+  Order order;
+};
+
+/// Whether all DNS servers and providers that the spec names know where in a country a client is.
+bool divides_countries(const model::Dns& dns);
+
+/// `table`: of the same cluster.
+std::vector<Clients> clients_of(const model::Cluster& cluster, const DecisionTable& table);
+
+/// 0 … 1 for each country, in the order of catalogue::all_countries(): where the users are. The sum is 1.
+std::vector<double> users_by_country(const model::Cluster& cluster);
 
 struct RegionLoad {
   model::PlaceIndex region{};
@@ -63,5 +76,15 @@ LoadJudged judge_load(const model::Cluster& cluster, const DecisionTable& table,
 
 /// Requests per second of this share of the users; nullopt if the spec does not say how many there are.
 std::optional<std::int64_t> requests_of(const model::Cluster& cluster, double users);
+
+struct UnstatedLoad {
+  std::vector<model::PlaceIndex> regions;  // some load balancer there does not say it; in place order
+  bool hosts = false;                      // some worker or service host does not
+
+  bool any() const { return hosts || !regions.empty(); }
+};
+
+/// `judged`: of the same cluster. Returns nothing if the spec does not say how many requests there are.
+UnstatedLoad find_unstated_load(const model::Cluster& cluster, const LoadJudged& judged);
 
 }  // namespace planner::geodns

@@ -1,16 +1,25 @@
 #pragma once
-// Problems that DNS cannot hide: load balancers that clients cannot reach, and losses that leave no load balancer, or
-// only one far away.
+// Problems that DNS cannot hide: load balancers that clients cannot reach, and losses that leave no load balancer, only
+// one far away, or only one outside the places of [residency].
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "planner/analysis/geodns/border_crossings.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::geodns {
+
+struct BorderCrossing {
+  model::DomainIndex lost{};
+  std::vector<std::string> countries;      // served inside until then
+  std::vector<model::PlaceIndex> regions;  // outside, which serve them then; sorted
+};
+
+/// Tries every country after the loss of each failure domain: regions first, groups last. A country is listed once,
+/// with the first loss that sends it out. An edge counts as its first home, to which it passes what clients write.
+std::vector<BorderCrossing> border_crossings(const model::Cluster& cluster, const DecisionTable& table);
 
 /// Load balancers of several regions that have the same address.
 struct SharedAddress {
