@@ -16,15 +16,13 @@
 // Cost: the number of states. It is small if the frontier is, and never exceeds the number of losses so far.
 // Source: Sekine, Imai and Tani, Computing the Tutte polynomial of a graph of moderate size, 1995; Knuth, The Art of
 // Computer Programming 4A, 7.1.4, exercise 225.
-#include "planner/analysis/links/cut_diagram.hpp"
-
 #include <algorithm>
 #include <cstddef>
 #include <string>
 #include <unordered_map>
 #include <utility>
 
-#include "planner/analysis/links/frontier.hpp"
+#include "planner/analysis/links/cut_table.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {

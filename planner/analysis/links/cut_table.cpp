@@ -20,7 +20,6 @@
 #include <cassert>
 #include <cstddef>
 
-#include "planner/analysis/links/cut_diagram.hpp"
 #include "planner/analysis/quorum/listing.hpp"
 #include "planner/base/text/index.hpp"
 

@@ -2,14 +2,13 @@
 // last site has entered. A wide link, which connects several pairs of sites, would keep them all on the frontier for
 // long. So a second order decides wide links first; each of them then only doubles the number of states. Several start
 // sites are tried with both orders, and the order with the lowest estimate wins.
-#include "planner/analysis/links/frontier.hpp"
-
 #include <algorithm>
 #include <cmath>
 #include <cstddef>
 #include <limits>
 #include <numeric>
 
+#include "planner/analysis/links/cut_table.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {

@@ -10,12 +10,11 @@
 //
 // Cost: one search around the tree for each site that it adds.
 // Source: Takahashi and Matsuyama, An approximate solution for the Steiner problem in graphs, 1980.
-#include "planner/analysis/links/majority_tree.hpp"
-
 #include <algorithm>
 #include <cstddef>
 #include <utility>
 
+#include "planner/analysis/links/small_cuts.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {

@@ -1,9 +1,12 @@
 #pragma once
-// Round-trip times between zones: measured, along the links, or estimated from coordinates.
+// Round-trip times between zones: measured, along the links, or estimated from coordinates. They also tell which
+// regions are nearest to each region.
+#include <cstddef>
 #include <optional>
 #include <vector>
 
 #include "planner/analysis/links/site_map.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::links {
 
@@ -33,5 +36,10 @@ bool has_link_quality(const model::Cluster& cluster);
 
 /// Returns whether the spec has any data for round-trip times.
 bool knows_round_trips(const model::Cluster& cluster);
+
+/// By region, up to `most` other regions by round-trip time; then those of unknown distance, first of the same group,
+/// each in place order. Only among regions that are `wanted` (by place) and no edges; empty for all other places.
+IndexedVector<model::PlaceIndex, std::vector<model::PlaceIndex>> nearest_regions(
+    const model::Cluster& cluster, const IndexedVector<model::PlaceIndex, bool>& wanted, std::size_t most);
 
 }  // namespace planner::links

@@ -14,11 +14,10 @@
 //
 // Cost: linear, plus linear for each link with several edges in the tree.
 // Source: Hopcroft and Tarjan, Efficient algorithms for graph manipulation, 1973.
-#include "planner/analysis/links/single_cuts.hpp"
-
 #include <algorithm>
 #include <cstddef>
 
+#include "planner/analysis/links/small_cuts.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {

@@ -26,8 +26,6 @@
 #include <cstddef>
 #include <utility>
 
-#include "planner/analysis/links/majority_tree.hpp"
-#include "planner/analysis/links/single_cuts.hpp"
 #include "planner/analysis/quorum/listing.hpp"
 #include "planner/base/text/index.hpp"
 
