@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "planner/analysis/placement/scheduler.hpp"
-#include "planner/analysis/placement/slots.hpp"
 
 namespace planner::placement {
 namespace {

@@ -19,7 +19,6 @@
 
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/analysis/placement/scheduler.hpp"
-#include "planner/analysis/placement/slots.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::placement {

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "planner/analysis/placement/filters.hpp"
-#include "planner/analysis/placement/split.hpp"
+#include "planner/analysis/placement/spread_tree.hpp"
 
 namespace planner::placement {
 namespace {

@@ -1,6 +1,7 @@
-#include "planner/analysis/placement/slots.hpp"
-
+// The replicas of a service and the tasks that fill them.
 #include <algorithm>
+
+#include "planner/analysis/placement/scheduler.hpp"
 
 namespace planner::placement {
 

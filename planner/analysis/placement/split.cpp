@@ -19,11 +19,10 @@
 //
 // Cost: the tree, and for each task once the nodes that no longer pass. Source: github.com/moby/swarmkit
 // manager/scheduler/scheduler.go, scheduleNTasksOnSubtree and scheduleNTasksOnNodes; `converging`: pull request 3200.
-#include "planner/analysis/placement/split.hpp"
-
 #include <algorithm>
 #include <utility>
 
+#include "planner/analysis/placement/spread_tree.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::placement {

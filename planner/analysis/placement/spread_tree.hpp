@@ -1,5 +1,6 @@
 #pragma once
-// The tree of a service's spread preferences. Like the scheduler, builds a new one for every group of tasks.
+// The tree of a service's spread preferences, and how a group of equal tasks is split over its branches. Like the
+// scheduler, builds a new tree for every group.
 #include <vector>
 
 #include "planner/analysis/placement/filters.hpp"
@@ -45,5 +46,15 @@ struct SpreadTree {
 };
 
 SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filters& filters);
+
+struct GroupPlaced {
+  std::vector<TaskIndex> placed;  // tasks that got a node
+  std::vector<TaskIndex> rest;    // those that did not
+  std::string why;                // why `rest` was not placed; empty if the engine has no explanation
+  bool hung = false;              // an engine before 28.3 would loop here for ever
+};
+
+/// Tasks of one service and version.
+GroupPlaced place_group(State& state, ServiceIndex service, std::vector<TaskIndex> tasks);
 
 }  // namespace planner::placement
