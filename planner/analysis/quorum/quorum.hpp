@@ -119,4 +119,7 @@ std::optional<Quorum> count_quorum(const model::Cluster& cluster, std::optional<
 
 const LevelQuorum* find_level(const Quorum& quorum, std::string_view level);
 
+/// As count_quorum, without levels, cut sets and goals, which take most of the time. Counts managers only.
+std::optional<Quorum> count_single_losses(const model::Cluster& cluster);
+
 }  // namespace planner::quorum
