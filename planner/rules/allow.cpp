@@ -8,7 +8,6 @@
 #include <tuple>
 
 #include "planner/base/text/ascii.hpp"
-#include "planner/rules/allow_until.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules {

@@ -29,4 +29,7 @@ bool is_over(const text::Allowance& allowance, std::string_view today);
 std::vector<Allowed> silence(std::vector<text::Finding>& findings, std::string_view file,
                              std::span<const text::Allowance> allowances, std::string_view today = {});
 
+/// "31.1.2027" of "because REASON until 31.1.2027". Empty if the comment has a last day, or does not try to give one.
+std::string_view wrong_day_of(const text::Allowance& allowance);
+
 }  // namespace planner::rules

@@ -1,9 +1,9 @@
-#include "planner/rules/engines_page.hpp"
-
+// Prints what depends on the release of Docker Engine: `swarmplan explain engines` and docs/engines.md.
 #include <fmt/format.h>
 
 #include "planner/base/docker/api_clients.hpp"
 #include "planner/base/docker/engine_facts.hpp"
+#include "planner/rules/explain_rule.hpp"
 
 namespace planner::rules {
 namespace {

@@ -1,5 +1,5 @@
 #pragma once
-// Prints `swarmplan explain` and docs/rules.md from the rules.
+// Prints `swarmplan explain` and the pages with the same content, docs/rules.md and docs/engines.md.
 #include <optional>
 #include <string>
 #include <string_view>
@@ -26,5 +26,11 @@ std::string rule_section(const Rule& rule);
 
 /// docs/rules.md.
 std::string rules_page();
+
+/// What depends on the release of Docker Engine, for a terminal.
+std::string list_engine_facts(int columns = text::kPageWidth);
+
+/// docs/engines.md.
+std::string engines_page();
 
 }  // namespace planner::rules

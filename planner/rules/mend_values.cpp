@@ -58,7 +58,7 @@ Mend mend_quotes(const ToMend& in) {
   if (scalar == nullptr || yaml::written(in.content, *scalar) != scalar->text) return {};
   // A number reaches the container as another text today, and the program may rely on that: 1_000 as 1000.
   const bool same = value_trouble(in, Kind::two_readings) != nullptr || value_trouble(in, Kind::misshapen) != nullptr;
-  return {yaml::replace(in.content, *scalar, quoted(scalar->text)), same};
+  return {yaml::replace(in.content, *scalar, rules::quoted(scalar->text)), same};
 }
 
 Mend mend_mode(const ToMend& in) {

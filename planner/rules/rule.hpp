@@ -5,14 +5,16 @@
 #include <variant>
 #include <vector>
 
+#include "planner/analysis/capacity/capacity.hpp"
 #include "planner/analysis/capacity/stack_on_layout.hpp"
+#include "planner/base/model/cluster.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/text_edit.hpp"
 #include "planner/base/yaml/yaml_text.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/facts.hpp"
-#include "planner/rules/judged_stack.hpp"
 #include "planner/rules/rule_page.hpp"
 
 namespace planner::rules {
@@ -34,6 +36,17 @@ struct FileAndLayout {
   const model::Cluster& layout;                     // of the spec given with the file; otherwise empty
   std::span<const stackfile::StackFile> files;      // all that are judged together, as docker stack deploy -c A -c B
 };
+
+/// A stack with a known capacity: the spec's own, or a stack file given with the spec.
+struct JudgedStack {
+  const stackfile::Stack& stack;
+  const capacity::Capacity& capacity;
+  const model::Cluster& layout;
+  bool of_spec = true;  // findings belong to the spec; else to the stack file
+};
+
+/// The position of a stack's service in the spec. The parts of a split service share one header.
+text::SourceRange where_of(const stackfile::Stack& stack, std::string_view service);
 
 /// An allow comment.
 struct AllowanceInFile {

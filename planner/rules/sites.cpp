@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "planner/base/text/wording.hpp"
+
 namespace planner::rules {
 namespace {
 
@@ -10,6 +12,15 @@ bool outside_swarm(const model::Topology& topology, model::PlaceIndex index) {
   if (place.edge) return true;
   return place.level == model::Level::group &&
          std::ranges::all_of(place.children, [&](model::PlaceIndex child) { return outside_swarm(topology, child); });
+}
+
+int count_of(const model::Topology& topology, const model::Place& place, model::Role role) {
+  int count = 0;
+  for (const model::PoolIndex index : model::pools_of(place)) {
+    const model::Pool& pool = topology.pools[index];
+    if (pool.role == role) count += pool.scaling ? std::max(1, pool.count) : pool.count;
+  }
+  return count;
 }
 
 }  // namespace
@@ -34,6 +45,30 @@ std::vector<model::PlaceIndex> sites_of(const model::Topology& topology, model::
   for (const model::PlaceIndex index : topology.places.indices())
     if (topology.places[index].level == level && !outside_swarm(topology, index)) sites.push_back(index);
   return sites;
+}
+
+TaskNodes task_nodes(const model::Cluster& cluster) {
+  const model::Topology& topology = cluster.topology;
+  TaskNodes nodes;
+  if (cluster.control == model::Control::decentralized)
+    nodes.role = model::Role::service;
+  else if (model::count_roles(topology).worker == 0)
+    nodes.role = model::Role::manager;
+  for (const model::PlaceIndex index : sites_of(topology, model::Level::region)) {
+    const int count = count_of(topology, place_at(topology, index), nodes.role);
+    if (count == 0) continue;
+    nodes.count += count;
+    nodes.regions.push_back(place_at(topology, index).id);
+  }
+  return nodes;
+}
+
+std::optional<InOneRegion> in_one_region(const model::Cluster& cluster, const std::vector<std::string>& regions) {
+  if (regions.size() > 1) return std::nullopt;
+  const TaskNodes nodes = task_nodes(cluster);
+  if (nodes.regions.size() < 2) return std::nullopt;
+  return InOneRegion{regions.empty() ? "" : ", " + regions.front(), text::enumerate(nodes.regions),
+                     text::counted(nodes.count, model::name_of(nodes.role))};
 }
 
 }  // namespace planner::rules

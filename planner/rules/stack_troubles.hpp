@@ -1,9 +1,12 @@
 #pragma once
-// Turns invalid or ignored keys of a stack file into findings.
+// Turns invalid or ignored keys of a stack file into findings, and says what to write instead.
 #include <initializer_list>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "planner/base/model/value.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 
@@ -18,5 +21,11 @@ std::vector<text::Finding> report_troubles(const stackfile::StackFile& stack,
 
 /// The alternative to a key in a stack file, as a sentence.
 std::string instead_of(const stackfile::StackTrouble& trouble);
+
+/// "write the range in the short form: \"9000-9010:9000-9010\""; empty where the trouble is no range of ports.
+std::string port_range_cure(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble);
+
+/// Returns a warning if `image` is a bare name (shop, shop:latest). `path` is that of the key: services.api.build.
+std::optional<text::Finding> built_without_registry(std::string_view path, const model::Text& image);
 
 }  // namespace planner::rules

@@ -1,7 +1,7 @@
 // A comment that starts with "# swarmplan:" but is not a valid allow comment.
 #include <fmt/format.h>
 
-#include "planner/rules/allow_until.hpp"
+#include "planner/rules/allow.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::allow_malformed {

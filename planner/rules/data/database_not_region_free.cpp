@@ -3,9 +3,8 @@
 
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/in_one_region.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/task_nodes.hpp"
+#include "planner/rules/sites.hpp"
 
 namespace planner::rules::database_not_region_free {
 namespace {

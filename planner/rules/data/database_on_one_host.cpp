@@ -4,7 +4,7 @@
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/task_nodes.hpp"
+#include "planner/rules/sites.hpp"
 
 namespace planner::rules::database_on_one_host {
 namespace {

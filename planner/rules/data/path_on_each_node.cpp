@@ -8,7 +8,7 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::path_on_each_node {
 namespace {

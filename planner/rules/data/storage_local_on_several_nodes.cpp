@@ -6,7 +6,7 @@
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/task_nodes.hpp"
+#include "planner/rules/sites.hpp"
 
 namespace planner::rules::storage_local_on_several_nodes {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::volume_left_behind {
 namespace {

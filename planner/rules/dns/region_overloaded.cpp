@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/rules/rule.hpp"
-#include "planner/rules/task_nodes.hpp"
+#include "planner/rules/sites.hpp"
 
 namespace planner::rules::region_overloaded {
 namespace {

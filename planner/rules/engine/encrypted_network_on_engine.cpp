@@ -6,7 +6,7 @@
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::encrypted_network_on_engine {
 namespace {

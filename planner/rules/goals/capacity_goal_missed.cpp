@@ -4,7 +4,6 @@
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/where_of.hpp"
 
 namespace planner::rules::capacity_goal_missed {
 namespace {

@@ -3,7 +3,6 @@
 
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/certificate_words.hpp"
 #include "planner/rules/return_words.hpp"
 #include "planner/rules/rule.hpp"
 

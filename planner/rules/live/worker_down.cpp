@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/certificate_words.hpp"
+#include "planner/rules/return_words.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::worker_down {

@@ -3,7 +3,7 @@
 
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/unsatisfiable_constraints.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::constraint_never_met {
 namespace {

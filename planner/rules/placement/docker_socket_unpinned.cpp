@@ -5,7 +5,7 @@
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::docker_socket_unpinned {
 namespace {

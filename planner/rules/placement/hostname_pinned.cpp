@@ -3,7 +3,7 @@
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::hostname_pinned {
 namespace {

@@ -1,7 +1,6 @@
 // Tasks that do not fit on any node, without any failure.
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/where_of.hpp"
 
 namespace planner::rules::replicas_do_not_fit {
 namespace {

@@ -8,8 +8,8 @@
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
+#include "planner/rules/service_constraints.hpp"
 #include "planner/rules/swarm_labels.hpp"
-#include "planner/rules/unsatisfiable_constraints.hpp"
 
 namespace planner::rules::service_unplaceable {
 namespace {

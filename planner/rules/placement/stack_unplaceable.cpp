@@ -7,9 +7,8 @@
 #include "planner/input/stackfile/key_shapes.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 #include "planner/rules/swarm_labels.hpp"
-#include "planner/rules/unsatisfiable_constraints.hpp"
 
 namespace planner::rules::stack_unplaceable {
 namespace {

@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/rules/built_image.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
+#include "planner/rules/stack_troubles.hpp"
 
 namespace planner::rules::need_not_kept {
 namespace {

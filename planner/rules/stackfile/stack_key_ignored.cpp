@@ -6,11 +6,10 @@
 
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/built_image.hpp"
 #include "planner/rules/lost_restart.hpp"
 #include "planner/rules/mend.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 #include "planner/rules/stack_troubles.hpp"
 
 namespace planner::rules::stack_key_ignored {

@@ -3,7 +3,6 @@
 
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/rules/mend.hpp"
-#include "planner/rules/port_range_cure.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/stack_troubles.hpp"
 

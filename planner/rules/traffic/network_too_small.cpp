@@ -5,7 +5,6 @@
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/where_of.hpp"
 
 namespace planner::rules::network_too_small {
 namespace {

@@ -7,7 +7,7 @@
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/stack_pins.hpp"
+#include "planner/rules/service_constraints.hpp"
 
 namespace planner::rules::port_taken_from_host {
 namespace {

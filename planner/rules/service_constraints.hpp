@@ -1,5 +1,9 @@
 #pragma once
-// Detects services that are constrained to specific nodes.
+// What the constraints of a service say without a layout: whether they pin it to specific nodes, and which of them no
+// node of any Swarm can satisfy.
+#include <string>
+#include <vector>
+
 #include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::rules {
@@ -18,5 +22,14 @@ bool held_to_windows(const model::Service& service);
 
 /// A constraint == on a host name or an id.
 bool names_one_node(const model::Text& constraint);
+
+struct UnsatisfiableConstraint {
+  const model::Text* entry = nullptr;
+  std::string why, help;
+  bool assumed = false;  // it, or the constraint that excludes it, is the default of a variable
+};
+
+/// In the order of the constraints. Skips invalid ones and those that are not known.
+std::vector<UnsatisfiableConstraint> unsatisfiable_constraints(const model::Service& service);
 
 }  // namespace planner::rules

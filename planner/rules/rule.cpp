@@ -1,6 +1,6 @@
-#include <algorithm>
-
 #include "planner/rules/rule.hpp"
+
+#include <algorithm>
 
 namespace planner::rules {
 
@@ -13,6 +13,11 @@ const RuleGroup& group_of(const Rule& rule) {
   return *std::ranges::find_if(rule_groups(), [&](const RuleGroup& group) {
     return std::ranges::find(group.rules, &rule) != group.rules.end();
   });
+}
+
+text::SourceRange where_of(const stackfile::Stack& stack, std::string_view service) {
+  const auto found = std::ranges::find(stack.services, service, &model::Service::name);
+  return found == stack.services.end() ? text::SourceRange{} : found->where;
 }
 
 }  // namespace planner::rules
