@@ -13,6 +13,9 @@ Mermaid draw_mermaid(const Diagram& diagram);
 Dot draw_dot(const Diagram& diagram);
 
 /// `format`: svg, mermaid, dot.
-std::string draw(const Diagram& diagram, std::string_view format);
+inline std::string draw(const Diagram& diagram, std::string_view format) {
+  if (format == "svg") return draw_svg(diagram);
+  return format == "dot" ? draw_dot(diagram).text() : draw_mermaid(diagram).text();
+}
 
 }  // namespace planner::diagram

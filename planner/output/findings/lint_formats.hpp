@@ -1,5 +1,5 @@
 #pragma once
-// The formats of `lint` for programs that show findings: CI servers, code hosts, editors. One file a format.
+// The formats of `lint` for programs that show findings: CI servers, code hosts, editors.
 #include <span>
 #include <string>
 #include <string_view>
@@ -10,7 +10,7 @@
 
 namespace planner::findings {
 
-using Workflow = Quoted<struct WorkflowLanguage>;  // lint_github.cpp
+using Workflow = Quoted<struct WorkflowLanguage>;  // lint_code_hosts.cpp
 
 struct LintOutput {
   std::span<const text::Finding> findings;

@@ -8,7 +8,7 @@
 #include "planner/base/catalogue/provinces.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/simulation_report.hpp"
-#include "planner/rules/task_nodes.hpp"
+#include "planner/rules/sites.hpp"
 
 namespace planner::report {
 namespace {

@@ -1,5 +1,5 @@
 #pragma once
-// The parts of the JSON report. Each has its own file.
+// The parts of the JSON report. They are defined in report_json*.cpp.
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/report.hpp"
 

@@ -3,9 +3,11 @@
 
 #include <algorithm>
 
+#include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/not_judged.hpp"
 #include "planner/output/report/outlook.hpp"
+#include "planner/output/report/report_formats.hpp"
 #include "planner/output/report/story.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -192,5 +194,7 @@ Story report_story(const Report& report) {
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;
 }
+
+Terminal emit_report_text(const Report& report) { return terminal_lines(story_text(report_story(report))); }
 
 }  // namespace planner::report

@@ -1,5 +1,4 @@
-// JUnit XML for CI servers: a test case per finding. Errors and warnings are failures; hints pass and say what they
-// are.
+// Findings in the XML formats that CI servers read: Checkstyle and JUnit.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -21,6 +20,24 @@ Xml case_of(const text::Finding& finding) {
 
 }  // namespace
 
+/// Checkstyle's XML, which most CI servers and many editors read: https://checkstyle.org/report_issue.html
+Xml emit_lint_checkstyle(const LintOutput& output) {
+  Xml text = "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<checkstyle version=\"4.3\">\n";
+  const std::string* file = nullptr;
+  for (const text::Finding& finding : output.findings) {
+    if (file == nullptr || *file != finding.file) {
+      text += Xml("{}  <file name=\"{}\">\n", file == nullptr ? Xml() : "  </file>\n", finding.file);
+      file = &finding.file;
+    }
+    text += Xml("    <error line=\"{}\" column=\"{}\" severity=\"{}\" message=\"{}\" source=\"swarmplan.{}\"/>\n",
+                finding.where.line, finding.where.column, text::name_of(finding.severity), message_and_help(finding),
+                finding.rule);
+  }
+  return text + (file == nullptr ? Xml() : "  </file>\n") + "</checkstyle>\n";
+}
+
+/// JUnit XML for CI servers: a test case per finding. Errors and warnings are failures; hints pass and say what they
+/// are.
 Xml emit_lint_junit(const LintOutput& output) {
   Xml cases;
   for (const text::Finding& finding : output.findings) cases += case_of(finding);

@@ -1,12 +1,15 @@
-// `drift`: each difference with the command that mends it.
+// The differences between a running Swarm and its spec, as text and as JSON.
+#include "planner/output/report/drift_formats.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <nlohmann/json.hpp>
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/drift_formats.hpp"
+#include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/story.hpp"
 
 namespace planner::report {
@@ -76,6 +79,7 @@ std::string mend_text(const drift::Difference& difference) {
   return {};
 }
 
+/// `drift`: each difference with the command that mends it.
 Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, int columns) {
   const auto all = static_cast<int>(drift.differences.size());
   const auto by_hand = static_cast<int>(std::ranges::count(
@@ -96,6 +100,27 @@ Terminal emit_drift_text(const drift::Drift& drift, const Compared& compared, in
     story.sections.push_back(
         {"", {report::plain(fmt::format("Not compared: {}.", fmt::join(drift.not_compared, "; ")))}});
   return terminal_lines(report::story_text(std::move(story)));
+}
+
+/// `drift --format json`. Later versions may add keys, but never change the meaning of one.
+JsonText emit_drift_json(const drift::Drift& drift) {
+  using Object = nlohmann::ordered_json;
+  const auto or_null = [](const std::optional<std::string>& text) { return text ? Object(*text) : Object(nullptr); };
+  Object differences = Object::array();
+  for (const drift::Difference& difference : drift.differences) {
+    Object entry = {{"kind", drift::name_of(difference.kind)}};
+    if (!difference.node.empty()) entry["node"] = difference.node;
+    if (!difference.service.empty()) entry["service"] = difference.service;
+    if (!difference.what.empty()) entry["what"] = difference.what;
+    entry["planned"] = or_null(difference.planned);
+    entry["live"] = or_null(difference.live);
+    entry["mend"] = mend_text(difference);
+    entry["by_hand"] = difference.mend.act == drift::Mend::Act::by_hand;
+    differences.push_back(std::move(entry));
+  }
+  Object json = {{"differences", differences}, {"not_compared", drift.not_compared}};
+  if (!drift.no_quorum.empty()) json["no_quorum"] = drift.no_quorum;
+  return json_text(json) + "\n";
 }
 
 }  // namespace planner::report

@@ -1,0 +1,86 @@
+// Findings for code hosts: GitHub's annotations, GitLab's code quality report, and a comment on a merge request.
+#include <fmt/format.h>
+
+#include <nlohmann/json.hpp>
+
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/findings/lint_formats.hpp"
+#include "planner/output/languages/json_text.hpp"
+#include "planner/output/languages/markdown_text.hpp"
+
+namespace planner::findings {
+namespace {
+
+/// `property`: between the commas before the text, where : and , have a meaning too.
+std::string command_text(std::string_view text, bool property) {
+  std::string escaped;
+  for (const char c : terminal_lines(text).text()) {
+    const bool special = c == '%' || c == '\n' || (property && (c == ':' || c == ','));
+    escaped += special ? fmt::format("%{:02X}", static_cast<unsigned char>(c)) : std::string(1, c);
+  }
+  return escaped;
+}
+
+std::string_view command_of(text::Severity severity) {
+  return severity == text::Severity::info ? "notice" : text::name_of(severity);
+}
+
+std::string_view severity_of(text::Severity severity) {
+  switch (severity) {
+    case text::Severity::error: return "critical";
+    case text::Severity::warning: return "major";
+    case text::Severity::info: break;
+  }
+  return "info";
+}
+
+}  // namespace
+
+struct WorkflowLanguage {
+  /// The value of a property.
+  static std::string quote(std::string_view text) { return command_text(text, true); }
+  static Workflow message(std::string_view text) { return Workflow::unchecked(command_text(text, false)); }
+};
+
+/// Commands that GitHub's runner reads from the log, and shows next to the lines of a change. Their escapes:
+/// https://github.com/actions/toolkit/blob/main/packages/core/src/command.ts
+Workflow emit_lint_github(const LintOutput& output) {
+  Workflow text;
+  for (const text::Finding& finding : output.findings)
+    text += Workflow("::{} file={},line={},col={},title={}::{}\n", command_of(finding.severity),
+                     text::path_from("", finding.file), finding.where.line, finding.where.column, finding.rule,
+                     WorkflowLanguage::message(message_and_help(finding)));
+  return text;
+}
+
+/// GitLab's code quality report: https://docs.gitlab.com/ci/testing/code_quality/#code-quality-report-format
+JsonText emit_lint_gitlab(const LintOutput& output) {
+  Json list = Json::array();
+  for (std::size_t i = 0; i < output.findings.size(); ++i) {
+    const text::Finding& finding = output.findings[i];
+    list.push_back(
+        {{"description", message_and_help(finding)},
+         {"check_name", finding.rule},
+         {"fingerprint", output.fingerprints[i]},
+         {"severity", severity_of(finding.severity)},
+         {"location", {{"path", text::path_from("", finding.file)}, {"lines", {{"begin", finding.where.line}}}}}});
+  }
+  return json_text(list) + "\n";
+}
+
+/// Findings as a table, for a comment on a merge request.
+Markdown emit_lint_markdown(const LintOutput& output) {
+  const int count = static_cast<int>(output.findings.size());
+  Markdown text("swarmplan lint: {}", count == 0 ? std::string("no findings") : text::counted(count, "finding"));
+  if (output.allowed > 0) text += Markdown("; {} allowed by comments", output.allowed);
+  text += "\n";
+  if (count > 0) text += "\n| severity | where | finding | fix |\n|---|---|---|---|\n";
+  for (const text::Finding& finding : output.findings)
+    text += Markdown("| {} | {}:{} | {} ({}) | {} |\n", text::name_of(finding.severity), finding.file,
+                     finding.where.line, finding.message, finding.rule, finding.help);
+  return text;
+}
+
+}  // namespace planner::findings
