@@ -1,7 +1,11 @@
 #pragma once
-// Converts a layout to the engines that a rehearsal boots, with names and addresses.
+// Converts a layout to the engines that a rehearsal boots, with names and addresses, and makes it smaller by limiting
+// the nodes per zone and role.
 #include <map>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
@@ -25,5 +29,11 @@ RehearsedEngines engines_of(const model::Cluster& cluster);
 
 /// Returns the zones with an engine, in place order.
 std::vector<std::string> zones_of(const RehearsedEngines& engines);
+
+/// Reads "worker=1". Returns nullopt if it is malformed or names managers, which are always all booted.
+std::optional<std::pair<model::Role, int>> read_scale(std::string_view text);
+
+/// Returns the possible reductions, the smallest first.
+std::vector<SmallerLayout> smaller_layouts(const model::Cluster& cluster);
 
 }  // namespace planner::drills

@@ -1,10 +1,10 @@
-#include "planner/commands/drills/drill_forecast.hpp"
-
+// Predicts the services in a drill with the forecast of `simulate`.
 #include <algorithm>
 
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/commands/drills/booted.hpp"
+#include "planner/commands/drills/drills.hpp"
 
 namespace planner::drills {
 namespace {

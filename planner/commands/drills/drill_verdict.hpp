@@ -1,11 +1,19 @@
 #pragma once
-// Compares the prediction of a drill with the observation.
+// Compares the prediction of a drill with the observation: its nodes, its quorum and its tasks.
 #include <string>
 #include <vector>
 
 #include "planner/commands/drills/rehearsal.hpp"
 
 namespace planner::drills {
+
+/// Adds one sentence per difference. Compares only services with a prediction.
+void compare_services(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen,
+                      std::vector<std::string>& wrong);
+
+/// "2 2 2", "1-2 0 3".
+std::string spans_text(const std::vector<TaskSpan>& spans);
+std::string counts_text(const std::vector<int>& counts);
 
 /// Returns the nodes that the side with the quorum must mark Down: all that it cannot reach. Sorted.
 /// After a partial cut they depend on the leader.

@@ -8,8 +8,6 @@
 
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/commands/drills/drill_forecast.hpp"
-#include "planner/commands/drills/poor_link.hpp"
 
 namespace planner::drills {
 namespace {

@@ -1,9 +1,13 @@
 #pragma once
 // Chooses the drills of a rehearsal: those that the user asked for, or those that show best what a layout survives.
 // Each has a prediction.
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
+#include "planner/analysis/failure/failure.hpp"
+#include "planner/analysis/failure/simulation.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/question.hpp"
@@ -36,5 +40,25 @@ struct DrillsChosen {
 /// not. If there is only one zone, it does the same with single managers.
 DrillsChosen choose_drills(const model::Cluster& cluster, const quorum::Quorum& quorum, const stackfile::Stack& stack,
                            const DrillsAsked& asked);
+
+/// Repeats the first drill that leaves no manager to spare, whose dead managers are replaced, and the first that loses
+/// the quorum, after which one survivor forces a new cluster. `plan` must already have its engines and drills.
+void add_losses_for_good(RehearsalPlan& plan);
+
+/// Reads what follows the = of "A:B=2s" or "A:B=5%". `kind`: slow, lossy or flap. Returns nullopt if it is not valid.
+std::optional<PoorLink> read_poor_link(DrillKind kind, std::string_view value);
+
+/// How to write such a drill.
+const char* poor_link_form(DrillKind kind);
+
+/// Adds the zones at both ends of `between`, and the prediction. `spared`: the quorum survives a cut of the link.
+PoorLink place_poor_link(PoorLink link, const model::Cluster& booted, const std::vector<failure::Cut>& between,
+                         bool spared);
+
+/// Adds the tasks in each zone at every moment, and the services to force-update afterwards. Includes placeholder
+/// services, because a rehearsal runs them. Adds nothing if the spec has no services, or if the result depends on which
+/// manager leads.
+void predict_services(const model::Cluster& booted, const stackfile::Stack& stack, const failure::Failure& failure,
+                      const failure::Simulation& simulation, Drill& drill);
 
 }  // namespace planner::drills

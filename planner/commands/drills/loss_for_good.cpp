@@ -1,8 +1,8 @@
-#include "planner/commands/drills/loss_for_good.hpp"
-
+// Adds the drills whose failed engines never return.
 #include <algorithm>
 
 #include "planner/base/docker/address.hpp"
+#include "planner/commands/drills/drills.hpp"
 
 namespace planner::drills {
 namespace {

@@ -1,5 +1,4 @@
-#include "planner/commands/drills/poor_link.hpp"
-
+// Drills with a link that is slow, loses packets, or flaps: how they are written, and what is predicted of them.
 #include <algorithm>
 #include <charconv>
 
@@ -8,6 +7,7 @@
 #include "planner/base/docker/duration.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/commands/drills/booted.hpp"
+#include "planner/commands/drills/drills.hpp"
 
 namespace planner::drills {
 namespace {

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 
-#include "planner/rules/engines_page.hpp"
 #include "planner/rules/explain_rule.hpp"
 
 namespace planner::lint {

@@ -12,9 +12,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/join_dumps.hpp"
-#include "planner/commands/lint/lint_found.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
-#include "planner/commands/lint/merge_stacks.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/file_kind.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
@@ -100,7 +98,8 @@ struct Reader {
   }
   /// Returns the layout; nullopt if it is invalid.
   std::optional<model::Cluster> judge(pipeline::Opened opened, const std::string& name) {
-    pipeline::Assessed assessed = pipeline::assess(std::move(opened), name, inputs, {.chance = false, .within = {}, .today = today});
+    pipeline::Assessed assessed =
+        pipeline::assess(std::move(opened), name, inputs, {.chance = false, .within = {}, .today = today});
     linted.invalid = linted.invalid || !assessed.report;
     linted.allowed += assessed.allowed;
     if (assessed.report && assessed.report->facts.dump)

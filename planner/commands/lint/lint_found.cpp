@@ -1,5 +1,4 @@
-#include "planner/commands/lint/lint_found.hpp"
-
+// Judges files that were found in folders: each for what it is, stack files and compose files folder by folder.
 #include <algorithm>
 #include <iterator>
 #include <map>
@@ -8,7 +7,7 @@
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/commands/lint/found_files.hpp"
-#include "planner/commands/lint/merge_stacks.hpp"
+#include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
 #include "planner/input/stackfile/env_files.hpp"
 #include "planner/input/stackfile/object_sizes.hpp"

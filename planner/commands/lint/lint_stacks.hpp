@@ -1,5 +1,6 @@
 #pragma once
-// Applies the rules to stack files: each on the layout that belongs to it, and all of them on all cores.
+// The steps of `lint` on stack files: applying the rules to each on its layout, merging the files of one deployment,
+// and judging what was found in folders.
 #include <map>
 #include <optional>
 #include <span>
@@ -7,12 +8,16 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/sources.hpp"
 #include "planner/commands/lint/lint.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 #include "planner/rules/run_rules.hpp"
 
 namespace planner::lint {
 
+/// Applies the rules to stack files: each on the layout that belongs to it, and all of them on all cores.
 class StackJudge {
  public:
   explicit StackJudge(const LintInput& input) : input_(input) {}
@@ -37,6 +42,32 @@ class StackJudge {
   std::vector<std::string> specs_;  // paths from the working folder
   std::map<std::string, model::Cluster, std::less<>> layouts_;
   std::optional<model::Cluster> running_;
+};
+
+/// `names` lists the files, each of which is in `sources`. Later files win. Every position in the result has the file
+/// index of its origin: 1 for the first name. Returns no stack if a file cannot be read.
+stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names);
+
+/// Gives each finding on the merged stack the name of the file that it is in.
+void name_origins(std::vector<text::Finding>& findings, const std::vector<std::string>& names);
+
+/// Parses stack files on all cores. One result for each name, in their order.
+std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,
+                                                      const std::vector<std::string>& names);
+
+struct FoundFiles {
+  const text::Sources& sources;
+  const std::vector<std::string>& files;
+  std::vector<std::string> specs{}, dumps{}, services{};  // of `files`; the rest is left alone
+  std::vector<FoundFile> words{};                         // what each was taken for
+
+  FoundFiles(const text::Sources& of, const std::vector<std::string>& found);
+
+  /// `named` are the stack files that were given by name; they are judged already. `used` are the compose files of
+  /// specs, which are judged there. Returns the names of the files that were taken for stack files.
+  std::vector<std::string> judge_services(std::vector<stackfile::StackFile> named, const std::vector<std::string>& used,
+                                          const model::InputFiles& inputs, const StackJudge& judge,
+                                          const std::string& today, Linted& linted);
 };
 
 }  // namespace planner::lint

@@ -1,10 +1,10 @@
-#include "planner/commands/lint/merge_stacks.hpp"
-
+// The stack files of one deployment, as `docker stack deploy -c A -c B` merges them.
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::lint {

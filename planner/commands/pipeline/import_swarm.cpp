@@ -1,9 +1,17 @@
 #include "planner/commands/pipeline/import_swarm.hpp"
 
+#include <fmt/format.h>
+
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/layout/format_spec.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/input/live/import_spec.hpp"
+#include "planner/input/live/live_stack.hpp"
+#include "planner/input/live/read_dump.hpp"
+#include "planner/output/report/yaml_head.hpp"
 
 namespace planner::pipeline {
 
@@ -14,6 +22,30 @@ Imported import_swarm(std::string_view dump, std::string_view file, const model:
   opened = {};  // its memory is needed
   imported.to_mend = layout::read_cluster(imported.spec, kImportedSpec).findings;
   return imported;
+}
+
+WrittenStack write_live_stack(std::string_view dump, std::string_view file, const std::string& name) {
+  live::DumpReading reading = live::read_dump(dump, file);
+  if (!reading.dump) return {std::move(reading.findings), {}};
+  const live::LiveStack stack = live::read_live_stack(dump, name);
+  if (stack.tree.is_null())
+    return {
+        {{.rule = "unknown-file",
+          .message = fmt::format("no service of this Swarm belongs to the stack {}", text::shortened(name)),
+          .file = std::string(file),
+          .help = stack.stacks.empty() ? "this Swarm has no stacks" : "its stacks: " + text::enumerate(stack.stacks)}},
+        {}};
+  std::vector<std::string> head{
+      fmt::format("The stack {} as it runs, printed by swarmplan from {}.", name, file),
+      fmt::format("Where it came from, this changes none of its settings, and keeps the images that run: docker stack "
+                  "deploy --resolve-image changed -c FILE {}",
+                  text::shell_word(name))};
+  if (!stack.variables.empty())
+    head.push_back("Set these variables before the deploy, since the dump has no values: " +
+                   text::folded(stack.variables, stack.variables.size()));
+  if (!stack.missing.empty()) head.emplace_back("Not in this file:");
+  for (const std::string& sentence : stack.missing) head.push_back("- " + sentence);
+  return {{}, comment_block(head) + yaml_document(stack.tree)};
 }
 
 }  // namespace planner::pipeline

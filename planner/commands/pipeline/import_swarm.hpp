@@ -1,5 +1,5 @@
 #pragma once
-// Makes a spec of a running Swarm.
+// Writes a running Swarm back as files: its layout as a spec, or one of its stacks as a stack file.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -19,5 +19,12 @@ struct Imported {
 };
 
 Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs);
+
+struct WrittenStack {
+  std::vector<text::Finding> findings;  // why there is no file
+  std::string content;
+};
+
+WrittenStack write_live_stack(std::string_view dump, std::string_view file, const std::string& name);
 
 }  // namespace planner::pipeline

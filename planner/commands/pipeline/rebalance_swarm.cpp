@@ -1,8 +1,11 @@
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 
+#include <fmt/format.h>
+
+#include <algorithm>
+
 #include "planner/analysis/drift/lost_quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/commands/pipeline/stopped_update.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/output/report/rebalance_formats.hpp"
@@ -31,6 +34,13 @@ RebalanceAnswer rebalance(std::string_view dump, std::string_view file, std::str
   return {{},
           format == "sh" ? report::emit_rebalance_script(found).text()
                          : report::emit_rebalance_text(found, opened.cluster->name, std::string(file), columns).text()};
+}
+
+void add_stopped_update(failure::ForceUpdate& update, const live::Dump& dump) {
+  const auto service = std::ranges::find(dump.services, update.service, &live::DumpedService::name);
+  if (service == dump.services.end() || !service->update_state.ends_with("paused")) return;
+  const std::string_view why = "its last update failed and is paused: this one starts the failed version everywhere";
+  update.risk = update.risk.empty() ? std::string(why) : fmt::format("{}; {}", why, update.risk);
 }
 
 }  // namespace planner::pipeline

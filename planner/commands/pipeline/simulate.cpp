@@ -11,7 +11,7 @@
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/commands/pipeline/stopped_update.hpp"
+#include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/report/report_formats.hpp"

@@ -1,13 +1,25 @@
-#include "planner/commands/pipeline/print_schema.hpp"
+#include "planner/commands/pipeline/spec_language.hpp"
 
 #include "embedded/drift.schema.json.hpp"
 #include "embedded/lint.schema.json.hpp"
 #include "embedded/rehearse.schema.json.hpp"
 #include "embedded/report.schema.json.hpp"
 #include "embedded/simulate.schema.json.hpp"
+#include "planner/base/toml_text/read_toml.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/layout/format_spec.hpp"
 #include "planner/output/reference/reference_texts.hpp"
 
 namespace planner::pipeline {
+
+std::string_view starter() { return reference::starter_spec(); }
+
+Formatted format(std::string_view text, std::string_view file) {
+  if (std::optional<text::Finding> refused = refuse_dump(text, file, "fmt")) return {{}, {std::move(*refused)}};
+  toml_text::TomlReading reading = toml_text::read_toml(text, file);
+  if (!reading.findings.empty()) return {{}, std::move(reading.findings)};
+  return {layout::format_spec(text), {}};
+}
 
 std::string schema(std::string_view what) {
   if (what == "report") return embedded::report_schema_json;
