@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "cli/console/exit_code.hpp"
+#include "cli/console/error.hpp"
 #include "cli/console/message.hpp"
 #include "planner/base/model/place_labels.hpp"
 

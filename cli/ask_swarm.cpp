@@ -14,7 +14,6 @@
 #include "cli/commands.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
-#include "cli/process/find_program.hpp"
 #include "cli/process/process.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/file_kind.hpp"

@@ -7,7 +7,6 @@
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/output_files.hpp"
-#include "cli/plan_changes.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 

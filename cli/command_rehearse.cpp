@@ -5,7 +5,6 @@
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
 #include "cli/rehearse/estimate.hpp"
-#include "cli/rehearse/network_rehearsal.hpp"
 #include "cli/rehearse/rehearse.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
 #include "planner/commands/pipeline/rehearse_network.hpp"

@@ -4,7 +4,7 @@
 #include <string>
 
 #include "cli/arguments.hpp"
-#include "cli/console/exit_code.hpp"
+#include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/sources.hpp"

@@ -1,5 +1,4 @@
-#include "cli/find_files.hpp"
-
+// Searches a folder for files that lint may know: *.toml, *.yml, *.yaml and *.json.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,6 +9,7 @@
 
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
+#include "cli/lint_steps.hpp"
 #include "cli/output_files.hpp"
 #include "planner/base/text/gitignore.hpp"
 

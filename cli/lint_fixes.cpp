@@ -1,5 +1,4 @@
-#include "cli/lint_fixes.hpp"
-
+// lint --fix and --diff: changes stack files until no finding with a safe cure is left.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -7,6 +6,7 @@
 #include <map>
 
 #include "cli/console/colours.hpp"
+#include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
 #include "planner/base/text/line_changes.hpp"
 #include "planner/base/text/visible_text.hpp"

@@ -1,5 +1,4 @@
-#include "cli/lint_outputs.hpp"
-
+// lint --format: which formats are printed, and where to.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,7 +11,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/input_files.hpp"
-#include "cli/lint_renamed.hpp"
+#include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/findings.hpp"

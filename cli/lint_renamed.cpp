@@ -1,7 +1,9 @@
-#include "cli/lint_renamed.hpp"
-
+// Names files from one folder, wherever the program was started: a code host wants paths from the top of the
+// repository, and a baseline must mean the same files everywhere.
 #include <map>
 #include <system_error>
+
+#include "cli/lint_steps.hpp"
 
 namespace cli {
 

@@ -1,5 +1,4 @@
-#include "cli/lint_settings.hpp"
-
+// Where the settings of `lint` come from: swarmplan.toml, the specs, the environment, the command line.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -13,6 +12,7 @@
 #include "cli/console/error.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
+#include "cli/lint_steps.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/pipeline/file_kind.hpp"
 

@@ -1,11 +1,14 @@
 #pragma once
-// Writes artifacts to disk: all or none. Never overwrites a file that swarmplan did not write.
+// Writes artifacts to disk, all or none, and describes what changed. Never overwrites a file that swarmplan did not
+// write.
 #include <optional>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "cli/console/message.hpp"
 #include "planner/base/model/artifact.hpp"
+#include "planner/base/text/terminal_text.hpp"
 
 namespace cli {
 
@@ -36,5 +39,17 @@ Written write_artifacts(const std::string& directory, std::span<const planner::m
 
 /// The files in the folder that `write_artifacts` wrote and nobody has edited since, relative to it.
 std::vector<std::string> files_of_plan(const std::string& directory);
+
+/// What was written, a line per file that changed, and which file to read next.
+Message written_words(const Written& written, std::span<const planner::model::Artifact> artifacts,
+                      const std::string& directory);
+
+/// What would be written or removed, a line per file; empty if the folder is up to date.
+Message outdated_words(const Written& differences, std::span<const planner::model::Artifact> artifacts,
+                       const std::string& directory);
+
+/// The changes to files that existed before, as `diff -u` prints them. New files are left out.
+planner::text::Terminal diff_of(const Written& written, std::span<const planner::model::Artifact> artifacts,
+                                const std::string& directory);
 
 }  // namespace cli

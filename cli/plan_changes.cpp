@@ -1,9 +1,9 @@
-#include "cli/plan_changes.hpp"
-
+// How the files of a plan differ from those in its folder, in words and as a diff.
 #include <fmt/format.h>
 
 #include <algorithm>
 
+#include "cli/output_files.hpp"
 #include "planner/base/text/line_changes.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"

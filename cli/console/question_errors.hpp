@@ -3,7 +3,7 @@
 #include <span>
 #include <string>
 
-#include "cli/console/exit_code.hpp"
+#include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
 #include "planner/base/model/question.hpp"
 

@@ -13,6 +13,7 @@
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <filesystem>
 
 #include "cli/console/error.hpp"
 #include "cli/process/memory_limit.hpp"
@@ -136,6 +137,18 @@ void wait_for_news(const std::vector<Running>& running) {
 }
 
 }  // namespace
+
+std::string find_program(const std::string& path, const std::string& name) {
+  for (std::size_t start = 0; start <= path.size();) {
+    const std::size_t end = std::min(path.find(':', start), path.size());
+    const std::string file = path.substr(start, end - start) + "/" + name;
+    std::error_code failed;
+    if (file.front() == '/' && std::filesystem::is_regular_file(file, failed) && access(file.c_str(), X_OK) == 0)
+      return file;
+    start = end + 1;
+  }
+  return "";
+}
 
 std::vector<Outcome> run_all(const std::vector<Command>& commands, std::size_t at_once) {
   std::vector<Outcome> outcomes(commands.size());

@@ -1,10 +1,13 @@
 #pragma once
-// Runs other programs without a shell, several at once, each with a time limit.
+// Finds other programs and runs them without a shell, several at once, each with a time limit.
 #include <algorithm>
 #include <string>
 #include <vector>
 
 namespace cli::inline process {
+
+/// An executable file of that name in the folders of `path`, "/usr/bin:/bin"; empty if there is none.
+std::string find_program(const std::string& path, const std::string& name);
 
 /// The exit code of a child whose program cannot be started, as in shells.
 constexpr int kCannotStart = 127;

@@ -7,13 +7,11 @@
 #include <exception>
 
 #include "cli/console/error.hpp"
-#include "cli/rehearse/distance.hpp"
 #include "cli/rehearse/docker.hpp"
 #include "cli/rehearse/drill.hpp"
 #include "cli/rehearse/follower.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/placeholder_image.hpp"
-#include "cli/rehearse/scripts.hpp"
 #include "cli/rehearse/timed_changes.hpp"
 
 namespace cli::inline rehearse {

@@ -8,12 +8,8 @@
 #include <sstream>
 
 #include "cli/rehearse/docker.hpp"
-#include "cli/rehearse/link_watch.hpp"
 #include "cli/rehearse/network.hpp"
-#include "cli/rehearse/quorum_watch.hpp"
-#include "cli/rehearse/recovery.hpp"
 #include "cli/rehearse/services.hpp"
-#include "cli/rehearse/unlocking.hpp"
 #include "planner/commands/drills/drill_verdict.hpp"
 
 namespace cli::inline rehearse {

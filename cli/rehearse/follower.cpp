@@ -6,8 +6,8 @@
 #include <fstream>
 #include <sstream>
 
+#include "cli/process/process.hpp"
 #include "cli/rehearse/docker.hpp"
-#include "cli/rehearse/scripts.hpp"
 #include "embedded/fake_ssh.sh.hpp"
 #include "embedded/fake_sudo.sh.hpp"
 #include "embedded/fake_systemctl.sh.hpp"
@@ -24,6 +24,16 @@ constexpr double kOneCommand = 180;
 constexpr double kHanging = 20;      // a command that does not return
 constexpr double kLongWait = 300;    // a step that waits
 constexpr double kTwoMinutes = 120;  // a step that waits, if something cures what did not come
+
+Command script(const RehearsalContext& context, const std::string& name, const std::string& text,
+               const std::string& variable) {
+  std::ofstream(fmt::format("{}/{}", kHome, name)) << text;
+  Command command{{context.programs.bash, name}, context.programs.environment};
+  command.environment.push_back(variable);
+  command.directory = kHome;
+  command.limit = 120 + 15 * static_cast<double>(context.engines.size());
+  return command;
+}
 
 void write_program(const fs::path& file, const char* text) {
   std::ofstream(file) << text;
@@ -135,6 +145,20 @@ bool take_line(Follower& follower, const planner::drills::RunbookStep& step, con
 }
 
 }  // namespace
+
+void run_bootstrap(RehearsalContext& context) {
+  Command bootstrap = script(context, "bootstrap.sh", context.plan.bootstrap, "SWARMPLAN_ON=" + on_program());
+  std::ofstream(std::string(kHome) + "/hosts.txt") << context.plan.hosts;
+  if (!context.plan.hosts.empty()) bootstrap.argv.insert(bootstrap.argv.end(), {"--hosts", "hosts.txt"});
+  expect_success(run_program(bootstrap), "bootstrap.sh");
+}
+
+std::string run_labels(RehearsalContext& context) {
+  const Outcome outcome = run_program(script(context, "labels.sh", context.plan.labels,
+                                             "DOCKER_HOST=" + socket_of(context.at(managers_on(context).front()))));
+  expect_success(outcome, "labels.sh");
+  return outcome.out;
+}
 
 bool Follower::follow(std::span<const planner::drills::RunbookStep> steps) {
   for (const planner::drills::RunbookStep& step : steps) {

@@ -1,5 +1,6 @@
 #pragma once
-// Follows the runbook of NEXT.md: runs its commands as printed, and looks at what it says they must print.
+// Follows a plan as it is printed: runs bootstrap.sh, labels.sh and the commands of the runbook in NEXT.md, and checks
+// what the runbook says they must print.
 #include <map>
 #include <span>
 #include <string>
@@ -9,6 +10,13 @@
 #include "planner/commands/drills/runbook.hpp"
 
 namespace cli::inline rehearse {
+
+/// Uses SWARMPLAN_ON, and supplies the addresses that the spec lacks. Throws Error with the script's output if it
+/// fails.
+void run_bootstrap(RehearsalContext& context);
+
+/// Runs where docker reaches a manager. Returns the output. Throws Error if the script fails.
+std::string run_labels(RehearsalContext& context);
 
 struct Follower {
   RehearsalContext& context;

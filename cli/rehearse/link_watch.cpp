@@ -1,5 +1,4 @@
-#include "cli/rehearse/link_watch.hpp"
-
+// Makes a link slow, lossy or flapping for a while, and watches the Swarm.
 #include <fmt/format.h>
 #include <signal.h>
 #include <sys/wait.h>
@@ -9,7 +8,8 @@
 #include <set>
 
 #include "cli/console/error.hpp"
-#include "cli/rehearse/distance.hpp"
+#include "cli/rehearse/drill.hpp"
+#include "cli/rehearse/network.hpp"
 #include "cli/rehearse/timed_changes.hpp"
 
 namespace cli::inline rehearse {

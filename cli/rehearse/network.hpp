@@ -1,12 +1,15 @@
 #pragma once
 // One network namespace for each engine, all joined by a bridge in the sandbox's own namespace, or by one for each
 // zone. To cut two engines off, a rule at each end silently drops packets from the other, like a broken cable.
+// For distance between zones, each has a port of a switch that keeps frames for half of the round trip.
 #include <span>
 #include <string>
 #include <vector>
 
+#include "cli/rehearse/packet_switch.hpp"
 #include "cli/rehearse/programs.hpp"
 #include "planner/commands/drills/network_rehearsal.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
 
 namespace cli::inline rehearse {
 
@@ -34,5 +37,11 @@ void heal(const Programs& programs, const planner::drills::RehearsedEngines& eng
 
 /// The name of a machine's network namespace, for `ip netns`.
 std::string network_of(planner::drills::MachineIndex machine);
+
+/// Joins the bridges of the zones, until the sandbox ends. Throws Error.
+PacketSwitch join_zones(const Programs& programs, const planner::drills::RehearsalPlan& plan);
+
+/// What happens to frames between two zones outside of drills.
+Passage usual_passage(const planner::drills::RehearsalPlan& plan, std::size_t from, std::size_t to);
 
 }  // namespace cli::inline rehearse

@@ -1,5 +1,4 @@
-#include "cli/rehearse/network_director.hpp"
-
+// What happens inside the sandbox of a rehearsal of the network.
 #include <fmt/format.h>
 #include <sys/stat.h>
 

@@ -7,7 +7,7 @@
 #include <filesystem>
 
 #include "cli/console/error.hpp"
-#include "cli/process/find_program.hpp"
+#include "cli/process/process.hpp"
 
 namespace cli::inline rehearse {
 namespace {

@@ -1,10 +1,11 @@
-#include "cli/rehearse/quorum_watch.hpp"
-
+// Does this side of the Swarm have a quorum? Yes, if it committed a change after the failure. No, if every manager
+// reports that there is no leader for longer than an election may take.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "cli/rehearse/docker.hpp"
+#include "cli/rehearse/drill.hpp"
 
 namespace cli::inline rehearse {
 namespace {

@@ -1,13 +1,13 @@
-#include "cli/rehearse/recovery.hpp"
-
+// What the runbook says about managers that never return, followed as NEXT.md prints it. One survivor forces a new
+// cluster, and new machines replace the dead.
 #include <algorithm>
 #include <utility>
 
 #include "cli/rehearse/docker.hpp"
+#include "cli/rehearse/drill.hpp"
 #include "cli/rehearse/follower.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/placeholder_image.hpp"
-#include "cli/rehearse/scripts.hpp"
 #include "cli/rehearse/services.hpp"
 #include "planner/base/docker/membership.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"

@@ -1,9 +1,11 @@
 #pragma once
-// Runs a rehearsal from outside: checks this machine, opens the sandbox, shows the progress, cleans up.
+// Runs a rehearsal of the Swarm or of the network from outside: checks this machine, opens the sandbox, shows the
+// progress, cleans up.
 #include <string>
 
-#include "cli/console/exit_code.hpp"
+#include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
+#include "planner/commands/drills/network_rehearsal.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
 
 namespace cli::inline rehearse {
@@ -19,5 +21,10 @@ struct RehearseOptions {
 /// or the memory. Always cleans up before it returns.
 ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
                         const std::string& format, Streams& streams);
+
+/// `engine`: a folder with the programs of an engine; empty: the system's. Returns the exit code of `conclude`. Throws
+/// Error with exit code 3 if this machine lacks a program or the memory.
+ExitCode run_network_and_report(const planner::drills::NetworkPlan& plan, const std::string& engine,
+                                const std::string& format, Streams& streams);
 
 }  // namespace cli::inline rehearse

@@ -1,8 +1,8 @@
-#include "cli/rehearse/unlocking.hpp"
-
+// The managers of an autolocked Swarm after their return: unlocked as NEXT.md says.
 #include <span>
 
 #include "cli/rehearse/docker.hpp"
+#include "cli/rehearse/drill.hpp"
 #include "cli/rehearse/follower.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
 
