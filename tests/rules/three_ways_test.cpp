@@ -104,7 +104,9 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   CAPTURE(stack);
   const Verdict alone =
       stack.find("${V") == std::string::npos ? plain : verdict_of(lint_alone(file, example), rule.name);
-  const Verdict expected = is_corrected(rule) ? Verdict() : alone;
+  // The conversion cannot replace the driver of a network if the deploy may choose another.
+  const bool kept = rule.name == "network-refused" && file.find("driver: \"${V") != std::string::npos;
+  const Verdict expected = is_corrected(rule) && !kept ? Verdict() : alone;
   if (!rules::is_practice(rule))  // no advice is given on a spec
     CHECK(verdict_of(planned.report->findings, rule.name) == (yields_to_layout(rule) ? Verdict() : expected));
   CHECK(verdict_of(lint_alone(stack, example), rule.name) == (is_met_by_role(rule) ? Verdict() : expected));

@@ -9,6 +9,7 @@
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/task_template.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -256,7 +257,7 @@ void Rewriter::copy_proxy_labels() {
   if (labels == nullptr) return;
   std::vector<yaml::YamlField> proxy;
   for (const yaml::YamlField& label : labels->value.entries)
-    if (label.key.starts_with("traefik.")) proxy.push_back(label);
+    if (docker::read_text(label.key)->starts_with("traefik.")) proxy.push_back(label);
   if (proxy.empty()) return;
   const yaml::YamlValue at = labels->value;
   yaml::YamlValue& of_service = yaml::mapping_in(yaml::mapping_in(service, "deploy"), "labels");
