@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "cli/command_table.hpp"
-#include "planner/base/text/abbreviation.hpp"
+#include "planner/base/text/nearest.hpp"
 
 namespace cli {
 namespace {

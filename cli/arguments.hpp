@@ -9,7 +9,7 @@
 
 #include "cli/console/error.hpp"
 #include "cli/console/message.hpp"
-#include "planner/base/model/place_labels.hpp"
+#include "planner/base/model/input_files.hpp"
 
 namespace cli {
 

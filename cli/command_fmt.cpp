@@ -3,7 +3,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"
 #include "cli/one_file.hpp"
-#include "planner/commands/pipeline/format.hpp"
+#include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {
 

@@ -2,7 +2,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/one_file.hpp"
-#include "planner/commands/pipeline/starter.hpp"
+#include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {
 

@@ -4,8 +4,8 @@
 #include "cli/console/colours.hpp"
 #include "cli/input.hpp"
 #include "cli/input_files.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/plan.hpp"
-#include "planner/commands/pipeline/write_live_stack.hpp"
 
 namespace cli {
 

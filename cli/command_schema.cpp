@@ -2,7 +2,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/manual_page.hpp"
-#include "planner/commands/pipeline/print_schema.hpp"
+#include "planner/commands/pipeline/spec_language.hpp"
 
 namespace cli {
 

@@ -20,7 +20,7 @@
 
 #include "cli/console/error.hpp"
 #include "cli/disk.hpp"
-#include "planner/base/text/abbreviation.hpp"
+#include "planner/base/text/nearest.hpp"
 #include "planner/base/text/visible_text.hpp"
 
 namespace cli {

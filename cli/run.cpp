@@ -15,7 +15,7 @@
 #include "cli/give_up_rights.hpp"
 #include "cli/input_files.hpp"
 #include "cli/process/memory_limit.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 namespace cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "planner/base/text/nearest.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/rules/form_errors.hpp"
 
 namespace planner::rules {

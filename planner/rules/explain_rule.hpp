@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules {

@@ -13,7 +13,7 @@
 #include "planner/analysis/geodns/region_load.hpp"
 #include "planner/analysis/geodns/weaknesses.hpp"
 #include "planner/analysis/links/latency.hpp"
-#include "planner/analysis/links/named_partitions.hpp"
+#include "planner/analysis/links/partitions.hpp"
 #include "planner/analysis/quorum/cure.hpp"
 #include "planner/analysis/quorum/one_away.hpp"
 #include "planner/analysis/quorum/quorum.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "planner/base/docker/compose_keys.hpp"
-#include "planner/base/docker/password_hash.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/rules/mend.hpp"

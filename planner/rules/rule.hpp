@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "planner/analysis/capacity/capacity.hpp"
-#include "planner/analysis/capacity/stack_on_layout.hpp"
+#include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/base/text/text_edit.hpp"

@@ -3,7 +3,7 @@
 #include <span>
 #include <string_view>
 
-#include "planner/base/text/source_file.hpp"
+#include "planner/base/text/sources.hpp"
 
 namespace planner::rules {
 

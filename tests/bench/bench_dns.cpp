@@ -9,7 +9,7 @@
 #include <tuple>
 #include <utility>
 
-#include "planner/analysis/geodns/providers.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/output/emit/emitter.hpp"
 

@@ -7,7 +7,7 @@
 #include <algorithm>
 
 #include "planner/analysis/capacity/capacity.hpp"
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::overlay_networks_test {

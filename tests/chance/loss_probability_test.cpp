@@ -7,7 +7,7 @@
 #include <cstdio>
 #include <string>
 
-#include "planner/analysis/chance/one_more_zone.hpp"
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/base/text/index.hpp"
 #include "tests/chance/exact_states.hpp"
 

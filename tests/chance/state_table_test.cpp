@@ -6,8 +6,8 @@
 
 #include <algorithm>
 
+#include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/chance/loss_probability.hpp"
-#include "planner/analysis/chance/one_more_zone.hpp"
 #include "tests/chance/exact_states.hpp"
 
 namespace planner::test::state_table_test {

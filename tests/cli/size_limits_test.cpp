@@ -10,7 +10,7 @@
 #include "planner/commands/pipeline/given_variables.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
 #include "planner/input/layout/decode.hpp"
-#include "planner/input/live/dump_size.hpp"
+#include "planner/input/live/dump_parts.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "tests/compose/compose_case.hpp"

@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "planner/analysis/links/change_times.hpp"
-#include "planner/base/docker/distance_limits.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/simulate.hpp"

@@ -1,5 +1,5 @@
 // IPv4 networks are read strictly, and compared as subnets.
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 
 #include <doctest/doctest.h>
 

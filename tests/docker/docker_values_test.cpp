@@ -2,8 +2,8 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/base/docker/duration.hpp"
-#include "planner/base/docker/format_version.hpp"
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/variables.hpp"
 
 namespace planner::test::docker_values_test {

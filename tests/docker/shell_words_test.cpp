@@ -1,4 +1,4 @@
-#include "planner/base/docker/shell_words.hpp"
+#include "planner/base/docker/short_syntax.hpp"
 
 #include <doctest/doctest.h>
 

@@ -9,7 +9,7 @@
 #include <regex>
 
 #include "planner/commands/pipeline/compare_swarm.hpp"
-#include "planner/commands/pipeline/write_live_stack.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 
 namespace planner::test::setting_differences_test {
 namespace {

@@ -1,5 +1,5 @@
 // The predictions for services in a drill equal those of simulate, however Swarm notices the loss.
-#include "planner/commands/drills/drill_forecast.hpp"
+#include "planner/commands/drills/drills.hpp"
 
 #include <doctest/doctest.h>
 

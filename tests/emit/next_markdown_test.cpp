@@ -3,7 +3,7 @@
 
 #include "planner/base/docker/read_value.hpp"
 #include "planner/commands/pipeline/assess.hpp"
-#include "planner/input/stackfile/stack_tree.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"

@@ -14,7 +14,6 @@
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
-#include "planner/commands/pipeline/write_live_stack.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/report/snapshot_json.hpp"
 #include "tests/fuzz/choices.hpp"

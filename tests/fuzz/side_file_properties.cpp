@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/analysis/geodns/address_country.hpp"
+#include "planner/analysis/geodns/country_database.hpp"
 #include "planner/base/text/gitignore.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/lint/baseline.hpp"
@@ -13,7 +13,7 @@
 #include "planner/commands/pipeline/given_variables.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/input/layout/read_cluster.hpp"
-#include "planner/input/live/certificate.hpp"
+#include "planner/input/live/moment.hpp"
 #include "tests/compose/compose_case.hpp"
 #include "tests/live/dumps.hpp"
 

@@ -1,4 +1,4 @@
-#include "planner/analysis/geodns/address_country.hpp"
+#include "planner/analysis/geodns/country_database.hpp"
 
 #include <doctest/doctest.h>
 

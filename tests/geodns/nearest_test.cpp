@@ -5,7 +5,7 @@
 #include <fstream>
 #include <sstream>
 
-#include "planner/analysis/geodns/great_circle.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/cli/outcome.hpp"

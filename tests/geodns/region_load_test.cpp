@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <numeric>
 
-#include "planner/analysis/geodns/unstated_load.hpp"
+#include "planner/analysis/geodns/region_load.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/base/catalogue/provinces.hpp"
 #include "planner/commands/pipeline/plan.hpp"

@@ -1,4 +1,4 @@
-#include "planner/base/graph/components.hpp"
+#include "planner/base/graph/biconnected.hpp"
 #include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>

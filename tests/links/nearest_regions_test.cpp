@@ -1,4 +1,4 @@
-#include "planner/analysis/links/nearest_regions.hpp"
+#include "planner/analysis/links/round_trips.hpp"
 
 #include <doctest/doctest.h>
 

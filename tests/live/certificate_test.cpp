@@ -1,5 +1,5 @@
 // Certificates made by OpenSSL, which also says when they end.
-#include "planner/input/live/certificate.hpp"
+#include "planner/input/live/moment.hpp"
 
 #include <doctest/doctest.h>
 

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/commands/pipeline/write_live_stack.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 #include "tests/live/dumps.hpp"
 #include "tests/rules/judge.hpp"
 

@@ -4,7 +4,7 @@
 #include <doctest/doctest.h>
 
 #include "planner/analysis/capacity/overlay_networks.hpp"
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/stack.hpp"

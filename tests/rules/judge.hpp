@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "planner/base/model/input_files.hpp"
-#include "planner/base/text/source_file.hpp"
+#include "planner/base/text/sources.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::test {

@@ -3,7 +3,7 @@
 
 #include <doctest/doctest.h>
 
-#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/docker/value_forms.hpp"
 #include "planner/base/docker/variables.hpp"

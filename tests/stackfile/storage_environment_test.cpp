@@ -1,5 +1,5 @@
 // [storage] reaches Appwrite's services as variables; a stack never contains keys and secrets.
-#include "planner/input/stackfile/storage_environment.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 #include <doctest/doctest.h>
 

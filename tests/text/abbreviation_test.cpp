@@ -1,4 +1,4 @@
-#include "planner/base/text/abbreviation.hpp"
+#include "planner/base/text/nearest.hpp"
 
 #include <doctest/doctest.h>
 

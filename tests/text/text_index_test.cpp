@@ -1,4 +1,4 @@
-#include "planner/base/text/text_index.hpp"
+#include "planner/base/text/text_position.hpp"
 #include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>

@@ -1,4 +1,4 @@
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 #include <doctest/doctest.h>
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::capacity {

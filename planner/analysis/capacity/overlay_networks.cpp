@@ -14,7 +14,7 @@
 #include <map>
 #include <optional>
 
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"

@@ -4,7 +4,7 @@
 #include <map>
 #include <string_view>
 
-#include "planner/base/docker/cidr.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/input/live/live_cluster.hpp"
 
 namespace planner::drift {

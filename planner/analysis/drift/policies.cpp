@@ -6,7 +6,7 @@
 #include <optional>
 
 #include "planner/analysis/drift/setting_comparison.hpp"
-#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/docker_values.hpp"
 
 namespace planner::drift {
 namespace {

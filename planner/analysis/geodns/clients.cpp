@@ -12,7 +12,6 @@
 
 #include "planner/analysis/geodns/region_load.hpp"
 #include "planner/base/catalogue/countries.hpp"
-#include "planner/base/catalogue/internet_users.hpp"
 #include "planner/base/catalogue/provinces.hpp"
 #include "planner/base/text/ascii.hpp"
 

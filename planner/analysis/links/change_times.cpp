@@ -14,7 +14,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "planner/base/docker/distance_limits.hpp"
 #include "planner/base/docker/timing.hpp"
 
 namespace planner::links {

@@ -9,7 +9,7 @@
 #include <utility>
 
 #include "planner/analysis/links/sides.hpp"
-#include "planner/base/graph/components.hpp"
+#include "planner/base/graph/biconnected.hpp"
 #include "planner/base/text/index.hpp"
 
 namespace planner::links {

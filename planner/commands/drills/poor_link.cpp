@@ -3,8 +3,7 @@
 #include <charconv>
 
 #include "planner/analysis/links/round_trips.hpp"
-#include "planner/base/docker/distance_limits.hpp"
-#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/commands/drills/booted.hpp"
 #include "planner/commands/drills/drills.hpp"

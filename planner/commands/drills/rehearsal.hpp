@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "planner/base/model/link.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/base/text/index.hpp"
 

@@ -6,7 +6,7 @@
 #include <iterator>
 #include <utility>
 
-#include "planner/analysis/capacity/stack_on_layout.hpp"
+#include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"

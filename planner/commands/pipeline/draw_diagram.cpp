@@ -1,6 +1,6 @@
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
-#include "planner/analysis/quorum/single_losses.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/output/diagram/diagram_formats.hpp"
 

@@ -9,7 +9,7 @@
 #include <string>
 #include <tuple>
 
-#include "planner/input/stackfile/object_sizes.hpp"
+#include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
 #include "planner/rules/run_rules.hpp"

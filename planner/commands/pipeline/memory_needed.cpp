@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "planner/base/text/size_limits.hpp"
-#include "planner/base/yaml/yaml_size.hpp"
+#include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/stackfile/zone_parts.hpp"
 
 namespace planner::pipeline {

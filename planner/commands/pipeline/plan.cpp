@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/assess.hpp"

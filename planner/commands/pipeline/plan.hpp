@@ -8,7 +8,7 @@
 #include "planner/base/model/artifact.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 
 namespace planner::pipeline {
 

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/drift/lost_quorum.hpp"
+#include "planner/analysis/drift/drift.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/stackfile/stack.hpp"

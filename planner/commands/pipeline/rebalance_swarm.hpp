@@ -7,7 +7,7 @@
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/input/live/dump.hpp"
 
 namespace planner::pipeline {

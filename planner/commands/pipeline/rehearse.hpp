@@ -10,7 +10,7 @@
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/model/question.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/commands/drills/rehearsal.hpp"
 
 namespace planner::pipeline {

@@ -6,9 +6,9 @@
 #include <limits>
 #include <utility>
 
-#include "planner/analysis/geodns/address_country.hpp"
-#include "planner/analysis/geodns/dark_edges.hpp"
-#include "planner/analysis/geodns/great_circle.hpp"
+#include "planner/analysis/geodns/countries_after.hpp"
+#include "planner/analysis/geodns/country_database.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/catalogue/countries.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/ascii.hpp"

@@ -5,8 +5,7 @@
 #include <algorithm>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
-#include "planner/analysis/failure/capacity_goals.hpp"
-#include "planner/analysis/failure/unaddressed.hpp"
+#include "planner/analysis/failure/capacity_after.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"

@@ -6,11 +6,9 @@
 #include <nlohmann/json.hpp>
 #include <span>
 
-#include "planner/analysis/geodns/confidence.hpp"
-#include "planner/analysis/geodns/providers.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/terminal_text.hpp"
-#include "planner/base/text/text_layout.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/failover_time.hpp"

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/dns_zone.hpp"
-#include "planner/analysis/geodns/providers.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"

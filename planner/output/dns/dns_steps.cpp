@@ -6,7 +6,7 @@
 #include <utility>
 #include <vector>
 
-#include "planner/analysis/geodns/providers.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/dns/dns_provider.hpp"

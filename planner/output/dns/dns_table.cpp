@@ -7,7 +7,7 @@
 #include <iterator>
 #include <nlohmann/json.hpp>
 
-#include "planner/analysis/geodns/confidence.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/dns/dns_provider.hpp"

@@ -6,7 +6,6 @@
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
-#include "planner/base/docker/registries.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/visible_text.hpp"

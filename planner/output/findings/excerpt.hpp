@@ -3,7 +3,7 @@
 #include <string>
 
 #include "planner/base/text/source_range.hpp"
-#include "planner/base/text/text_index.hpp"
+#include "planner/base/text/text_position.hpp"
 
 namespace planner::findings {
 

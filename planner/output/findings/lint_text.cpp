@@ -7,8 +7,7 @@
 
 #include "planner/base/text/byte_order_mark.hpp"
 #include "planner/base/text/terminal_text.hpp"
-#include "planner/base/text/text_index.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/text_position.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/findings/excerpt.hpp"
 #include "planner/rules/rule.hpp"

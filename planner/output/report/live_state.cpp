@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "planner/base/docker/address.hpp"
-#include "planner/base/model/place_labels.hpp"
+#include "planner/base/model/input_files.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/outlook.hpp"
 #include "planner/output/report/story.hpp"

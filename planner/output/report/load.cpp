@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "planner/analysis/geodns/unstated_load.hpp"
+#include "planner/analysis/geodns/region_load.hpp"
 #include "planner/base/catalogue/provinces.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/simulation_report.hpp"

@@ -4,7 +4,7 @@
 
 #include "planner/analysis/failure/service_losses.hpp"
 #include "planner/base/text/finding.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/rules/facts.hpp"
 
 namespace planner::report {

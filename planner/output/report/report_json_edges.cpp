@@ -1,7 +1,7 @@
 // "edges", "edge_losses" and "load" of the JSON report: where the requests of clients are served.
 #include <nlohmann/json.hpp>
 
-#include "planner/analysis/geodns/unstated_load.hpp"
+#include "planner/analysis/geodns/region_load.hpp"
 #include "planner/output/report/report_json.hpp"
 
 namespace planner::report {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/simulation_report.hpp"
 #include "planner/output/report/story.hpp"

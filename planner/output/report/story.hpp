@@ -7,7 +7,7 @@
 #include <variant>
 #include <vector>
 
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/output/report/report.hpp"
 
 namespace planner::report {

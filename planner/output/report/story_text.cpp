@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "planner/base/text/shell_word.hpp"
-#include "planner/base/text/text_layout.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/story.hpp"

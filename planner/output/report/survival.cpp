@@ -8,7 +8,6 @@
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/links/change_times.hpp"
 #include "planner/analysis/links/round_trips.hpp"
-#include "planner/base/docker/distance_limits.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/outlook.hpp"

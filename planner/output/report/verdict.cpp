@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "planner/analysis/quorum/unplaced_managers.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/outlook.hpp"
 #include "planner/output/report/story.hpp"

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/failure/stranded_services.hpp"
+#include "planner/analysis/failure/capacity_after.hpp"
 #include "planner/base/docker/membership.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/data_held.hpp"

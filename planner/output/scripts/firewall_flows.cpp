@@ -14,7 +14,6 @@
 
 #include "planner/analysis/geodns/dns_zone.hpp"
 #include "planner/base/docker/address.hpp"
-#include "planner/base/docker/cidr.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"

@@ -6,7 +6,7 @@
 #include <algorithm>
 
 #include "embedded/haproxy.sh.hpp"
-#include "planner/analysis/links/nearest_regions.hpp"
+#include "planner/analysis/links/round_trips.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 #include "planner/output/scripts/script_files.hpp"

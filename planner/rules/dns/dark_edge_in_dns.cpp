@@ -1,7 +1,7 @@
 // Edges that keep their clients when they reach no home.
 #include <fmt/format.h>
 
-#include "planner/analysis/geodns/dark_edges.hpp"
+#include "planner/analysis/geodns/countries_after.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 

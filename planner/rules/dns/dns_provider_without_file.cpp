@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/geodns/providers.hpp"
+#include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/base/docker/duration.hpp"
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::replica_not_replaced {

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "planner/base/docker/password_name.hpp"
+#include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/assumed.hpp"

@@ -1,7 +1,7 @@
 // A manager that is so far from a majority that changes pile up when it leads.
 #include <fmt/format.h>
 
-#include "planner/base/docker/distance_limits.hpp"
+#include "planner/base/docker/timing.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 

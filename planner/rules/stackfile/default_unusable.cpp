@@ -1,7 +1,7 @@
 // Defaults of variables that Docker refuses.
 #include <fmt/format.h>
 
-#include "planner/input/stackfile/with_defaults.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/run_rules.hpp"
 

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "planner/base/docker/image_name.hpp"
-#include "planner/base/docker/registries.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/rules/rule.hpp"
 

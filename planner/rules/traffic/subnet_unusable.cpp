@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "planner/base/docker/address.hpp"
-#include "planner/base/docker/cidr.hpp"
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/variables.hpp"

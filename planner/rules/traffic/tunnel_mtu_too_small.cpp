@@ -2,7 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/base/docker/address.hpp"
-#include "planner/base/docker/wireguard.hpp"
+#include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::tunnel_mtu_too_small {

@@ -4,9 +4,9 @@
 
 #include <sstream>
 
-#include "cli/rehearse/progress.hpp"
+#include "cli/rehearse/stage.hpp"
 #include "cli/run.hpp"
-#include "planner/base/text/text_layout.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "tests/cli/outcome.hpp"
 
 namespace cli::test::colours_test {

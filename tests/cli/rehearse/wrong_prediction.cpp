@@ -7,7 +7,6 @@
 #include <string_view>
 
 #include "cli/console/error.hpp"
-#include "cli/rehearse/network_rehearsal.hpp"
 #include "cli/rehearse/rehearse.hpp"
 #include "planner/commands/pipeline/rehearse_network.hpp"
 
