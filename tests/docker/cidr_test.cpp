@@ -1,7 +1,7 @@
 // IPv4 networks are read strictly, and compared as subnets.
-#include "planner/base/docker/address.hpp"
-
 #include <doctest/doctest.h>
+
+#include "planner/base/docker/address.hpp"
 
 namespace planner::test::cidr_test {
 

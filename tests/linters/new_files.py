@@ -16,7 +16,8 @@ def follow_moves(old: set[str], changes: str) -> None:
             target = next(words)
             if path in old:
                 old.remove(path)
-                old.add(target)
+                if pathlib.PurePath(path).suffix == pathlib.PurePath(target).suffix:
+                    old.add(target)
         elif status == "D":
             old.discard(path)
 

@@ -39,6 +39,11 @@ class NewFiles(unittest.TestCase):
         self.commit()
         self.assertEqual(new_files(self.top, self.base), [])
 
+    def test_text_that_moves_into_another_language_is_new(self):
+        git(self.top, "mv", "old.cpp", "old.sh")
+        self.commit()
+        self.assertEqual(new_files(self.top, self.base), ["old.sh"])
+
     def test_a_new_file_at_the_path_of_a_deleted_one_is_new(self):
         git(self.top, "rm", "-q", "old.cpp")
         self.commit()

@@ -75,7 +75,7 @@ std::vector<std::string> with_each_default(std::string_view file) {
 
 std::vector<text::Finding> lint_alone(const std::string& file, Files example) {
   return lint::lint({{"stack.yml", file}}, {.order = {"stack.yml"}, .practice = true, .today = "2026-12-31"},
-                        input_files_of(example))
+                    input_files_of(example))
       .findings;
 }
 
