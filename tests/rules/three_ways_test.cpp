@@ -3,6 +3,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <array>
 #include <set>
 #include <utility>
 
@@ -35,6 +36,12 @@ bool is_corrected(const rules::Rule& rule) {
                   {"env-file-literal", "env-file-refused", "external-name-deprecated", "mount-option-ignored",
                    "network-refused", "port-misread", "proxy-labels-unread", "restart-not-obeyed", "secret-name-fixed",
                    "spread-ignored", "stack-key-ignored", "stack-key-too-new", "word-read-two-ways"});
+}
+
+/// The conversion corrects no driver, file or option of a mount for which the deploy may choose another.
+bool is_left_to_deploy(std::string_view stack) {
+  return std::ranges::any_of(std::array{"driver: \"${V", "file: \"${V", ":z}"},
+                             [&](std::string_view part) { return stack.find(part) != std::string_view::npos; });
 }
 
 /// With a spec the nodes are known, and service-unplaceable and start-first-deadlock judge the same on them.
@@ -104,9 +111,7 @@ bool compare_three_ways(const rules::Rule& rule, const std::string& file, const 
   CAPTURE(stack);
   const Verdict alone =
       stack.find("${V") == std::string::npos ? plain : verdict_of(lint_alone(file, example), rule.name);
-  // The conversion cannot replace the driver of a network if the deploy may choose another.
-  const bool kept = rule.name == "network-refused" && file.find("driver: \"${V") != std::string::npos;
-  const Verdict expected = is_corrected(rule) && !kept ? Verdict() : alone;
+  const Verdict expected = is_corrected(rule) && !is_left_to_deploy(stack) ? Verdict() : alone;
   if (!rules::is_practice(rule))  // no advice is given on a spec
     CHECK(verdict_of(planned.report->findings, rule.name) == (yields_to_layout(rule) ? Verdict() : expected));
   CHECK(verdict_of(lint_alone(stack, example), rule.name) == (is_met_by_role(rule) ? Verdict() : expected));
