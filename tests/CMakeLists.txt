@@ -39,7 +39,7 @@ endfunction()
 # Writing with failures injected: it defines the C library's calls itself, so the program is its own.
 add_executable(output_failures tests/cli/output_failures.cpp)
 target_link_libraries(output_failures PRIVATE cli own_warnings doctest::doctest ${CMAKE_DL_LIBS})
-target_compile_options(output_failures PRIVATE -U_FORTIFY_SOURCE)
+target_compile_options(output_failures PRIVATE -O0 -U_FORTIFY_SOURCE)
 add_test(NAME output_failures COMMAND output_failures)
 
 add_test(NAME malformed_rule_pages COMMAND ${CMAKE_SOURCE_DIR}/tests/rules/malformed_pages ${CMAKE_COMMAND})
