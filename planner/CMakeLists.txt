@@ -7,9 +7,9 @@ add_library(planner STATIC ${CMAKE_BINARY_DIR}/rule_pages.cpp)
 
 # Values and formats that everything else uses.
 room(planner/base/text)
-room(planner/base/yaml USES text HOT yaml_nodes yaml_tree)
+room(planner/base/yaml USES text HOT print_yaml yaml_edit yaml_nodes yaml_tree)
 room(planner/base/model USES text yaml)
-room(planner/base/docker USES model)
+room(planner/base/docker USES model HOT compose_keys)
 room(planner/base/toml_text USES text)
 room(planner/base/catalogue USES model)
 room(planner/base/graph USES text HOT shortest_paths)
@@ -17,7 +17,7 @@ room(planner/base/graph USES text HOT shortest_paths)
 # Specs, compose files, stack files and running Swarms become a Cluster.
 room(planner/input/layout USES docker toml_text catalogue)
 room(planner/input/live USES layout)
-room(planner/input/stackfile USES docker catalogue)
+room(planner/input/stackfile USES docker catalogue HOT key_shapes)
 room(planner/input/compose USES stackfile)
 
 # What is true of a Cluster: the facts.

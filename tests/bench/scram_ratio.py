@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""Milliseconds of our loss probability and of SCRAM's, in the same run, and their ratio.
+"""Milliseconds of `swarmplan report` and of SCRAM on the same layout, as whole processes in one run, and their ratio.
 
-scram_ratio.py BENCH_LOSS SWARMPLAN [--long]: the binary made of bench_loss.cpp, and the program, whose whole `report`
-is timed too. SCRAM is a general tool: its time includes its
+scram_ratio.py SWARMPLAN [--long]. SCRAM is a general tool: its time includes its
 start (also shown) and the list of all cut sets, which it always makes. --long: 21 managers too, up to 60 s.
 """
 
@@ -33,25 +32,22 @@ def report_seconds(program, regions, zones, managers):
 def main():
     long = "--long" in sys.argv[1:]
     paths = [argument for argument in sys.argv[1:] if argument != "--long"]
-    if len(paths) != 2:
-        sys.exit("usage: scram_ratio.py BENCH_LOSS SWARMPLAN [--long]")
+    if len(paths) != 1:
+        sys.exit("usage: scram_ratio.py SWARMPLAN [--long]")
     if not shutil.which("scram"):
         print("NOT RUN: scram is not installed (apt-get install scram)")
         sys.exit(77)
-    run = subprocess.run([paths[0]], capture_output=True, text=True, check=True)
-    print(run.stdout, end="")
-    ours = {line.split()[0]: float(line.split()[1]) for line in run.stdout.splitlines()}
     _, start = min((run_scram(Model("one", [0.5], []), 10) for _ in range(3)), key=lambda result: result[1])
     print(f"scram starts in {start * 1000:.0f} ms")
-    print(f"{'managers':>8} {'ours ms':>9} {'scram ms':>10} {'ratio':>10} {'report ms':>10} {'ratio':>10}")
+    print(f"{'managers':>8} {'scram ms':>10} {'report ms':>10} {'ratio':>10}")
     for managers, layout in LAYOUTS.items():
         if managers == "21" and not long:
             continue
         probability, seconds = run_scram(nested(*layout), 60)
-        whole = report_seconds(paths[1], *layout)
+        whole = report_seconds(paths[0], *layout)
         more = "" if probability else ">"
-        print(f"{managers:>8} {ours[managers]:9.4f} {more + f'{seconds * 1000:.0f}':>10} "
-              f"{more + f'{seconds * 1000 / ours[managers]:.0f}':>10} {whole * 1000:10.1f} "
+        print(f"{managers:>8} {more + f'{seconds * 1000:.0f}':>10} "
+              f"{whole * 1000:10.1f} "
               f"{more + f'{seconds / whole:.0f}':>10}")
 
 

@@ -71,7 +71,7 @@ std::set<std::string> names_in_readers() {
   constexpr std::string_view starts[] = {"invalid-",   "unknown-",     "wrong-",   "out-of-",
                                          "duplicate-", "conflicting-", "missing-", "too-"};
   std::set<std::string> names;
-  for (const char* folder : {"toml_text", "layout", "live", "yaml", "stackfile", "compose"})
+  for (const char* folder : {"base/toml_text", "base/yaml", "input"})
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(repository("planner/" + std::string(folder)))) {
       if (entry.is_directory()) continue;

@@ -17,7 +17,7 @@ namespace planner::test::form_errors_test {
 TEST_CASE("exactly the errors of form that the parsers report are declared") {
   const std::regex named(R"re("((?:invalid|unknown|wrong|out|duplicate|missing|conflicting|too)-[a-z-]+)")re");
   std::set<std::string> given;
-  for (const char* folder : {"toml_text", "layout", "live", "yaml", "stackfile", "compose"})
+  for (const char* folder : {"base/toml_text", "base/yaml", "input"})
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(repository("planner/" + std::string(folder)))) {
       if (entry.is_directory()) continue;
