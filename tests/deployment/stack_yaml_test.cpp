@@ -101,7 +101,7 @@ std::optional<std::string> output_of(const std::string& command) {
 
 /// Output of `docker stack config` for a stack file; nullopt without a client.
 std::optional<yaml::YamlValue> read_by_docker(const std::string& yaml) {
-  if (!output_of("docker stack config --help 2>/dev/null")) {
+  if (!output_of("docker stack config --help 2>/dev/null | grep -e --compose-file")) {  // 20.10 prints other help
     MESSAGE("no docker client with `docker stack config` here: the stack was NOT read by docker");
     return std::nullopt;
   }
