@@ -47,7 +47,7 @@ if(SWARMPLAN_STATIC)  # asserts name their file, and a release has the same byte
 endif()
 
 # Outside the hot files (planner/rooms.cmake) the program spends its time in the C library and in calls, so inlining matters
-# and these passes of -O1 do not. They cost a fifth of the compile time.
+# and these passes of -O1 do not. They cost about a fifth of the compile time.
 set(QUICK_OPTIONS)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(QUICK_OPTIONS -fno-lifetime-dse -fno-tree-pta -fno-tree-dominator-opts -fno-ipa-modref -fno-tree-loop-optimize

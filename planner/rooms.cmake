@@ -4,7 +4,8 @@
 #
 #   room(FOLDER [USES ROOM…] [HOT FILE…] [SOURCES FILE…])
 #
-# HOT names the files where the benchmarks spend their time. They are compiled with SWARMPLAN_OPTIMISE (CMakePresets.json).
+# HOT names the files where the benchmarks spend their time. They are compiled with SWARMPLAN_OPTIMISE (CMakePresets.json),
+# which also lifts GCC's limit on inlining in a large unit.
 # SOURCES names files that are not directly in the folder.
 
 # Each unit of a unity build instantiates the same templates again, so large units make the first build faster, and small
