@@ -117,6 +117,7 @@ struct Compared {
   }
   /// Any `count` domains of the level, one at a time or two together.
   bool goal_met(const model::EdgeGoal& goal, const std::vector<BrutePath>& paths) const {
+    if (darkens({}, paths)) return false;  // also where every domain of the level takes the edge itself
     const std::vector<std::string> losses = brute.losses(goal.level);
     for (const std::string& one : losses)
       for (const std::string& other : losses)

@@ -91,6 +91,12 @@ TEST_CASE("random bytes never reach the terminal, at any position") {
   }
 }
 
+TEST_CASE("a caret after the end of a line that fills the page stays on the page") {
+  const std::string out = shown(finding(1, 119, 1), std::string(118, 'a'));
+  CHECK(line_number(out, 3).ends_with("^"));
+  CHECK(display_width(line_number(out, 3)) <= 120);
+}
+
 TEST_CASE("many findings of one rule are folded, others are all printed") {
   std::vector<text::Finding> findings(173, finding(1, 1, 1));
   findings.push_back(finding(2, 1, 1, "the last"));

@@ -117,7 +117,7 @@ TEST_CASE("fit: a single service that fits is placed completely with every seed;
     fitting += fit.fits == capacity::Fits::yes ? 1 : 0;
   }
   CHECK(fitting > 100);
-  CHECK(fitting < 450);
+  CHECK(fitting < test::cases(450));
 }
 
 TEST_CASE("fit: a start-first update completes if one extra task fits, with any parallelism") {

@@ -92,7 +92,8 @@ Excerpt excerpt_at(const text::TextIndex& index, text::SourceRange where, int co
   const int dots = static_cast<int>(kCut.size());
   // The window moves to show the underlined text, up to a quarter of the width.
   const int wanted = caret + std::clamp(column_of(cells, to) - caret, 1, columns / 4);
-  const bool from_start = skipped == 0 && (cells.back().column <= columns || wanted <= columns - dots);
+  const int needed = std::max(cells.back().column, caret + 1);  // the caret may stand after the last character
+  const bool from_start = skipped == 0 && (needed <= columns || wanted <= columns - dots);
   const int left = from_start ? 0 : caret - columns * 2 / 3;  // first visible column
   Excerpt excerpt = show(cells, {left, columns, from, skipped > 0});
   const int visible = excerpt.width;
