@@ -1,6 +1,5 @@
 // Capacity after losses, from a spec: tries every loss node by node, without classes and flows.
 #include "planner/analysis/capacity/capacity.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -13,6 +12,7 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/placement/brute_fit.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::capacity_test {
 namespace {

@@ -1,6 +1,5 @@
 // Compares every verdict with trying every node for every task.
 #include "planner/analysis/capacity/fit.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <random>
 
 #include "tests/placement/brute_fit.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::fit_test {
 namespace {

@@ -1,6 +1,5 @@
 // Where services of a stack file may run, compared with a search that removes every domain and every node.
 #include "planner/analysis/capacity/stack_room.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -10,6 +9,7 @@
 
 #include "planner/base/model/node_labels.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/random_spec.hpp"
 
 namespace planner::test::stack_room_test {

@@ -1,9 +1,9 @@
 #include "planner/analysis/chance/importance.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
 #include "tests/chance/exact_states.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::importance_test {
 

@@ -1,5 +1,4 @@
 #include "planner/analysis/chance/loss_probability.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,6 +9,7 @@
 #include "planner/analysis/chance/loss_model.hpp"
 #include "planner/base/text/index.hpp"
 #include "tests/chance/exact_states.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::loss_probability_test {
 namespace {

@@ -1,5 +1,4 @@
 #include "planner/analysis/chance/loss_with_links.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,6 +8,7 @@
 #include "planner/analysis/chance/loss_probability.hpp"
 #include "planner/base/text/index.hpp"
 #include "tests/chance/exact_states.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::loss_with_links_test {
 namespace {

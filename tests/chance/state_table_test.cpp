@@ -1,6 +1,5 @@
 // The table of all states of the managers, against exact fractions.
 #include "planner/analysis/chance/state_table.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,6 +8,7 @@
 #include "planner/analysis/chance/loss_model.hpp"
 #include "planner/analysis/chance/loss_probability.hpp"
 #include "tests/chance/exact_states.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::state_table_test {
 namespace {

@@ -1,6 +1,5 @@
 // Compares what edges reach with every simple path in small random networks.
 #include "planner/analysis/edges/judge_edges.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -12,6 +11,7 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/edges/brute_edges.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::judge_edges_test {
 namespace {
@@ -170,6 +170,35 @@ void compare_random_networks(bool tunnels) {
 TEST_CASE("ways, homes, round trips and goals of random networks equal those found by trying every path") {
   SUBCASE("the network finds another way") { compare_random_networks(false); }
   SUBCASE("tunnels keep theirs") { compare_random_networks(true); }
+}
+
+TEST_CASE("a way may lead through one home to another") {
+  // Provider one takes the load balancers of near and own, and provider two takes near and far.
+  const layout::Reading reading = layout::read_cluster(R"(
+[own]
+a = { managers = 1, loadbalancer = 1 }
+[near]
+a = { loadbalancer = 1 }
+b = { workers = 1 }
+[far]
+a = { loadbalancer = 1 }
+[pop]
+kind = "edge"
+home = ["near", "own", "far"]
+a = { loadbalancer = 1 }
+[domains.provider]
+one = ["own", "near.a"]
+two = ["far", "near"]
+[[links]]
+from = "pop"
+to = ["near", "own"]
+[[links]]
+from = "near"
+to = ["far", "own"]
+)",
+                                                       "cluster.toml");
+  REQUIRE(reading.cluster);
+  CHECK(edges::judge_edges(*reading.cluster).edges.at(0).ways == 2);
 }
 
 }  // namespace planner::test::judge_edges_test

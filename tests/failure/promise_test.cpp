@@ -1,6 +1,5 @@
 // Does a goal cover this loss? Tries every combination of domains that the goal allows.
 #include "planner/analysis/failure/promise.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,6 +9,7 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/random_spec.hpp"
 
 namespace planner::test::promise_test {

@@ -1,7 +1,6 @@
 // What services ask of the nodes that go on: against the scheduler's own placements, and the largest stop against every
 // subset.
 #include "planner/analysis/failure/service_needs.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -14,6 +13,7 @@
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::service_needs_test {
 namespace {

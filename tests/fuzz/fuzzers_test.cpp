@@ -1,6 +1,5 @@
 // What the fuzzers try, on the inputs that they once found and on a few random ones.
 #include "tests/fuzz/fuzzers.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -13,6 +12,7 @@
 #include "tests/fuzz/made_inputs.hpp"
 #include "tests/fuzz/made_spec.hpp"
 #include "tests/fuzz/plan_properties.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/repository.hpp"
 
 namespace planner::test::fuzzers_test {

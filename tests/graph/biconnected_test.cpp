@@ -1,6 +1,5 @@
 // Compares articulation points and bridges with removing each vertex and each edge.
 #include "planner/base/graph/biconnected.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <set>
 
 #include "planner/base/text/index.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::biconnected_test {
 namespace {

@@ -1,11 +1,11 @@
 #include "planner/base/graph/biconnected.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
 #include <random>
 
 #include "planner/base/text/index.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::components_test {
 

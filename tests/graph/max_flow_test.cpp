@@ -1,6 +1,5 @@
 // Compares the maximum flow with every cut.
 #include "planner/base/graph/max_flow.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <random>
 
 #include "planner/base/text/index.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::max_flow_test {
 namespace {

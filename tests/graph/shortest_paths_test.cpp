@@ -1,6 +1,5 @@
 // Compares distances with Bellman and Ford's algorithm.
 #include "planner/base/graph/shortest_paths.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <random>
 
 #include "planner/base/text/index.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::shortest_paths_test {
 namespace {

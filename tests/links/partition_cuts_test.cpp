@@ -1,6 +1,5 @@
 // Compares link cuts and mixed cuts with every subset.
 #include "planner/analysis/links/partition_cuts.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -12,6 +11,7 @@
 #include "planner/analysis/quorum/listing.hpp"
 #include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::partition_cuts_test {
 namespace {

@@ -1,7 +1,6 @@
 // Compares articulation points and bridges with removing each element; checks that the order of the input is
 // irrelevant.
 #include "planner/analysis/links/partitions.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,6 +9,7 @@
 
 #include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::partitions_test {
 namespace {

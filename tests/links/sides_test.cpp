@@ -1,11 +1,11 @@
 // Compares sides with labels that spread along joins.
 #include "planner/analysis/links/sides.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
 #include "planner/base/text/index.hpp"
 #include "tests/links/brute_routing.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::sides_test {
 namespace {

@@ -1,6 +1,5 @@
 // Both ends of every way agree on it: the property on which WireGuard depends.
 #include "planner/analysis/links/tunnel_ways.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <random>
 
 #include "tests/layout.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::tunnel_ways_test {
 namespace {

@@ -1,6 +1,5 @@
 // The spec that `import` writes describes the same layout as the dump, in all that both can say.
 #include "planner/input/live/import_spec.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 #include <fmt/format.h>
@@ -20,6 +19,7 @@
 #include "planner/input/stackfile/stack.hpp"
 #include "tests/cli/outcome.hpp"
 #include "tests/live/dumps.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::import_spec_test {

@@ -1,7 +1,6 @@
 // A running Swarm as a layout: places from labels and host names, the managers that can vote, and the quorum from now
 // on.
 #include "planner/input/live/live_cluster.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -16,6 +15,7 @@
 #include "planner/commands/pipeline/rehearse_network.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "tests/live/dumps.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/rules/judge.hpp"
 
 namespace planner::test::live_cluster_test {

@@ -1,6 +1,5 @@
 // Compares enumerated cut sets with all subsets; sets of limited size.
 #include "planner/analysis/quorum/enumerate_cuts.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -10,6 +9,7 @@
 
 #include "planner/analysis/quorum/levels.hpp"
 #include "tests/quorum/brute_force.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::enumerate_cuts_test {
 namespace {

@@ -1,6 +1,5 @@
 // Single points of failure, losses that leave no spare, and managers that add no tolerance, by trying each.
 #include "planner/analysis/quorum/one_away.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,6 +10,7 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/random_spec.hpp"
 
 namespace planner::test::one_away_test {

@@ -1,7 +1,6 @@
 // Losses that partition the managers, compared with every choice of domains and single managers, and their effect on
 // the quorum.
 #include "planner/analysis/links/parting_loss.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -12,6 +11,7 @@
 #include "planner/base/text/index.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "tests/brute_reach.hpp"
+#include "tests/random_cases.hpp"
 #include "tests/random_spec.hpp"
 
 namespace planner::test::parting_loss_test {

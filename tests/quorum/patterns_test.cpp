@@ -1,6 +1,5 @@
 // Patterns expand to exactly the minimal cut sets, without duplicates.
 #include "planner/analysis/quorum/patterns.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include <random>
 
 #include "planner/base/text/index.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::patterns_test {
 namespace {

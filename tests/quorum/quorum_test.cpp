@@ -1,6 +1,5 @@
 // Compares analyse_quorum with every subset, and with known answers.
 #include "planner/analysis/quorum/quorum.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -8,6 +7,7 @@
 #include "planner/analysis/quorum/cure.hpp"
 #include "tests/layout.hpp"
 #include "tests/quorum/brute_force.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::quorum_test {
 namespace {

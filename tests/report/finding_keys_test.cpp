@@ -1,6 +1,5 @@
 // A finding keeps its key when its file is reordered, formatted anew, or edited elsewhere.
 #include "planner/output/report/finding_keys.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -11,6 +10,7 @@
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/commands/lint/baseline.hpp"
 #include "planner/commands/lint/lint.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::finding_keys_test {
 namespace {

@@ -1,5 +1,4 @@
 #include "planner/output/report/outlook.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
@@ -9,6 +8,7 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/base/docker/address.hpp"
 #include "tests/layout.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::outlook_test {
 namespace {

@@ -1,10 +1,11 @@
 #include "planner/base/text/text_position.hpp"
-#include "tests/random_cases.hpp"
 
 #include <doctest/doctest.h>
 
 #include <random>
 #include <string>
+
+#include "tests/random_cases.hpp"
 
 namespace planner::test::text_index_test {
 namespace {

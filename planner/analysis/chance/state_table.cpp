@@ -136,9 +136,15 @@ std::optional<StateTable> tabulate_crossing(const LossModel& model) {
 }
 
 StateTable tabulate(const LossModel& model) {
+  // Equal domains are joined, unless one is mostly down: 1 − p of the joined set would lose its digits.
   DistinctSets distinct;
-  for (const FallibleDomain& domain : model.domains)
-    if (!domain.managers.empty()) add_set(distinct, domain.managers, domain.p);
+  for (const FallibleDomain& domain : model.domains) {
+    if (domain.managers.empty()) continue;
+    if (domain.p > 0.5)
+      distinct.sets.push_back({domain.managers, domain.p});
+    else
+      add_set(distinct, domain.managers, domain.p);
+  }
   StateTable table{static_cast<int>(model.manager_p.size()), {1}, sizes_of(static_cast<int>(model.manager_p.size()))};
   table.p.reserve(table.size.size());
   for (int manager = 0; manager < table.managers; ++manager) {

@@ -127,7 +127,8 @@ std::vector<Way> WayCounter::one_after_another(const Edge& edge) {
   return ways;
 }
 
-/// Tries sets of simple paths, each path from another link of the edge. A path ends at the first home that serves.
+/// Tries sets of simple paths, each path from another link of the edge. A path may go on through a home: a loss can
+/// take that home's load balancers and leave the region passing traffic.
 struct WayCounter::Search {
   WayCounter& counter;
   const Edge& edge;
@@ -155,9 +156,8 @@ struct WayCounter::Search {
     passed[at(arc.to)] = true;
     if (std::ranges::find(edge.homes, arc.to) != edge.homes.end() && counter.outage_.serves(arc.to, edge.region))
       accept(next_first);
-    else
-      for (const Arc& next : counter.network_.arcs[at(arc.to)])
-        if (!done()) follow(arc.to, next, next_first);
+    for (const Arc& next : counter.network_.arcs[at(arc.to)])
+      if (!done()) follow(arc.to, next, next_first);
     passed[at(arc.to)] = false;
     path.hops.pop_back();
   }

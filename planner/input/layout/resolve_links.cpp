@@ -187,10 +187,13 @@ struct Reach {
 };
 
 /// Connects one region of either end with all of the other. The groups are the same as for all pairs, in linear time.
-void join_ends(Reach& reach, const model::Link& link) {
+/// With `main`, that one region is in this group: an edge may have a link to several groups.
+void join_ends(Reach& reach, const model::Link& link, std::optional<model::PlaceIndex> main = {}) {
   const std::vector<model::PlaceIndex> from = regions_of(reach.topology, link.from);
   const std::vector<model::PlaceIndex> to = regions_of(reach.topology, link.to);
-  const auto core = [&](model::PlaceIndex region) { return !reach.edge(region); };
+  const auto core = [&](model::PlaceIndex region) {
+    return !reach.edge(region) && (!main || reach.find(region) == *main);
+  };
   const auto hub_of = [&](const std::vector<model::PlaceIndex>& side) {
     const auto found = std::find_if(side.begin(), side.end(), core);
     return found == side.end() ? std::optional<model::PlaceIndex>() : *found;
@@ -209,6 +212,7 @@ void check_reach(Resolver& resolver) {
                                   [&](const model::Place& place) { return is_region(place) && !place.edge; });
   if (first == topology.places.end()) return;
   const model::PlaceIndex main = reach.find(model::PlaceIndex(first - topology.places.begin()));
+  for (const model::Link& link : resolver.cluster.links) join_ends(reach, link, main);
   for (const model::PlaceIndex i : topology.places.indices()) {
     const model::Place& place = topology.places[i];
     if (!is_region(place) || reach.reaches(i, main)) continue;
