@@ -27,11 +27,15 @@ sentinel monitor appwrite ${primary:-$me} 6379 2
 sentinel down-after-milliseconds appwrite 5000
 sentinel failover-timeout appwrite 15000
 END
-for peer in $all; do
-  if [ "$peer" != "${primary:-$me}" ] && [ "$(ask "$peer" 6379 role)" = slave ]; then
-    echo "sentinel known-replica appwrite $peer 6379" >>/tmp/sentinel.conf
-  fi
-done
+
+# Sentinel learns of replicas only from the primary, every 10 s, and neither promotes nor redirects one that it does not
+# know. So it is told of every task, even if that server does not run yet, and above all of its own. The first primary
+# names none: if it only failed to reach the others, its Sentinel would make them copy an empty server.
+if [ -n "$primary" ]; then
+  for peer in $(printf '%s\n' "$me" "$all" | sort -u); do
+    [ "$peer" = "$primary" ] || echo "sentinel known-replica appwrite $peer 6379" >>/tmp/sentinel.conf
+  done
+fi
 redis-server /tmp/sentinel.conf --sentinel --protected-mode no &
 sentinel=$!
 

@@ -1816,4 +1816,4 @@ configs:
     name: appwrite_routes-0b774c0bfb03
   start-redis:
     file: "./start-redis.sh"
-    name: appwrite_start-redis-4166e36ba503
+    name: appwrite_start-redis-fe0192e9e3f6
