@@ -182,7 +182,8 @@ struct RebalanceArguments {
   std::string dump;
   LiveArguments swarm;
   std::string format = "text";
-  std::string root;  // as in PlanArguments
+  std::string root;                    // as in PlanArguments
+  planner::model::PlaceLabels places;  // only its shared paths
 };
 
 struct DiagramArguments {

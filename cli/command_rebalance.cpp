@@ -11,7 +11,8 @@ ExitCode command(const RebalanceArguments& arguments, Streams& streams) {
   const auto [file, text] = read_layout(arguments.dump, arguments.swarm, streams);
   planner::text::Sources read;
   const planner::pipeline::RebalanceAnswer answer =
-      planner::pipeline::rebalance(text, file, arguments.format, input_files(read, {}, {}, bounds_of(arguments.root)),
+      planner::pipeline::rebalance(text, file, arguments.format, 
+                                   input_files(read, {}, arguments.places, bounds_of(arguments.root)),
                                    streams.columns_out.value_or(planner::text::kPageWidth));
   if (!answer.findings.empty()) return report_invalid(answer.findings, {{file, text}}, streams);
   print(streams, answer.content, arguments.format == "sh" ? Look::source : Look::report);

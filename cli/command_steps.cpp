@@ -22,6 +22,7 @@ std::string typed_again(std::vector<std::string> words, const LiveArguments& swa
   for (const std::string& by : places.by) add("--by", by);
   add("--hosts", places.hosts);
   add("--places", places.file);
+  for (const std::string& path : places.shared) add("--shared", path);
   std::erase(words, "");
   return "swarmplan " + planner::text::shell_command(words);
 }

@@ -47,6 +47,11 @@ void add_layout(Options& options, std::string& spec, LiveArguments* swarm) {
   }
 }
 
+void add_shared(Options& options, planner::model::PlaceLabels& places) {
+  options.push_back({"--shared", &places.shared, "PATH",
+                     "A directory under which all nodes see the same files, such as a network file system; repeatable"});
+}
+
 void add_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--by", &places.by, "LEVEL=LABEL",
@@ -59,6 +64,7 @@ void add_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--places", &places.file, "FILE",
        "For a running Swarm: a table with the places of its nodes, as CSV with columns such as host, region and zone"});
+  add_shared(options, places);
 }
 
 /// `variable`: of the environment; empty: none.
@@ -376,6 +382,7 @@ void add_rebalance(Options& options, Arguments& arguments) {
   add_dump(options, rebalance.dump, rebalance.swarm);
   options.push_back(
       choice("--format", rebalance.format, "Output format; sh prints the commands alone", {"text", "sh"}));
+  add_shared(options, rebalance.places);
   add_root(options, rebalance.root);
 }
 

@@ -20,7 +20,7 @@ room(planner/input/live USES layout)
 room(planner/input/intake USES live HOT around_content encoding large_dump)
 room(planner/input/stackfile USES docker catalogue HOT key_shapes)
 room(planner/input/compose USES stackfile)
-room(planner/input/systems USES docker)
+room(planner/input/systems USES stackfile)
 
 # What is true of a Cluster: the facts.
 room(planner/analysis/quorum USES model HOT counting overlap)
@@ -30,7 +30,7 @@ room(planner/analysis/links USES docker graph quorum HOT cut_diagram cut_model c
 room(planner/analysis/chance USES links HOT failure_tree state_table)
 room(planner/analysis/placement USES docker HOT filters map_order scheduler spread_tree state swarm_excerpt)
 room(planner/analysis/capacity USES graph stackfile HOT capacity_losses)
-room(planner/analysis/application USES quorum stackfile)
+room(planner/analysis/application USES quorum capacity)
 room(planner/analysis/failure USES chance placement capacity application HOT zone_tally)
 room(planner/analysis/distribution USES failure HOT distribution partial)
 room(planner/analysis/edges USES failure HOT outage way_home)

@@ -195,6 +195,8 @@ add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/r
 add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/diagram/diagrams_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
 # The HTML report in Chromium, against simulate.
+add_oracle_test(NAME appwrite_redis_in_namespaces ENGINE
+  COMMAND ${SWARM}/appwrite_redis_in_namespaces ${CMAKE_SOURCE_DIR}/examples/appwrite/start-redis.sh)
 add_oracle_test(NAME page_in_browser SLOW
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_in_browser.py $<TARGET_FILE:swarmplan>)
 add_planner_program(print_yaml tests/deployment/print_yaml.cpp)

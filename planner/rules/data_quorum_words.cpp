@@ -25,14 +25,14 @@ std::string data_quorum_lost(const application::Part& part, std::string_view los
 
 std::string data_quorum_fix(const Facts& facts, const application::Part& part, std::string_view lost) {
   const model::Topology& topology = facts.cluster.topology;
-  const auto words = [&](auto index) {
+  const auto words = [&](const application::Losable& index) {
     return part_fix_words(facts, part, application::fix_for(facts.cluster, facts.application, part, index));
   };
   if (const auto domain = std::ranges::find(topology.domains, lost, &model::FailureDomain::id);
       domain != topology.domains.end())
-    return words(model::DomainIndex(domain - topology.domains.begin()));
+    return words({model::DomainIndex(domain - topology.domains.begin())});
   const auto node = std::ranges::find(topology.nodes, lost, &model::Node::id);
-  return node == topology.nodes.end() ? "" : words(model::NodeIndex(node - topology.nodes.begin()));
+  return node == topology.nodes.end() ? "" : words({std::nullopt, application::SpotIndex(node - topology.nodes.begin())});
 }
 
 }  // namespace planner::rules

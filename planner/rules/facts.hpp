@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/capacity/capacity.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
 #include "planner/analysis/distribution/advice.hpp"
@@ -20,6 +20,7 @@
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/analysis/residency/judge_residency.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/text/finding.hpp"
 #include "planner/input/live/dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
@@ -46,12 +47,13 @@ struct Facts {
   std::optional<geodns::Weaknesses> dns_weaknesses;
   std::optional<geodns::LoadJudged> load;  // nullopt without [dns]
   stackfile::Stack stack;
-  bool services_unknown = false;               // its compose files cannot be used
+  std::vector<text::Finding> compose_errors;   // why Cluster::services_unread
   std::vector<residency::Crossing> crossings;  // data that may be where the spec does not allow it
   std::optional<capacity::Capacity> capacity;  // nullopt if no service of the user runs in a Swarm
   std::optional<live::Dump> dump;              // the running Swarm that `cluster` is made of; nullopt for a spec
   distribution::AllAdvice advice = {};         // where the managers and the members of data quorums should be
   application::Application application;        // what stops each part; of a running Swarm from now on
+  application::Verdict verdict;
 };
 
 }  // namespace planner::rules

@@ -23,11 +23,8 @@ bool may_run(const live::DumpedService& service, const live::DumpedNode& node) {
   if (!node.availability.empty() && node.availability != "active") return false;
   if (node.nano_cpus && service.reserved().nano_cpus() > *node.nano_cpus) return false;
   if ((node.memory && *service.reserved().memory > *node.memory) || !has_platform(service, node)) return false;
-  const docker::NodeAttributes attributes = live::attributes_of(node);
-  return std::ranges::all_of(service.constraints, [&](const model::Text& text) {
-    const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
-    return constraint && docker::matches(attributes, *constraint);
-  });
+  const docker::Placement placement = docker::read_placement(service.constraints);
+  return placement.unread.empty() && docker::may_run(live::attributes_of(node), placement.constraints);
 }
 
 }  // namespace planner::rules

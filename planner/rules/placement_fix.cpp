@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
@@ -14,7 +15,7 @@ namespace {
 std::optional<distribution::Advice> advice_on(const Facts& facts, const application::Part& part) {
   const auto known = facts.advice.quorums.find(static_cast<std::size_t>(&part - facts.application.parts.data()));
   if (known != facts.advice.quorums.end()) return known->second;
-  return distribution::advise_on_quorum(facts.cluster, facts.application, part);
+  return distribution::advise_on_quorum(facts.cluster, facts.application, facts.verdict, part);
 }
 
 std::string keep_there_words(const std::vector<std::string>& services) {
@@ -43,7 +44,8 @@ std::string managers_fix(const Facts& facts) {
 std::string placement_words(const Facts& facts, const application::Part& part) {
   const std::optional<distribution::Advice> advice = advice_on(facts, part);
   if (advice && advice->best.seat_changes == 0 && !advice->with_new_site && !part.fatal_nodes.empty())
-    return application::words_of(application::fix_for(facts.cluster, facts.application, part, part.fatal_nodes.front()),
+    return application::words_of(application::fix_for(facts.cluster, facts.application, part,
+                                                      {std::nullopt, application::spot_of(part.fatal_nodes.front())}),
                                  part);
   const std::string words = advice ? distribution::advice_words({facts.cluster.topology, *advice, part.id}) : "";
   if (words.empty()) return fmt::format("spread the members of {} over more failure domains", part.id);
@@ -65,6 +67,14 @@ std::string part_fix_words(const Facts& facts, const application::Part& part, co
     across_zones = advice && advice->best.changes > 0 && advice->best.zones.size() > 1;
   }
   return across_zones ? placement_words(facts, part) : application::words_of(fix, part);
+}
+
+std::string hit_fix_words(const Facts& facts, const application::Hit& hit, const application::Losable& lost) {
+  const application::Part& part = *hit.part;
+  if (part.kind == application::Kind::swarm) return managers_fix(facts);
+  if (!hit.outcome.stops()) return application::words_to_settle(facts.cluster, part, hit.outcome.cause);
+  if (!part.checked()) return fmt::format("give {} a node that may run it", part.id);
+  return part_fix_words(facts, part, application::fix_for(facts.cluster, facts.application, part, lost));
 }
 
 }  // namespace planner::rules

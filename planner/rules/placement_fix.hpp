@@ -16,4 +16,7 @@ std::string placement_words(const Facts& facts, const application::Part& part);
 /// The words of any fix of a part.
 std::string part_fix_words(const Facts& facts, const application::Part& part, const application::Fix& fix);
 
+/// How a part survives the loss that stops it, or what would settle whether it does.
+std::string hit_fix_words(const Facts& facts, const application::Hit& hit, const application::Losable& lost);
+
 }  // namespace planner::rules

@@ -50,7 +50,8 @@ std::string cluster_words(const model::DataQuorum& quorum) {
 
 bool may_be_member(const model::Service& service, const model::Cluster& layout) {
   for (const model::DataQuorum& quorum : layout.quorums)
-    if (std::ranges::find(quorum.services, service.name) != quorum.services.end()) return quorum.needs != 1;
+    if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.needs != 1;
+  if (!service.label(model::kQuorumLabel).empty()) return true;
   const std::optional<systems::Server> server = systems::server_of(service);
   return server && (!server->seat.sign.empty() || server->seat.plain) && server->seat.listed != 1;
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 #include <tuple>
 
 namespace planner::rules {
@@ -112,6 +113,20 @@ std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter) {
   return findings;
 }
 
+void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed) {
+  if (std::ranges::all_of(findings, [](const text::Finding& each) { return each.same_as.empty(); })) return;
+  std::set<std::pair<std::string, std::string>> said;  // rule, and a place or none
+  const auto add = [&](const text::Finding& each) {
+    if (each.severity != text::Severity::info) said.insert({{each.rule, each.place}, {each.rule, ""}});
+  };
+  for (const text::Finding& each : findings) add(each);
+  for (const Allowed& each : allowed) add(each.finding);
+  std::erase_if(findings, [&](const text::Finding& each) {
+    return std::ranges::any_of(each.same_as,
+                               [&](std::string_view rule) { return said.contains({std::string(rule), each.place}); });
+  });
+}
+
 void sort_findings(std::vector<text::Finding>& findings) {
   std::ranges::stable_sort(findings, {}, [](const text::Finding& finding) {
     return std::tie(finding.file, finding.where.line, finding.where.column, finding.rule);
@@ -142,6 +157,7 @@ Checked apply_allowances(std::vector<text::Finding> findings, const stackfile::S
     if (const Rule& rule = *find_rule(comment.allowance.rule); is_practice(rule) || ignores_other_files(rule))
       unused.push_back(comment);
   if (!unused.empty()) std::ranges::move(run_rules({.unused = unused}), std::back_inserter(findings));
+  drop_repeated(findings, allowed);
   sort_findings(findings);
   return {std::move(findings), std::move(allowed)};
 }

@@ -37,6 +37,9 @@ inline bool voids_dump(const Rule& rule) { return rule.voids_dump; }
 /// allows. Rules only read their inputs, so several threads may call this at once.
 std::vector<text::Finding> run_rules(const Inputs& inputs, RuleFilter filter = runs_by_default);
 
+/// Removes the findings that another one says already, also one that is allowed: see Finding::same_as.
+void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed> allowed);
+
 /// Sorts by file, position and rule.
 void sort_findings(std::vector<text::Finding>& findings);
 

@@ -77,10 +77,7 @@ def dump_of(name, nodes, folder):
 def compare_parts(shown, told, seen):
     parts = {f"{part['kind']}:{part['id']}": part for part in told["parts"]}
     for name, (fate, detail) in shown["parts"].items():
-        if name in ("swarm", "hosts"):
-            continue
-        if "The command below tells" in detail:
-            seen["left to simulate"] += 1
+        if name not in parts:  # the managers, and what is not checked
             continue
         seen[fate] += 1
         assert fate == FATES[parts[name]["state"]], (name, fate, parts[name])
@@ -114,7 +111,7 @@ def compare(shown, told, seen):
         seen.update([shown["quorum"]] + ["partitions"] * ("sides" in quorum))
     else:
         assert shown["quorum"] is None
-        assert shown["parts"]["hosts"][1].startswith(f"{told['nodes']['service']} of ")
+        assert "service:service hosts" in shown["parts"]
     for place in told["places"]:
         if place["id"] in shown["counts"]:
             up = [int(words.split()[0]) for words in shown["counts"][place["id"]].split(", ") if words != "no node"]

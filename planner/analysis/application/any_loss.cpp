@@ -1,7 +1,8 @@
 // Question: does a part survive the loss of any k domains of a level, or of several levels together?
 // Idea: members on known spots are voters like the managers, and quorum::worst_loss finds their worst loss. Where Swarm
 // chooses the nodes, a loss takes at most the sum of what its domains take alone. The heaviest domains usually reach
-// this bound, or the bound shows that the part survives. Otherwise the choices are tried, heaviest first.
+// this bound, or the bound shows that the part survives. Otherwise the choices are tried, heaviest first. So
+// are they if more than the members counts: links, the server of a volume, or nodes whose place is not known.
 //
 // Example: five members, at most one on each node, in zones of two, two and three nodes. Any two zones take at most
 // 3 + 2, and the heaviest two do.
@@ -9,6 +10,7 @@
 // Cost: one visit of the spots of the part, then at most a fixed number of choices. Source: own.
 #include <algorithm>
 #include <functional>
+#include <map>
 #include <numeric>
 #include <tuple>
 #include <utility>
@@ -36,7 +38,8 @@ quorum::LevelDomains as_voters(const Application& application, const Choice& cho
   std::vector<bool> taken(voters.size(), false);
   for (std::size_t i = 0; i < ids.size(); ++i) {
     quorum::Domain domain{ids[i], {}};
-    for (const SpotRun& run : loss_of(application, choice.among[i]).down)
+    for (const SpotRun& run : choice.among[i].domain ? application.in_domain[*choice.among[i].domain]
+                                                     : SpotRuns{{choice.among[i].spot, choice.among[i].spot + 1}})
       for (auto voter = std::lower_bound(voters.begin(), voters.end(), run.first);
            voter != voters.end() && *voter < run.end; ++voter) {
         domain.managers.push_back(static_cast<int>(voter - voters.begin()));
@@ -57,35 +60,34 @@ class AnyJudge {
         part_(part),
         any_(any),
         before_(before),
-        choices_(list_choices(application, topology, part, any)) {
-    before_.of_places = before.of_places || !std::ranges::all_of(choices_, &Choice::machines);
-  }
+        choices_(list_choices(application, topology, part, any)) {}
 
   AnyOutcome judge();
 
  private:
-  void keep(const Outcome& outcome, const std::vector<Losable>& chosen);
   void try_out(const std::vector<Losable>& chosen);
   void try_ends();
-  void try_partitions();
   bool try_all();
   bool search_voters();
   bool always_restarts() const;
-  bool cannot_lose(SetIndex spots) const;
+  std::int64_t most_lost(SetIndex spots) const;
+  bool always_has_room(const Group& group, int tasks) const;
+  bool only_members_count(Parting parting) const;
   bool at_floor() const { return result_.worst.left <= floor_; }
 
   const Application& application_;
   const model::Topology& topology_;
   const Part& part_;
   const AnyLoss& any_;
-  Loss before_;
+  const Loss& before_;
   std::vector<Choice> choices_;
   AnyOutcome result_;
   int floor_ = 0;  // no choice leaves fewer members
   bool tried_ = false, some_survive_ = false;
 };
 
-void AnyJudge::keep(const Outcome& outcome, const std::vector<Losable>& chosen) {
+void AnyJudge::try_out(const std::vector<Losable>& chosen) {
+  const Outcome outcome = outcome_of(application_, part_, loss_of(application_, chosen, before_));
   const auto gravity = [](const Outcome& one) {
     return std::tuple(one.state, -one.left, -one.left_at_best, one.seconds);
   };
@@ -93,22 +95,9 @@ void AnyJudge::keep(const Outcome& outcome, const std::vector<Losable>& chosen) 
   result_.most_left = std::max(result_.most_left, outcome.left);
   if (std::exchange(tried_, true) && !(gravity(result_.worst) < gravity(outcome))) return;
   result_.worst = outcome;
-  result_.witness.clear();
-  const bool all_count =
-      outcome.cause == Cause::no_managers || outcome.cause == Cause::pinned || outcome.cause == Cause::partition;
-  for (const Losable& one : chosen)
-    if (one.weight > 0 || all_count) result_.witness.push_back(id_of(application_, topology_, one));
-  std::ranges::sort(result_.witness);
-}
-
-void AnyJudge::try_out(const std::vector<Losable>& chosen) {
-  Loss loss = before_;
-  std::vector<SpotIndex> machines;
-  for (const Losable& one : chosen) {
-    if (one.domain) loss = joined(loss, loss_of(application_, one));
-    if (!one.domain) machines.push_back(one.spot);
-  }
-  keep(outcome_of(application_, part_, joined(loss, loss_of(std::move(machines)))), chosen);
+  result_.witness = chosen;
+  if (!application_.links && (outcome.cause == Cause::too_few || outcome.cause == Cause::data))
+    std::erase_if(result_.witness, [](const Losable& one) { return one.weight == 0; });
 }
 
 /// Tries the heaviest and the lightest domains, and sets the floor.
@@ -124,38 +113,18 @@ void AnyJudge::try_ends() {
   try_out(lightest);
 }
 
-void AnyJudge::try_partitions() {
-  for (const Choice& choice : choices_)
-    for (const Losable& one : choice.among)
-      if (one.domain && application_.partitions.contains(*one.domain))
-        keep(outcome_of(application_, part_, joined(before_, loss_of(application_, *one.domain))), {one});
-}
-
-/// Steps through all choices like an odometer. Returns false if the steps run out first.
+/// Returns false if the steps run out first.
 bool AnyJudge::try_all() {
-  std::vector<std::pair<const Choice*, int>> picks;  // ascending positions within each choice
-  std::vector<int> last;
+  std::int64_t singles = 0;  // every single loss is tried
   for (Choice& choice : choices_) {
     if (choice.machines) drop_alike(application_, part_, before_, choices_.size() > 1, choice);
-    for (int i = 0; i < choice.count; ++i) {
-      picks.emplace_back(&choice, i);
-      last.push_back(static_cast<int>(choice.among.size()) - choice.count + i);
-    }
+    singles += std::ssize(choice.among);
   }
-  const int choices = part_.kind == Kind::service ? kServiceChoices : kQuorumChoices;
-  for (auto steps = std::int64_t{choices} * 2; steps > 0; steps -= std::ssize(picks)) {
-    std::vector<Losable> chosen;
-    for (const auto& [choice, position] : picks) chosen.push_back(choice->among[at(position)]);
+  const std::int64_t steps = 2 * std::int64_t{part_.kind == Kind::service ? kServiceChoices : kQuorumChoices};
+  return for_each_way(choices_, std::max(steps, singles), [&](const std::vector<Losable>& chosen) {
     try_out(chosen);
-    if (result_.worst.stops() && at_floor() && some_survive_) return true;
-    std::size_t turn = picks.size();
-    while (turn > 0 && picks[turn - 1].second == last[turn - 1]) --turn;
-    if (turn == 0) return true;
-    ++picks[turn - 1].second;
-    for (; turn < picks.size(); ++turn)
-      picks[turn].second = picks[turn].first == picks[turn - 1].first ? picks[turn - 1].second + 1 : 0;
-  }
-  return false;
+    return !(result_.worst.state == State::stops && at_floor() && some_survive_);
+  });
 }
 
 /// For a part whose members are on known spots and stay there. Returns true if it has found the worst loss.
@@ -165,17 +134,19 @@ bool AnyJudge::search_voters() {
   std::vector<std::vector<std::string>> ids(choices_.size());
   std::vector<quorum::LevelDomains> levels(choices_.size());
   std::vector<quorum::AnyOf> any;
+  std::map<std::string, Losable> by_id;
   for (std::size_t i = 0; i < choices_.size(); ++i) {
     for (std::size_t position = 0; position < choices_[i].among.size() && choices_[i].among[position].weight > 0;
          ++position)
-      ids[i].push_back(std::to_string(i) + " " + std::to_string(position));
+      by_id.emplace(ids[i].emplace_back(id_of(application_, topology_, choices_[i].among[position]) + " " +
+                                        std::to_string(by_id.size())),
+                    choices_[i].among[position]);
     levels[i] = as_voters(application_, choices_[i], voters, ids[i]);
     any.push_back({&levels[i], choices_[i].count});
   }
   const quorum::WorstLoss worst = quorum::worst_loss(any, 0, std::vector<std::string_view>(voters.size()));
   std::vector<Losable> chosen;
-  for (const std::string& id : worst.ids)
-    chosen.push_back(choices_[std::stoul(id)].among[std::stoul(id.substr(id.find(' ')))]);
+  for (const std::string& id : worst.ids) chosen.push_back(by_id.at(id));
   const int most_left = result_.most_left;
   const bool some_survive = some_survive_;
   try_out(chosen);  // it lacks the domains that add nothing, so it may not be a whole choice
@@ -191,7 +162,8 @@ bool AnyJudge::search_voters() {
   return at_floor();
 }
 
-bool AnyJudge::cannot_lose(SetIndex spots) const {
+/// An upper bound of the spots of a set that a choice takes.
+std::int64_t AnyJudge::most_lost(SetIndex spots) const {
   const std::vector<SpotIndex>& all = application_.sets[spots];
   std::int64_t most = count_in(all, before_.without_tasks);
   for (const Choice& choice : choices_) {
@@ -200,47 +172,110 @@ bool AnyJudge::cannot_lose(SetIndex spots) const {
       counts.push_back(one.domain ? count_in(all, application_.in_domain[*one.domain]) : 1);
     most += sum_of_largest(std::move(counts), choice.count);
   }
-  return most < std::ssize(all);
+  return most;
 }
 
-/// True if, after every choice, enough members have a node to restart on and the managers keep their quorum.
+bool AnyJudge::always_has_room(const Group& group, int tasks) const {
+  const auto left = [&](SetIndex spots) { return std::ssize(application_.sets[spots]) - most_lost(spots); };
+  return !group.room || std::max(left(group.room->open) - group.room->full, left(group.room->safe)) >= tasks;
+}
+
+/// True if, after every choice, enough members are certain to restart.
 bool AnyJudge::always_restarts() const {
   int safe = 0;
-  for (const Group& group : part_.groups)
-    if (safe < part_.needs && group.restarts_on && cannot_lose(*group.restarts_on)) safe += group.count;
+  for (const Group& group : part_.groups) {
+    if (safe >= part_.needs || !group.restarts_on || !always_has_room(group, 1)) continue;
+    const std::int64_t lost = most_lost(*group.restarts_on);
+    if (lost < std::ssize(application_.sets[*group.restarts_on]) && (group.attempts == 0 || lost <= group.attempts))
+      safe += group.count;
+  }
   const Part* swarm = find_part(application_, Kind::swarm);
   return safe >= part_.needs && swarm != nullptr &&
          outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Often::never;
 }
 
+/// True if the weights of the choices bound what they do.
+bool AnyJudge::only_members_count(Parting parting) const {
+  const bool places = !before_.places.empty() || !std::ranges::all_of(choices_, &Choice::machines);
+  return parting != Parting::sometimes && !part_.unsure && !(places && !application_.maybe_in.empty()) &&
+         std::ranges::all_of(part_.groups, [&](const Group& group) {
+           return group.servers.empty() &&
+                  (!group.room || !group.room->at_deploy || always_has_room(group, std::min(group.count, part_.needs)));
+         });
+}
+
 AnyOutcome AnyJudge::judge() {
   try_ends();
+  const Parting parting = parting_of(application_, topology_, any_, before_);
+  const bool bounded = only_members_count(parting);
+  if (!bounded) floor_ = -1;
   const bool moves =
       std::ranges::any_of(part_.groups, [](const Group& group) { return group.restarts_on.has_value(); });
-  const bool is_service = part_.kind == Kind::service;
-  const bool never = floor_ >= part_.needs || (moves && !result_.worst.stops() && always_restarts());
-  if (is_service && never && (floor_ >= part_.needs || result_.worst.state == State::recovers))
-    result_.exact = at_floor();
-  else if (!moves && !part_.unsure && is_determined(application_, part_))
+  const bool never = bounded && (floor_ >= part_.needs || (moves && !result_.worst.stops() && always_restarts()));
+  const bool settled = floor_ >= part_.needs || result_.worst.state != State::works;
+  if ((part_.kind == Kind::service && never && settled) || parting == Parting::too_many_to_try)
+    result_.exact = at_floor() && parting == Parting::never;
+  else if (bounded && !moves && is_determined(application_, part_))
     result_.exact = search_voters();
-  else if (!never || !at_floor() || part_.unsure)
+  else if (!never || !at_floor())
     result_.exact = try_all();
-  if (choices_.size() == 1 && choices_.front().count == 1) try_partitions();
+  const bool proved = parting != Parting::too_many_to_try && ((never && settled) || floor_ >= part_.needs);
   if (result_.worst.stops()) {
     result_.stops = some_survive_ ? Often::sometimes : Often::always;
-  } else if (!result_.exact && !never && floor_ < part_.needs) {
+  } else if (!result_.exact && !proved) {
     result_.stops = Often::sometimes;
-    result_.worst.state = State::unknown;
+    if (result_.worst.promised()) result_.worst = {State::unknown, Cause::limit, result_.worst.left, result_.most_left};
   }
   return result_;
+}
+
+/// Everything about a part that decides what a loss does to it.
+std::vector<double> shape_of(const Part& part) {
+  const auto number = [](const std::optional<SetIndex>& set) { return set ? set->value() : -1; };
+  std::vector<double> shape;
+  const auto add = [&](auto... numbers) { (shape.push_back(static_cast<double>(numbers)), ...); };
+  add(part.kind, part.tie, part.gap, part.data.reach, part.members, part.up, part.needs, part.unseen);
+  for (const std::optional<Doubt>* doubt : {&part.if_lost, &part.if_restarted, &part.always})
+    add(*doubt ? (*doubt)->cause : Cause::none);
+  add(number(part.unsure));
+  for (const Group& group : part.groups) {
+    add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.delay_s);
+    add(group.fixed.size(), group.servers.size(), group.branches.size(), group.room.has_value());
+    if (const std::optional<Room>& room = group.room)
+      add(room->open.value(), room->safe.value(), room->full, room->at_deploy);
+    for (const std::vector<SpotIndex>* spots : {&group.fixed, &group.servers})
+      for (const SpotIndex spot : *spots) add(spot.value());
+    for (const Branch& branch : group.branches) add(branch.spots.value(), branch.per_spot, branch.least, branch.most);
+  }
+  return shape;
 }
 
 }  // namespace
 
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
                           const AnyLoss& any, const Loss& before) {
-  if (!part.checked()) return {Often::sometimes, {State::unknown}, {}, 0, false};
-  return AnyJudge(application, topology, part, any, before).judge();
+  if (part.checked()) return AnyJudge(application, topology, part, any, before).judge();
+  Loss loss = before;
+  if (std::ranges::any_of(any, [](const auto& each) { return each.first != model::name_of(model::Level::node); }))
+    loss.places.emplace_back();  // which one does not matter
+  const Outcome outcome = outcome_of(application, part, loss);
+  return {outcome.stops() ? Often::always : outcome.promised() ? Often::never : Often::sometimes, outcome, {}, 0, false};
+}
+
+std::vector<std::size_t> first_alike(const Application& application) {
+  std::map<std::vector<double>, std::size_t> known;
+  std::vector<std::size_t> first;
+  for (const Part& part : application.parts) first.push_back(known.try_emplace(shape_of(part), first.size()).first->second);
+  return first;
+}
+
+std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
+                                        const AnyLoss& any) {
+  std::vector<AnyOutcome> outcomes;
+  for (const std::size_t first : first_alike(application))
+    outcomes.push_back(first < outcomes.size() ? outcomes[first]
+                                               : outcome_of_any(application, topology, application.parts[first], any));
+  return outcomes;
 }
 
 }  // namespace planner::application

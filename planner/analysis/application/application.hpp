@@ -1,14 +1,16 @@
 #pragma once
-// The parts that must survive for the application to work, where their members may be, and which single losses stop
-// them. part_outcome.hpp judges any other loss, and part_fix.hpp says what to change.
+// The parts that must survive for the application to work, and where their members may be. part_outcome.hpp says what a
+// loss does to a part, verdict.hpp what all single losses do, and part_fix.hpp what to change.
 #include <cstddef>
-#include <map>
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/base/model/topology.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 
 namespace planner::application {
 
@@ -20,13 +22,15 @@ struct Spot {
   std::optional<model::NodeIndex> node;  // nullopt: it has no name, and fails with its pool or its place
   std::optional<model::PoolIndex> pool;  // nullopt: outside the layout; it fails when all of `place` does
   model::PlaceIndex place{};
-  bool machine = true;  // false for a managed service, which "any one node" does not include
+  bool machine = true;  // false for a managed service, and for a pool that may be empty: these run no task
   bool down = false;    // now, in a running Swarm
 };
 
 /// Consecutive spots, from `first` to before `end`.
 struct SpotRun {
   SpotIndex first{}, end{};
+
+  friend auto operator<=>(const SpotRun&, const SpotRun&) = default;
 };
 
 /// Sorted, and without overlaps.
@@ -43,6 +47,14 @@ struct Branch {
   int most = 0;
 };
 
+/// Where the tasks of other services may have taken the room that a task needs. They can fill at most `full` of the
+/// spots in `open`, and none of those in `safe`.
+struct Room {
+  SetIndex open{}, safe{};
+  int full = 0;
+  bool at_deploy = false;  // a task may find no room even before a loss
+};
+
 /// Members that are placed together, such as the tasks of one service. Either `fixed` or `branches` is empty.
 ///
 /// A loss takes the `fixed` members on its spots. Of the others it takes at worst
@@ -54,7 +66,11 @@ struct Group {
   std::vector<SpotIndex> fixed;       // sorted; a spot is repeated for each member on it
   std::vector<Branch> branches;       // disjoint; Swarm chooses among them
   /// Lost members work again on one of these spots if one is left and the managers keep their quorum. Nullopt: never.
-  std::optional<SetIndex> restarts_on;
+  std::optional<SetIndex> restarts_on = {};
+  std::optional<Room> room = {};        // nullopt: every spot always has room
+  int attempts = 0;                     // restarts that its policy allows; 0: any number
+  double delay_s = 0;                   // by which its restart delay exceeds the default
+  std::vector<SpotIndex> servers = {};  // of its network storage: all members stop with one of these
 };
 
 enum class Kind { swarm, entry, quorum, service, database, storage };
@@ -71,68 +87,103 @@ enum class Tie {
   no_swarm,    // in a decentralized plan nothing moves
 };
 
+/// Why nothing is known about a part.
+enum class Gap {
+  none,
+  absent,   // the input does not describe it; the verdict leaves it out
+  idle,     // none of its members runs, or can run
+  place,    // it is outside the nodes of the layout, in a place that is not known
+  unknown,  // it may be anywhere
+};
+
+/// Why a part stops, or why its state is not known.
+enum class Cause {
+  none,
+  already,      // it does not work before the loss
+  too_few,      // fewer members are left than it needs; of a service: Part::tie says why none replaces them
+  partition,    // enough members are up, but too few reach each other or the managers
+  pinned,       // no node is left that may run the service
+  data,         // its data is on the lost nodes
+  server,       // the server of its network storage is lost
+  no_managers,  // Swarm would restart it elsewhere, but the managers have lost their quorum
+  room,         // the nodes that are left may be full
+  attempts,     // its restart attempts may be used up on nodes that Swarm has not yet found dead
+  // Only of State::unknown.
+  not_checked,  // Part::not_checked says why
+  place,        // it depends on something whose place is not known
+  cluster,      // it may be a cluster of an unknown system
+  storage,      // it is not known which nodes reach its data
+  placement,    // the input does not show its constraints or mounts
+  addresses,    // an overlay network may have no address for a new task
+  limit,        // there are too many losses to try them all
+};
+
+struct Doubt {
+  Cause cause = Cause::none;
+  std::string why;  // a clause
+};
+
 struct Part {
   std::string id;  // "swarm", "entry", "database", "storage", or the name of the quorum or the service
   Kind kind = Kind::service;
-  /// Why nothing is known, a clause: "the spec has no load balancer". Empty if it is checked. A part that is not
-  /// checked has no groups and no fatal domains, and every outcome is State::unknown.
-  std::string not_checked;
-  std::string note;  // what the verdict takes for granted, a clause; may be empty
+  /// False if no loss reaches it, if the input does not describe it, or if another part stands for it: a quorum for its
+  /// members, and the hosts of a decentralized plan for their services.
+  bool required = true;
+  Gap gap = Gap::none;      // a part with a gap has no groups and no fatal domains
+  std::string not_checked;  // the gap as a clause: "the spec has no load balancer"
+  std::string note;         // what the verdict takes for granted, a clause; may be empty
 
   int members = 0;  // including those that are down or have no node; 0 with `needs` 0: no loss in the layout reaches it
   int up = 0;       // now; below `needs` it is stopped already, and every loss is fatal
   int needs = 1;
-  int unplaced = 0;  // of `up`, members of a quorum whose place is not known: if they decide, the outcome is unknown
+  int unseen = 0;  // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
   std::vector<Group> groups;
-  std::optional<SetIndex> unsure;  // a loss of one of these that does not stop the part is State::unknown
 
-  std::optional<std::size_t>
-      quorum;            // index in Cluster::quorums: of a quorum, and of a service that is a member of one
-  bool assumed = false;  // a quorum that is recognised, not declared
-  Tie tie = Tie::none;   // of a service
-  std::string data;      // with Tie::data: "it has the volume db"
+  // Each of these makes a loss that does not stop the part State::unknown.
+  std::optional<SetIndex> unsure;     // if the loss takes one of these spots
+  std::optional<Doubt> if_lost;       // if it takes a member
+  std::optional<Doubt> if_restarted;  // if the part needs a member that Swarm restarts
+  std::optional<Doubt> always;
+
+  std::optional<std::size_t> quorum;  // index in Cluster::quorums: of a quorum, and of a service that is a member of one
+  std::optional<std::size_t> suspected;  // index in Cluster::quorums of the cluster that it may be
+  bool assumed = false;                  // a quorum that is recognised or suspected, not declared
+  bool stands_for_all = false;           // services: it is their hosts, or they could not be read
+  Tie tie = Tie::none;                   // of a service
+  stackfile::KeptData data;              // of a service
+  bool leaves_data = false;              // of a service: Swarm may start a task on a node that lacks its data
 
   std::vector<model::DomainIndex> fatal;      // the loss of one stops the part until it is back; sorted
   std::vector<model::NodeIndex> fatal_nodes;  // sorted
 
-  bool checked() const { return not_checked.empty(); }
-  /// A service whose tasks vote in a quorum. The quorum decides whether the application works, not this part.
+  bool checked() const { return gap == Gap::none; }
+  /// A service whose tasks are members of a quorum. The quorum decides whether the application works, not this part.
   bool is_member() const { return kind == Kind::service && quorum.has_value(); }
+  /// The service hosts of a decentralized plan.
+  bool is_hosts() const { return stands_for_all && tie == Tie::no_swarm; }
+  /// Its members need each other. Otherwise any one of them that the managers reach is enough.
+  bool votes() const { return kind == Kind::swarm || (kind == Kind::quorum && needs > 1); }
 };
 
-/// Which places still reach each other.
-struct Partition {
-  IndexedVector<model::PlaceIndex, int> class_of_place;  // -1: it reaches nothing
-  std::vector<std::vector<bool>> reaches;                // class by class
-};
-
-/// A declared quorum that a loss named by a survival goal stops.
-struct MissedGoal {
-  std::size_t goal = 0;           // index in Goals::survive
-  std::size_t part = 0;           // index in Application::parts
-  std::vector<std::string> lost;  // ids of domains and nodes; empty if the quorum is lost already
-  int left = 0;
-  bool by_choice = false;  // only if Swarm chooses the nodes badly
-  bool proved = true;      // false: the quorum is not checked, or such a loss was neither found nor excluded
-};
+struct Links;  // links_after.hpp
 
 struct Application {
   /// In the order of Kind. The Swarm is missing in a decentralized plan and without managers; the entry, the database
   /// and the storage are always there, checked or not. Jobs, stand-ins and services with 0 replicas are left out.
   std::vector<Part> parts;
-  std::vector<MissedGoal> missed_goals;
 
   IndexedVector<SpotIndex, Spot> spots;
-  IndexedVector<SetIndex, std::vector<SpotIndex>>
-      sets;  // each sorted and without spots that are down; parts share them
+  IndexedVector<SetIndex, std::vector<SpotIndex>> sets;  // each sorted and without spots that are down; parts share them
   IndexedVector<model::DomainIndex, SpotRuns> in_domain;
+  IndexedVector<model::DomainIndex, std::vector<model::PlaceIndex>> places_of;  // those that it takes as a whole
   IndexedVector<SpotIndex, std::vector<model::DomainIndex>> domains_of;
-  std::map<model::DomainIndex, Partition> partitions;  // the domains whose loss cuts links between the others
+  /// By place: the nodes of a running Swarm that may be in it, because no label says where they are.
+  IndexedVector<model::PlaceIndex, std::shared_ptr<const SpotRuns>> maybe_in;
+  std::shared_ptr<Links> links;  // null: every place reaches every other
 
-  double restart_s = 0;             // at most, from a loss until Swarm has started the tasks elsewhere
-  double restart_new_leader_s = 0;  // the same if the loss takes the leader
-  std::optional<double>
-      failover_s;  // at most, until DNS sends no client to a lost load balancer; nullopt without [dns]
+  double restart_s = 0;              // at most, from a loss until Swarm has started the tasks elsewhere
+  double restart_new_leader_s = 0;   // the same if the loss takes the leader
+  std::optional<double> failover_s;  // at most, until DNS sends no client to a lost load balancer; nullopt: no [dns]
 };
 
 }  // namespace planner::application

@@ -9,61 +9,142 @@
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/task_groups.hpp"
+#include "planner/analysis/capacity/overlay_networks.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/data_held.hpp"
 
 namespace planner::application {
 namespace {
 
 class PartFinder {
  public:
-  PartFinder(const model::Cluster& cluster, const stackfile::Stack& stack, bool as_seen, Application& application)
-      : cluster_(cluster), stack_(stack), application_(application), tasks_(cluster, stack, as_seen, application) {
+  PartFinder(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed, Application& application)
+      : cluster_(cluster),
+        stack_(stack),
+        application_(application),
+        tasks_(cluster, stack, placed == Placed::as_seen, application),
+        places_(stack) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
+    if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
   }
 
   void add_quorum(std::size_t index);
   void add_service(const model::Service& declared);
 
  private:
-  Tie tie_of(const model::Service& service, std::string& data) const;
-  bool keeps_its_vote(const model::Service& service) const;
-  void add_tasks(const model::Service& service, Tasks tasks, bool restarts, Part& part) const;
+  bool on_hosts() const { return cluster_.control == model::Control::decentralized; }
+  bool stays_with_data(SetIndex spots, stackfile::Reach reach) const;
+  Tie tie_of(const model::Service& service, const stackfile::KeptData& data, SetIndex spots) const;
+  std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
+  void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
+  void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
+  void finish(Part part, std::string_view members);
 
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   Application& application_;
   TaskGroups tasks_;
+  stackfile::DataPlaces places_;
+  std::map<const model::Service*, capacity::AddressRisk> addresses_;
   std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
-  std::map<std::string, std::size_t> quorum_of_;              // by the declared name
+  std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
+  std::map<std::string, SpotIndex> by_address_;               // nodes, by host name in lower case and by address
+  bool may_grow_ = false;                                     // of the part that is being made
 };
 
-Tie PartFinder::tie_of(const model::Service& service, std::string& data) const {
-  if (cluster_.control == model::Control::decentralized) return Tie::no_swarm;
+/// True if every node that may run the service reaches its data.
+bool PartFinder::stays_with_data(SetIndex set, stackfile::Reach reach) const {
+  if (reach <= stackfile::Reach::unknown) return true;
+  const std::vector<SpotIndex>& spots = application_.sets[set];
+  const model::Level level = reach == stackfile::Reach::zone ? model::Level::zone : model::Level::region;
+  const auto place = [&](SpotIndex spot) {
+    return model::ancestor(cluster_.topology, application_.spots[spot].place, level);
+  };
+  return reach != stackfile::Reach::node && !spots.empty() && place(spots.front()) &&
+         std::ranges::all_of(spots, [&](SpotIndex spot) { return place(spot) == place(spots.front()); });
+}
+
+Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData& data, SetIndex spots) const {
+  if (on_hosts()) return Tie::no_swarm;
   if (service.is_global()) return Tie::global;
-  data = service.volumes.empty() ? stackfile::data_held(service) : stackfile::data_left_behind(stack_, service);
-  if (!data.empty()) return Tie::data;
+  if (!stays_with_data(spots, data.reach)) return Tie::data;
   return service.restart_condition() == "none" ? Tie::no_restart : Tie::none;
 }
 
-/// On another node a member is the same voter only with its own name and its data: one replica, in a shared volume.
-bool PartFinder::keeps_its_vote(const model::Service& service) const {
-  std::string data;
-  const auto is_written = [](const model::Mount& mount) { return mount.type == "volume" && !*mount.read_only; };
-  return service.count() == 1 && std::ranges::any_of(service.volumes, is_written) && tie_of(service, data) == Tie::none;
+/// A name with a domain is that of the node whose name begins alike.
+std::vector<SpotIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
+  const model::Topology& topology = cluster_.topology;
+  const auto key = [](const std::string& name) {
+    const bool address = name.find_first_not_of("0123456789.") == std::string::npos;
+    return text::lower_case(address ? name : name.substr(0, name.find('.')));
+  };
+  if (!data.servers.empty() && by_address_.empty())
+    for (const model::NodeIndex index : topology.nodes.indices())
+      for (const model::Node& node = topology.nodes[index];
+           const std::string& name : {node.id, key(node.id), node.address, node.public_address})
+        if (!name.empty()) by_address_.emplace(text::lower_case(name), spot_of(index));
+  std::vector<SpotIndex> spots;
+  for (const std::string& server : data.servers) {
+    auto found = by_address_.find(text::lower_case(server));
+    if (found == by_address_.end()) found = by_address_.find(key(server));
+    if (found != by_address_.end()) spots.push_back(found->second);
+  }
+  std::ranges::sort(spots);
+  return spots;
 }
 
-void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool restarts, Part& part) const {
-  if (!tasks.unknown.empty() && !tasks_.seen())
-    part.not_checked =
-        fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
-  if (restarts && tasks.unknown.empty()) tasks.group.restarts_on = tasks.eligible;
+void PartFinder::add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks,
+                            Part& part) const {
+  const std::string undecided =
+      fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
+  if (const auto risk = addresses_.find(&service); risk != addresses_.end())
+    (risk->second.now && !tasks_.seen() ? part.always : part.if_restarted) = {
+        Cause::addresses, fmt::format("the network {} may have no address left for a new task", risk->second.network)};
+  if (!data.doubt.empty()) part.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
+  if (service.placement_unknown && !service.listed)
+    part.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
+  if (service.listed && part.kind == Kind::service) part.if_lost = part.if_restarted;
+  if (!tasks.unknown.empty()) part.if_restarted = {Cause::placement, undecided};
+  if (tasks_.seen() || (tasks.unknown.empty() && !service.placement_unknown)) return;
+  part.gap = Gap::unknown;
+  part.not_checked = part.if_restarted->why;
+}
+
+/// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
+void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
+  stackfile::KeptData data = places_.of(service);
+  const Tie tie = tie_of(service, data, tasks.eligible);
+  const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
+  if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
+  tasks.group.servers = servers_of(data);
+  add_doubts(service, data, tasks, part);
+  may_grow_ = may_grow_ || tasks.may_grow;
+  if (part.kind == Kind::service) {
+    part.tie = tie;
+    part.leaves_data = part.leaves_data || ((tie == Tie::data || !data.doubt.empty()) && !service.is_global() &&
+                                            (application_.sets[tasks.eligible].size() > 1 || tasks.may_grow));
+    part.data = std::move(data);
+  }
   part.members = model::bounded(std::int64_t{part.members} + tasks.wanted);
   part.up = model::bounded(std::int64_t{part.up} + tasks.group.count);
   if (tasks.group.count > 0) part.groups.push_back(std::move(tasks.group));
+}
+
+void PartFinder::finish(Part part, std::string_view members) {
+  if (part.up == 0 && part.checked()) {
+    const bool later = may_grow_ && !tasks_.seen();
+    part.gap = later ? Gap::unknown : part.members == 0 ? Gap::absent : Gap::idle;
+    part.not_checked = later           ? "it may run only on an autoscaled pool that may have no machine"
+                       : tasks_.seen() ? fmt::format("none of its {} is running", members)
+                                       : fmt::format("no node may run its {}", members);
+  }
+  if (!part.checked()) part.groups.clear();
+  part.required = part.required && part.gap != Gap::absent;
+  may_grow_ = false;
+  application_.parts.push_back(std::move(part));
 }
 
 /// Services that take the same port on the same nodes never share one, so they are one group.
@@ -83,12 +164,12 @@ void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part
           group.services.push_back(name);
           group.branches.front().most = group.count += more;
           group.restarts_on.reset();
+          group.room.reset();  // what it counts as other tasks are members of this group
           part.up += more;
           tasks.group.count = 0;
         }
       }
-      std::string data;
-      add_tasks(service, std::move(tasks), votes ? keeps_its_vote(service) : tie_of(service, data) == Tie::none, part);
+      add_tasks(service, std::move(tasks), votes, part);
     }
 }
 
@@ -107,52 +188,52 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
     }
     ++part.members;
     ++part.up;
-    part.groups.push_back({{}, 1, {}, {{application_.sets.push_back(std::move(spots)), 1, 0, 1}}, std::nullopt});
+    part.groups.push_back({{}, 1, {}, {{application_.sets.push_back(std::move(spots)), 1, 0, 1}}});
   }
   add_fixed(application_, std::move(fixed), part);
 }
 
+Doubt doubt_of(const model::DataQuorum& suspected) {
+  return {Cause::cluster, suspected.evidence + ", so they may be a cluster, and swarmplan does not know how many of them "
+                                               "must stay up"};
+}
+
 void PartFinder::add_quorum(std::size_t index) {
   const model::DataQuorum& quorum = cluster_.quorums[index];
+  if (quorum.suspected && quorum.services.size() == 1) {  // the service is the part
+    suspected_.emplace(quorum.services.front(), index);
+    return;
+  }
   Part part = new_part(quorum.id, Kind::quorum);
   part.quorum = index;
   part.assumed = quorum.assumed;
+  if (quorum.suspected) part.suspected = index;
+  if (quorum.suspected) part.if_lost = doubt_of(quorum);
   add_voting_services(quorum, part);
   add_outside_members(quorum, part);
-  if (part.up == 0 && part.checked())
-    part.not_checked = tasks_.seen() ? "none of its members is running" : "no node may run its members";
-  if (quorum.assumed && cluster_.control == model::Control::decentralized)
-    part.not_checked = "every host runs its own copy, and it is not known whether they form one cluster";
-  part.members = model::bounded(std::int64_t{part.members} + quorum.unseen);
-  part.up = model::bounded(std::int64_t{part.up} + quorum.unseen);
-  part.unplaced = quorum.unseen;
-  if (cluster_.live && !cluster_.live->unplaced.empty()) {
-    const SpotRuns unplaced{{spot_of(cluster_.live->unplaced.front()), spot_of(cluster_.live->unplaced.back()) + 1}};
-    for (const Group& group : part.groups) part.unplaced += count_in(group.fixed, unplaced);
-  }
-  if (part.unplaced > 0)
-    part.note = fmt::format("the place of {} is not known", text::counted(part.unplaced, "member"));
+  part.unseen = part.up > 0 ? quorum.unseen : 0;
+  part.members = model::bounded(std::int64_t{part.members} + part.unseen);
+  part.up = model::bounded(std::int64_t{part.up} + part.unseen);
+  if (part.unseen > 0) part.note = fmt::format("the place of {} is not known", text::counted(part.unseen, "member"));
   part.needs = std::max(quorum.needs.value_or(quorum::majority_of(part.members)), quorum.at_least.value_or(1));
-  if (!part.checked()) part.groups.clear();
-  if (part.checked() && quorum.needs != 1)
-    for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
-  application_.parts.push_back(std::move(part));
+  for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
+  finish(std::move(part), "members");
 }
 
 void PartFinder::add_service(const model::Service& declared) {
-  const bool on_hosts = cluster_.control == model::Control::decentralized;
-  if (declared.placeholder || declared.is_job() || (!on_hosts && !declared.is_global() && declared.count() == 0))
+  if (declared.placeholder || declared.is_job() || (!on_hosts() && !declared.is_global() && declared.count() == 0))
     return;
   Part part = new_part(declared.name, Kind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
-  const std::vector<std::size_t>& numbers = deployed_[declared.name];  // these have the variables of [storage]
-  part.tie = tie_of(numbers.empty() ? declared : stack_.services[numbers.front()], part.data);
+  const bool votes = part.is_member() && cluster_.quorums[*part.quorum].needs != 1;
   for (const std::size_t number : deployed_[declared.name])
-    add_tasks(declared, tasks_.of(number, part.is_member()), part.tie == Tie::none, part);
-  if (part.up == 0 && part.checked())
-    part.not_checked = tasks_.seen() ? "none of its tasks is running" : "no node may run it";
-  if (!part.checked()) part.groups.clear();
-  application_.parts.push_back(std::move(part));
+    add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
+  if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members > 1) {
+    part.suspected = found->second;
+    part.if_lost = doubt_of(cluster_.quorums[found->second]);
+  }
+  part.required = !part.is_member() && (!on_hosts() || part.suspected);
+  finish(std::move(part), "tasks");
 }
 
 }  // namespace
@@ -162,21 +243,22 @@ std::string_view name_of(Kind kind) {
   return kNames[static_cast<std::size_t>(kind)];
 }
 
-Application find_parts(const model::Cluster& cluster, const stackfile::Stack& stack, PartsWanted wanted) {
+Application find_parts(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed) {
   Application application;
   add_machines(cluster.topology, application);
   if (Part swarm = swarm_part(cluster.topology, application);
       cluster.control == model::Control::centralized && swarm.members > 0)
     application.parts.push_back(std::move(swarm));
-  if (wanted.services) application.parts.push_back(entry_part(cluster, application));
-  PartFinder finder(cluster, stack, wanted.as_seen, application);
+  application.parts.push_back(entry_part(cluster, application));
+  PartFinder finder(cluster, stack, placed, application);
   for (std::size_t quorum = 0; quorum < cluster.quorums.size(); ++quorum) finder.add_quorum(quorum);
-  if (wanted.services) {
-    for (const model::Service& service : cluster.services) finder.add_service(service);
-    application.parts.push_back(database_part(cluster, application));
-    application.parts.push_back(storage_part(cluster, application));
-  }
-  index_domains(cluster.topology, application);
+  if (cluster.control == model::Control::decentralized)
+    application.parts.push_back(hosts_part(cluster.topology, application));
+  for (const model::Service& service : cluster.services) finder.add_service(service);
+  if (cluster.services_unread) application.parts.push_back(unread_part());
+  application.parts.push_back(database_part(cluster, application));
+  application.parts.push_back(storage_part(cluster, application));
+  index_domains(cluster, application);
   return application;
 }
 

@@ -69,7 +69,8 @@ LargestSide largest_side(const Application& application, const Part& part, const
   std::vector<int> at_best(search.members.size(), 0);  // by the class of the leader
   for (const Group& group : part.groups) {
     const auto class_of = [&](SpotIndex spot) {
-      return contains(lost_for(group, loss), spot) ? -1 : partition.class_of_place[application.spots[spot].place];
+      const SpotRuns& lost = group.services.empty() ? loss.down : loss.without_tasks;
+      return contains(lost, spot) ? -1 : partition.class_of_place[application.spots[spot].place];
     };
     for (const SpotIndex spot : group.fixed)
       if (const int own = class_of(spot); own >= 0) ++search.members[at(own)];

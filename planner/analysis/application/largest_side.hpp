@@ -13,9 +13,4 @@ struct LargestSide {
 /// Leaves out members that have no spot.
 LargestSide largest_side(const Application& application, const Part& part, const Loss& loss);
 
-/// What the loss takes from a group: a drain stops only tasks.
-inline const SpotRuns& lost_for(const Group& group, const Loss& loss) {
-  return group.services.empty() ? loss.down : loss.without_tasks;
-}
-
 }  // namespace planner::application

@@ -1,5 +1,5 @@
-// A machine matters to a part if it may hold a member, or if a restart depends on it: as a manager, or as one of the
-// last nodes that may run the tasks.
+// A machine matters to a part if it may hold a member or its data, if a restart depends on it, or if it passes on the
+// packets of others.
 #include "planner/analysis/application/loss_choices.hpp"
 
 #include <algorithm>
@@ -12,19 +12,23 @@
 namespace planner::application {
 namespace {
 
-/// The spots that a restart depends on. Leaves out sets of more than `largest` spots, which the loss cannot take.
-std::vector<const std::vector<SpotIndex>*> needed_to_restart(const Application& application, const Part& part,
+constexpr std::size_t kPartingSteps = 400'000;  // spots and links, over all losses that are tried
+
+/// Leaves out lists of more than `largest` spots that only a restart depends on: the loss cannot take them.
+std::vector<const std::vector<SpotIndex>*> spots_that_matter(const Application& application, const Part& part,
                                                              std::size_t largest) {
-  std::vector<const std::vector<SpotIndex>*> sets;
+  std::vector<const std::vector<SpotIndex>*> lists = spots_of(application, part);
   bool restarts = false;
   for (const Group& group : part.groups) {
     restarts = restarts || group.restarts_on.has_value();
-    if (group.restarts_on && application.sets[*group.restarts_on].size() <= largest)
-      sets.push_back(&application.sets[*group.restarts_on]);
+    if (group.restarts_on && group.attempts == 0 && application.sets[*group.restarts_on].size() > largest)
+      lists.erase(std::ranges::find(lists, &application.sets[*group.restarts_on]));
   }
   const Part* swarm = find_part(application, Kind::swarm);
-  if (restarts && swarm != nullptr && swarm->up > 0) sets.push_back(&swarm->groups.front().fixed);
-  return sets;
+  if ((restarts || application.links) && swarm != nullptr && swarm->up > 0)
+    lists.push_back(&swarm->groups.front().fixed);
+  if (application.links) lists.push_back(&application.links->relays);
+  return lists;
 }
 
 std::vector<Losable> machines_for(const Application& application, const Part& part, int count, bool joint) {
@@ -41,7 +45,7 @@ std::vector<Losable> machines_for(const Application& application, const Part& pa
     return fresh;
   };
   for (const std::vector<SpotIndex>* set :
-       needed_to_restart(application, part, joint ? application.spots.size() : at(count)))
+       spots_that_matter(application, part, joint ? application.spots.size() : at(count)))
     for (const SpotIndex spot : *set) add(spot);
   for (SpotIndex spot; count > 0 && application.spots.has(spot); ++spot)
     if (application.spots[spot].pool && add(spot)) --count;
@@ -71,16 +75,15 @@ std::vector<Choice> list_choices(const Application& application, const model::To
 }
 
 void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice) {
-  std::vector<const std::vector<SpotIndex>*> sets = needed_to_restart(application, part, application.spots.size());
-  for (const Group& group : part.groups) {
-    sets.push_back(&group.fixed);
-    for (const Branch& branch : group.branches) sets.push_back(&application.sets[branch.spots]);
-  }
+  const auto sets = spots_that_matter(application, part, application.spots.size());
   std::map<SpotIndex, std::vector<int>> traits;
   for (const Losable& one : choice.among) traits[one.spot] = {contains(before.without_tasks, one.spot) ? 1 : 0};
   for (std::size_t set = 0; set < sets.size(); ++set)
     for (const SpotIndex spot : *sets[set])
       if (const auto found = traits.find(spot); found != traits.end()) found->second.push_back(static_cast<int>(set));
+  if (application.links)  // each relay serves other regions
+    for (const SpotIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
+  joint = joint || (application.links && !application.links->relays.empty());
   std::map<std::pair<std::vector<int>, std::vector<model::DomainIndex>>, int> seen;
   std::vector<Losable> kept;
   for (const Losable& one : choice.among)
@@ -90,15 +93,49 @@ void drop_alike(const Application& application, const Part& part, const Loss& be
   choice.among = std::move(kept);
 }
 
-Loss loss_of(const Application& application, const Losable& one) {
-  if (!one.domain) return loss_of(std::vector{one.spot});
-  return {application.in_domain[*one.domain], application.in_domain[*one.domain], true};
+bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
+                  const std::function<bool(const std::vector<Losable>&)>& visit) {
+  std::vector<std::pair<const Choice*, int>> picks;  // an odometer: ascending positions within each choice
+  std::vector<int> last;
+  for (const Choice& choice : choices)
+    for (int i = 0; i < choice.count; ++i) {
+      picks.emplace_back(&choice, i);
+      last.push_back(static_cast<int>(choice.among.size()) - choice.count + i);
+    }
+  for (; steps > 0; steps -= std::ssize(picks)) {
+    std::vector<Losable> chosen;
+    for (const auto& [choice, position] : picks) chosen.push_back(choice->among[at(position)]);
+    std::size_t turn = picks.size();
+    while (turn > 0 && picks[turn - 1].second == last[turn - 1]) --turn;
+    if (!visit(chosen) || turn == 0) return true;
+    ++picks[turn - 1].second;
+    for (; turn < picks.size(); ++turn)
+      picks[turn].second = picks[turn].first == picks[turn - 1].first ? picks[turn - 1].second + 1 : 0;
+  }
+  return false;
 }
 
-std::string id_of(const Application& application, const model::Topology& topology, const Losable& one) {
-  if (one.domain) return topology.domains[*one.domain].id;
-  const Spot& spot = application.spots[one.spot];
-  return spot.node ? topology.nodes[*spot.node].id : "a machine in " + topology.places[spot.place].id;
+Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
+                   const Loss& before) {
+  if (!application.links) return Parting::never;
+  Links& links = *application.links;
+  const bool plain = before.places.empty() && count_in(links.relays, before.down) == 0;
+  if (const auto known = links.parting.find(any); plain && known != links.parting.end()) return known->second;
+  std::vector<Choice> choices = list_choices(application, topology, {}, any);
+  bool parts = std::erase_if(choices, [](const Choice& choice) { return choice.machines; }) > 0 && !links.relays.empty();
+  std::int64_t domains = 0, ways = 1;
+  const auto most = static_cast<std::int64_t>(std::max(kPartingSteps / links.cost, topology.domains.size()));
+  for (const Choice& choice : choices)
+    for (int i = 0; i < choice.count; ++i, ++domains)
+      ways = std::min(ways * (std::ssize(choice.among) - i) / (i + 1), most * most);
+  if (ways <= most && !parts)
+    for_each_way(choices, (domains + 1) * most, [&](const std::vector<Losable>& chosen) {
+      parts = loss_of(application, chosen, before).partition != nullptr;
+      return !parts;
+    });
+  const Parting parting = ways > most ? Parting::too_many_to_try : parts ? Parting::sometimes : Parting::never;
+  if (plain) links.parting.emplace(any, parting);
+  return parting;
 }
 
 }  // namespace planner::application

@@ -1,19 +1,12 @@
 #pragma once
 // Lists the domains or machines among which a loss chooses, with how much each takes from a part.
-#include <optional>
-#include <string>
+#include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "planner/analysis/application/part_outcome.hpp"
 
 namespace planner::application {
-
-/// A domain, or else a machine.
-struct Losable {
-  std::optional<model::DomainIndex> domain;
-  SpotIndex spot{};
-  int weight = 0;  // upper bound of the members that it takes
-};
 
 struct Choice {
   std::vector<Losable> among;  // heaviest first
@@ -30,9 +23,13 @@ std::vector<Choice> list_choices(const Application& application, const model::To
 /// must also be in the same domains.
 void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice);
 
-Loss loss_of(const Application& application, const Losable& one);
+/// Calls `visit` for each way to choose, until it returns false. Returns false if the steps run out first; a way takes
+/// a step for each of its domains.
+bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
+                  const std::function<bool(const std::vector<Losable>&)>& visit);
 
-/// "eu.a", "db-3", or "a machine in eu.a" for one without a name.
-std::string id_of(const Application& application, const model::Topology& topology, const Losable& one);
+/// Whether some such loss, on top of `before`, leaves places that do not reach each other.
+Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
+                   const Loss& before);
 
 }  // namespace planner::application

@@ -15,13 +15,16 @@
 namespace planner::application {
 namespace {
 
-Part unchecked(Part part, std::string why) {
+Part unchecked(Part part, Gap gap, std::string why) {
+  part.gap = gap;
+  part.required = gap != Gap::absent;
   part.not_checked = std::move(why);
   return part;
 }
 
 Part out_of_reach(Part part, std::string_view product) {
   part.needs = 0;
+  part.required = false;
   part.note = fmt::format("{} does not depend on any place of the spec", product);
   return part;
 }
@@ -70,7 +73,7 @@ void add_fixed(const Application& application, std::vector<SpotIndex> spots, Par
   std::ranges::sort(spots);
   const int count = static_cast<int>(spots.size());
   part.up += count;
-  part.groups.push_back({{}, count, std::move(spots), {}, std::nullopt});
+  part.groups.push_back({{}, count, std::move(spots), {}});
 }
 
 Part swarm_part(const model::Topology& topology, const Application& application) {
@@ -82,23 +85,47 @@ Part swarm_part(const model::Topology& topology, const Application& application)
   return part;
 }
 
+Part hosts_part(const model::Topology& topology, const Application& application) {
+  Part part = new_part("service hosts", Kind::service);
+  part.tie = Tie::no_swarm;
+  part.stands_for_all = true;
+  std::vector<SpotIndex> spots;
+  for (const SpotIndex index : application.spots.indices())
+    if (const Spot& spot = application.spots[index]; spot.pool && spot.machine && !topology.places[spot.place].edge &&
+                                                     topology.pools[*spot.pool].role == model::Role::service)
+      spots.push_back(index);
+  if (spots.empty()) return unchecked(std::move(part), Gap::unknown, "the layout may have no service host");
+  add_fixed(application, std::move(spots), part);
+  return part;
+}
+
+Part unread_part() {
+  Part part = new_part("services", Kind::service);
+  part.stands_for_all = true;
+  return unchecked(std::move(part), Gap::unknown, "their compose files have errors");
+}
+
 /// An edge only passes requests on to the load balancers of a home, so it is no entry by itself.
 Part entry_part(const model::Cluster& cluster, Application& application) {
   const model::Topology& topology = cluster.topology;
   Part part = new_part("entry", Kind::entry);
   std::vector<SpotIndex> spots;
+  bool may_grow = false;
   for (const SpotIndex index : application.spots.indices()) {
     const Spot& spot = application.spots[index];
     if (!spot.pool || topology.places[spot.place].edge) continue;
     const model::Pool& pool = topology.pools[*spot.pool];
-    if (pool.role == model::Role::loadbalancer && pool.availability != model::Availability::drain)
-      spots.push_back(index);
+    if (pool.role != model::Role::loadbalancer || pool.availability == model::Availability::drain) continue;
+    may_grow = may_grow || !spot.machine;
+    if (spot.machine) spots.push_back(index);
   }
   for (const model::PlaceIndex place : topology.places.indices())
     if (!topology.places[place].endpoint.empty() && !topology.places[place].edge)
       spots.push_back(add_spot(place, false, application));
+  if (spots.empty() && may_grow)
+    return unchecked(std::move(part), Gap::unknown, "the autoscaled pools of load balancers may have no machine");
   if (spots.empty())
-    return unchecked(std::move(part), cluster.live ? "no node has the label role=loadbalancer"
+    return unchecked(std::move(part), Gap::absent, cluster.live ? "no node has the label role=loadbalancer"
                                                    : "the spec has no load balancer and no endpoint");
   add_fixed(application, std::move(spots), part);
   if (!cluster.dns && part.members > 1) part.note = "something sends clients to a load balancer that is left";
@@ -108,7 +135,7 @@ Part entry_part(const model::Cluster& cluster, Application& application) {
 Part database_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("database", Kind::database);
   if (!cluster.database)
-    return unchecked(std::move(part),
+    return unchecked(std::move(part), Gap::absent,
                      cluster.live ? "a dump shows no database outside the Swarm" : "the spec has no [database]");
   const model::Database& database = *cluster.database;
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database.engine);
@@ -116,10 +143,11 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   const bool everywhere =
       engine.region_free && database.hosting != model::Hosting::self && database.regions.size() != 1;
   if (places.empty() && everywhere) return out_of_reach(std::move(part), engine.product);
-  if (places.empty()) return unchecked(std::move(part), without_places("database", database.regions));
+  const Gap gap = database.hosting == model::Hosting::self ? Gap::unknown : Gap::place;
+  if (places.empty()) return unchecked(std::move(part), gap, without_places("database", database.regions));
   // A note on a region-free product says that it has one primary.
   if (places.size() > 1 && (!engine.region_free || !engine.note.empty()))
-    return unchecked(std::move(part), "[database] does not say which region has the primary, and how it fails over");
+    return unchecked(std::move(part), gap, "[database] does not say which region has the primary, and how it fails over");
   add_copies(places, application, part);
   part.needs = quorum::majority_of(part.members);
   if (part.needs < part.members) return part;
@@ -136,14 +164,14 @@ Part database_part(const model::Cluster& cluster, Application& application) {
 Part storage_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("storage", Kind::storage);
   if (!cluster.storage)
-    return unchecked(std::move(part),
+    return unchecked(std::move(part), Gap::absent,
                      cluster.live ? "a dump shows no storage outside the Swarm" : "the spec has no [storage]");
   const catalogue::StorageDriver* driver = catalogue::find_storage_driver(cluster.storage->driver);
   if (driver != nullptr && driver->local)
-    return unchecked(std::move(part), "the files are in volumes, which are judged with their services");
+    return unchecked(std::move(part), Gap::absent, "the files are in volumes, which are judged with their services");
   if (driver != nullptr && driver->region_free) return out_of_reach(std::move(part), driver->company);
   const std::vector<model::PlaceIndex> places = places_named(cluster.topology, cluster.storage->regions);
-  if (places.empty()) return unchecked(std::move(part), without_places("storage", cluster.storage->regions));
+  if (places.empty()) return unchecked(std::move(part), Gap::place, without_places("storage", cluster.storage->regions));
   add_copies(places, application, part);
   part.note = places.size() == 1 ? "the bucket survives the loss of a zone of its region"
                                  : "each region of [storage] has a full copy that the application can use";

@@ -1,5 +1,5 @@
 #pragma once
-// The parts that are not made of tasks: the managers, the entry, the database and the storage.
+// The parts that are not made of tasks: the managers, the entry, the service hosts, the database and the storage.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 
@@ -9,6 +9,12 @@ Part new_part(std::string id, Kind kind);
 
 /// Adds members on known spots, which may be in any order. Those that are down count only in Part::members.
 void add_fixed(const Application& application, std::vector<SpotIndex> spots, Part& part);
+
+/// Every service host of a decentralized plan runs the whole stack, so the hosts stand for the services.
+Part hosts_part(const model::Topology& topology, const Application& application);
+
+/// Stands for services that could not be read.
+Part unread_part();
 
 // These add the spots that they need to `application`.
 Part swarm_part(const model::Topology& topology, const Application& application);

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/analysis/application/loss_choices.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -74,9 +73,7 @@ void place_members(const Asked& asked, const Outcome& outcome, Fix& fix) {
 
 void fix_quorum(const Asked& asked, const Loss& loss, const Outcome& outcome, Fix& fix) {
   const Part& part = asked.part;
-  if (outcome.cause == Cause::partition) {
-    fix.change = Change::add_link;
-  } else if (part.up < part.needs || outcome.left + part.members - part.up >= part.needs) {
+  if (part.up < part.needs || outcome.left + part.members - part.up >= part.needs) {
     fix.change = Change::restore;
     fix.count = part.members - part.up;
   } else if (asked.tolerated() <= 0) {
@@ -92,10 +89,16 @@ void fix_quorum(const Asked& asked, const Loss& loss, const Outcome& outcome, Fi
   }
 }
 
-Change change_for(const Part& part, Cause cause) {
+Change change_for(const Part& part, Cause cause, bool of_place) {
   if (part.kind == Kind::swarm) return Change::none;
+  if (cause == Cause::partition) return Change::add_link;
   if (part.kind == Kind::entry) return Change::add_entry;
+  if (part.is_hosts()) return Change::add_hosts;
   if (cause == Cause::no_managers) return Change::keep_managers;
+  if (cause == Cause::server) return Change::move_storage;
+  if (cause == Cause::room) return Change::add_room;
+  if (cause == Cause::attempts) return Change::more_attempts;
+  if (cause == Cause::data && !of_place && part.data.reach != stackfile::Reach::node) return Change::keep_near;
   if (part.kind != Kind::service || cause == Cause::data) return Change::replicate;
   return part.tie == Tie::no_restart ? Change::restart : Change::allow_more;
 }
@@ -106,10 +109,10 @@ Fix fix_of(const Asked& asked, const Loss& loss) {
           id_of(asked.application, topology, asked.lost)};
   const Outcome outcome = outcome_of(asked.application, asked.part, loss);
   if (!outcome.stops()) return fix;
-  if (asked.part.kind == Kind::quorum)
+  if (asked.part.kind == Kind::quorum && outcome.cause <= Cause::too_few)
     fix_quorum(asked, loss, outcome, fix);
   else
-    fix.change = change_for(asked.part, outcome.cause);
+    fix.change = change_for(asked.part, outcome.cause, asked.lost.domain.has_value());
   return fix;
 }
 
@@ -128,17 +131,12 @@ std::string pin_words(const Fix& fix, const Part& part) {
 
 }  // namespace
 
-Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part,
-            model::DomainIndex domain) {
-  return fix_of({cluster, application, part, {domain}}, loss_of(application, domain));
-}
-
-Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part, model::NodeIndex node) {
-  return fix_of({cluster, application, part, {std::nullopt, spot_of(node)}}, loss_of(node));
+Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part, const Losable& lost) {
+  return fix_of({cluster, application, part, lost}, loss_of(application, lost));
 }
 
 std::string words_of(const Fix& fix, const Part& part) {
-  const std::string name = part.kind == Kind::database || part.kind == Kind::storage ? "the " + part.id : part.id;
+  const std::string name = part.kind == Kind::database || part.kind == Kind::storage || part.kind == Kind::entry ? "the " + part.id : part.id;
   switch (fix.change) {
     case Change::none: break;
     case Change::restore:
@@ -158,7 +156,8 @@ std::string words_of(const Fix& fix, const Part& part) {
     case Change::add_nodes:
       return fmt::format("add nodes, so that each of the {} of {} has its own", members_words(fix.count), name);
     case Change::add_link:
-      return fmt::format("add a link between the members of {} that does not pass through {}", name, fix.from);
+      return fmt::format("add a link between {} that does not pass through {}",
+                         part.votes() ? "the members of " + name : name + " and the managers", fix.from);
     case Change::allow_more: return fmt::format("let {} run outside {} too", name, fix.from);
     case Change::restart: return fmt::format("give {} a restart condition other than none", name);
     case Change::replicate:
@@ -169,6 +168,16 @@ std::string words_of(const Fix& fix, const Part& part) {
     case Change::keep_managers:
       return fmt::format("place the managers so that they survive the loss of {}; Swarm then restarts {}", fix.from,
                          name);
+    case Change::keep_near:
+      return fmt::format("constrain {0} to the {1} of its data, so that Swarm restarts it there. To survive the loss of "
+                         "that {1}, replicate the data to another",
+                         name, part.data.reach == stackfile::Reach::zone ? "zone" : "region");
+    case Change::move_storage:
+      return fmt::format("keep the data of {} on storage that does not depend on {}", name, fix.from);
+    case Change::add_room:
+      return fmt::format("add nodes outside {} that may run {}, or lower the reservations", fix.from, name);
+    case Change::more_attempts: return fmt::format("remove max_attempts from the restart policy of {}", name);
+    case Change::add_hosts: return fmt::format("add a service host outside {}", fix.from);
     case Change::add_entry: return fmt::format("add a load balancer outside {}", fix.from);
   }
   return "";

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/part_outcome.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::application {
@@ -23,6 +23,11 @@ enum class Change {
   restart,        // of a service: its restart condition is none
   replicate,      // of a service, the database or the storage: keep a copy of the data outside `from`
   keep_managers,  // of a service: it would be restarted if the managers kept their quorum
+  keep_near,      // of a service: hold it to the zone or region of its data
+  move_storage,   // the server of its network storage is in `from`
+  add_room,       // the nodes outside `from` may be full
+  more_attempts,  // of a service: max_attempts may be used up
+  add_hosts,      // add a service host outside `from`
   add_entry,      // add a load balancer outside `from`
 };
 
@@ -35,10 +40,15 @@ struct Fix {
   int count = 0;
 };
 
-Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part, model::DomainIndex domain);
-Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part, model::NodeIndex node);
+Fix fix_for(const model::Cluster& cluster, const Application& application, const Part& part, const Losable& lost);
 
 /// A clause that starts in lower case and has no full stop: "move one member of etcd from eu.fsn1 to eu.hel1".
 std::string words_of(const Fix& fix, const Part& part);
+
+/// What the input must say so that the state of the part is known, as such a clause.
+std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
+
+/// The lines that settle it, with the most likely values: for a spec, or the commands for a running Swarm. May be empty.
+std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 
 }  // namespace planner::application

@@ -1,5 +1,6 @@
 // Question: does a part work after a loss, wherever Swarm has put its members?
-// Model: a part works while `needs` members are up. Lost members count again if Swarm restarts them with all they need.
+// Model: a part works while `needs` members are up and reach the leader of the managers. Lost members count again if
+// Swarm is certain to restart them with all they need: a quorum of managers, a node with room, and their data.
 // Idea: groups are placed independently, so the worst placement of the part is the worst of each group: it fills the
 // lost spots first. The best one fills the others first.
 //
@@ -9,22 +10,14 @@
 #include "planner/analysis/application/part_outcome.hpp"
 
 #include <algorithm>
+#include <limits>
+#include <tuple>
 
 #include "planner/analysis/application/largest_side.hpp"
 #include "planner/analysis/application/spots.hpp"
 
 namespace planner::application {
 namespace {
-
-SpotRuns united(const SpotRuns& a, const SpotRuns& b) {
-  SpotRuns all(a.size() + b.size()), runs;
-  std::ranges::merge(a, b, all.begin(), {}, &SpotRun::first, &SpotRun::first);
-  for (const SpotRun& run : all) {
-    if (runs.empty() || runs.back().end < run.first) runs.push_back(run);
-    runs.back().end = std::max(runs.back().end, run.end);
-  }
-  return runs;
-}
 
 /// The most members of a group on some of the spots of its branches.
 class MostOn {
@@ -45,6 +38,8 @@ class MostOn {
 
 struct Taken {
   int at_worst = 0, at_best = 0;
+
+  void add(const Taken& more) { *this = {at_worst + more.at_worst, at_best + more.at_best}; }
 };
 
 Taken taken_from(const Application& application, const Group& group, const SpotRuns& runs) {
@@ -62,118 +57,182 @@ Taken taken_from(const Application& application, const Group& group, const SpotR
   return {lost.members(), group.count - left.members()};
 }
 
-/// What a loss takes from all groups, and how much of it has a node to restart on.
+int left_of(const Application& application, SetIndex set, const SpotRuns& lost) {
+  return static_cast<int>(application.sets[set].size()) - count_in(application.sets[set], lost);
+}
+
+/// How many of the spots that are left are certain to have room for a task.
+int spots_with_room(const Application& application, const Group& group, const SpotRuns& lost) {
+  if (!group.room) return std::numeric_limits<int>::max();
+  return std::max(left_of(application, group.room->open, lost) - group.room->full,
+                  left_of(application, group.room->safe, lost));
+}
+
+/// What a loss takes from all groups of a part.
 struct Count {
-  Taken lost, movable;
+  Taken lost;
+  Taken movable;                 // of those: a node is left that may run them
+  int restarted = 0;             // of the movable ones at worst: nothing but the managers can prevent it
+  int waiting = 0;               // members that are not lost, but may never have found room
+  Cause obstacle = Cause::none;  // to a restart or a start
+  bool touched = false;          // the loss takes a spot that the part may use
+  double delay_s = 0;
+
+  void add(const Application& application, const Group& group, const SpotRuns& runs, const SpotRuns& down);
 };
 
-Count count_lost(const Application& application, const Part& part, const Loss& loss) {
-  Count count;
-  for (const Group& group : part.groups) {
-    // A drained load balancer serves no clients.
-    const Taken taken =
-        taken_from(application, group, part.kind == Kind::entry ? loss.without_tasks : lost_for(group, loss));
-    count.lost = {count.lost.at_worst + taken.at_worst, count.lost.at_best + taken.at_best};
-    if (!group.restarts_on || taken.at_worst == 0) continue;
-    const std::vector<SpotIndex>& spots = application.sets[*group.restarts_on];
-    if (count_in(spots, loss.without_tasks) < std::ssize(spots))
-      count.movable = {count.movable.at_worst + taken.at_worst, count.movable.at_best + taken.at_best};
+void Count::add(const Application& application, const Group& group, const SpotRuns& runs, const SpotRuns& down) {
+  const auto is_down = [&](SpotIndex spot) { return application.spots[spot].down || contains(down, spot); };
+  if (std::ranges::any_of(group.servers, is_down)) {
+    lost.add({group.count, group.count});
+    obstacle = Cause::server;
+    return;
   }
-  return count;
+  const Taken taken = taken_from(application, group, runs);
+  lost.add(taken);
+  touched = touched || taken.at_worst > 0;
+  const int with_room = spots_with_room(application, group, runs);
+  if (group.room && group.room->at_deploy && with_room < group.count - taken.at_worst) {
+    waiting += group.count - taken.at_worst - with_room;
+    obstacle = std::max(obstacle, Cause::room);
+  }
+  if (!group.restarts_on || taken.at_worst == 0) return;
+  const int nodes_lost = count_in(application.sets[*group.restarts_on], runs);
+  if (nodes_lost == std::ssize(application.sets[*group.restarts_on])) return;
+  movable.add(taken);
+  delay_s = std::max(delay_s, group.delay_s);
+  if (with_room == 0)
+    obstacle = std::max(obstacle, Cause::room);
+  else if (group.attempts > 0 && nodes_lost > group.attempts)
+    obstacle = std::max(obstacle, Cause::attempts);
+  else
+    restarted += taken.at_worst;
 }
 
-/// Nullopt if the managers have no quorum.
-std::optional<double> restart_time(const Application& application, const Loss& loss) {
-  const Part* swarm = find_part(application, Kind::swarm);
-  if (swarm == nullptr) return std::nullopt;
-  const Outcome managers = outcome_of(application, *swarm, loss);
-  if (managers.stops()) return std::nullopt;
-  return managers.left < swarm->up ? application.restart_new_leader_s : application.restart_s;
-}
-
-Cause cause_of(const Part& part, const Count& count) {
+Cause cause_of(const Part& part, const Count& count, bool managers) {
   if (part.up < part.needs) return Cause::already;
-  if (part.up - count.lost.at_worst >= part.needs) return Cause::partition;
-  if (part.up - count.lost.at_worst + count.movable.at_worst >= part.needs) return Cause::no_managers;
+  if (count.obstacle == Cause::server) return Cause::server;
+  if (const int left = part.up - count.lost.at_worst; left + count.movable.at_worst >= part.needs)
+    return managers || left >= part.needs ? count.obstacle : Cause::no_managers;
   if (part.kind != Kind::service) return Cause::too_few;
   if (part.tie == Tie::data) return Cause::data;
   return part.tie == Tie::none || part.tie == Tie::global ? Cause::pinned : Cause::too_few;
 }
 
-/// Members without a spot count on every side.
-void apply_partition(const Application& application, const Part& part, const Loss& loss, Outcome& outcome) {
-  int unseen = part.up;
-  for (const Group& group : part.groups) unseen -= group.count;
-  const LargestSide side = largest_side(application, part, loss);
-  outcome.left = side.at_worst + unseen;
-  outcome.left_at_best = side.at_best + unseen;
+/// Judges one part. Each step adds one thing that is uncertain to the step before it.
+struct Judge {
+  const Application& application;
+  const Part& part;
+  const Loss& loss;
+
+  Outcome with_unplaced_nodes() const;
+  Outcome with_any_leader() const;
+  Outcome among_themselves() const;
+  Outcome without(const SpotRuns& down, const SpotRuns& without_tasks, bool restarts = true) const;
+  std::optional<double> restart_time() const;
+  Cause doubt_of(const Count& count, int left, int back, const SpotRuns& down) const;
+};
+
+/// Nullopt if the managers have no quorum.
+std::optional<double> Judge::restart_time() const {
+  const Part* swarm = find_part(application, Kind::swarm);
+  if (swarm == nullptr) return std::nullopt;
+  const Outcome managers = Judge{application, *swarm, loss}.with_any_leader();
+  if (managers.stops()) return std::nullopt;
+  const bool same_leader = managers.left == swarm->up && !loss.partition;
+  return same_leader ? application.restart_s : application.restart_new_leader_s;
 }
 
-bool is_in_doubt(const Application& application, const Part& part, const Loss& loss, int left) {
-  return (loss.of_places && left - part.unplaced < part.needs) ||
-         (part.unsure && count_in(application.sets[*part.unsure], loss.down) > 0);
+Cause Judge::doubt_of(const Count& count, int left, int back, const SpotRuns& down) const {
+  if (part.always) return part.always->cause;
+  if (part.if_lost && count.lost.at_worst > 0) return part.if_lost->cause;
+  if (part.if_restarted && left < part.needs) return part.if_restarted->cause;
+  if (!loss.places.empty() && left + back - part.unseen < part.needs) return Cause::place;
+  return part.unsure && count_in(application.sets[*part.unsure], down) > 0 ? Cause::place : Cause::none;
+}
+
+Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool restarts) const {
+  Count count;
+  for (const Group& group : part.groups)  // a drain stops tasks, and a drained load balancer serves no clients
+    count.add(application, group, group.services.empty() && part.kind != Kind::entry ? down : without_tasks, down);
+  Outcome outcome{State::works, Cause::none, part.up - count.lost.at_worst, part.up - count.lost.at_best};
+  const std::optional<double> time = restarts && count.movable.at_worst > 0 ? restart_time() : std::nullopt;
+  const int running = outcome.left - count.waiting, back = time ? count.restarted : 0;
+  if (running + back < part.needs) {
+    outcome.cause = cause_of(part, count, time.has_value());
+    // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
+    const bool by_luck = outcome.cause == Cause::data && part.data.reach != stackfile::Reach::node && loss.places.empty();
+    const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >= part.needs;
+    outcome.state = outcome.cause == Cause::room && !count.touched ? State::unknown
+                    : at_best                                      ? State::may_stop
+                                                                   : State::stops;
+    return outcome;
+  }
+  outcome.cause = doubt_of(count, running, back, down);
+  outcome.state = outcome.cause != Cause::none ? State::unknown : running < part.needs ? State::recovers : State::works;
+  if (back > 0 && outcome.promised() && !part.if_restarted) outcome.seconds = *time + count.delay_s;
+  if (part.kind == Kind::entry && outcome.left < part.up) outcome.seconds = application.failover_s;
+  return outcome;
+}
+
+/// Voters need each other, not the leader. It is not known on which side a member restarts, so none counts.
+Outcome Judge::among_themselves() const {
+  Outcome outcome = without(loss.down, loss.without_tasks, false);
+  if (outcome.cause == Cause::no_managers) outcome.cause = Cause::too_few;
+  if (outcome.cause == Cause::server) return outcome;
+  const LargestSide side = largest_side(application, part, loss);
+  outcome.left = side.at_worst + part.unseen;
+  outcome.left_at_best = side.at_best + part.unseen;
+  if (outcome.left >= part.needs) return outcome;
+  if (!outcome.stops()) outcome.cause = Cause::partition;
+  outcome.state = outcome.left_at_best >= part.needs ? State::may_stop : State::stops;
+  return outcome;
+}
+
+Outcome Judge::with_any_leader() const {
+  if (!loss.partition) return without(loss.down, loss.without_tasks);
+  const Outcome own = part.votes() ? among_themselves() : without(loss.down, loss.without_tasks);
+  if (part.kind == Kind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised())) return own;
+  std::vector<Outcome> views;
+  for (const SpotRuns& unreached : loss.partition->unreached)
+    views.push_back(without(united(loss.down, unreached), united(loss.without_tasks, unreached)));
+  Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
+  // The voters may go on by themselves, on a side that the services do not reach.
+  if (part.votes()) return worst.promised() ? own : Outcome{State::unknown, Cause::partition, own.left, own.left_at_best};
+  for (const Outcome& view : views) {
+    worst.left_at_best = std::max(worst.left_at_best, view.left_at_best);
+    if (worst.state == State::stops && view.state != State::stops) worst.state = State::may_stop;
+  }
+  if (worst.stops() && !own.stops()) worst.cause = Cause::partition;
+  return worst;
+}
+
+Outcome Judge::with_unplaced_nodes() const {
+  Outcome outcome = with_any_leader();
+  SpotRuns unplaced;
+  for (const model::PlaceIndex place : loss.places)
+    if (application.maybe_in.has(place)) unplaced = united(unplaced, *application.maybe_in[place]);
+  if (unplaced.empty() || !outcome.promised()) return outcome;
+  const Loss more{united(loss.down, unplaced), united(loss.without_tasks, unplaced), loss.places, loss.partition};
+  const Outcome worst = Judge{application, part, more}.with_any_leader();
+  outcome.state = std::min(worst.state, State::unknown);
+  outcome.cause = worst.stops() ? Cause::place : worst.cause;
+  outcome.seconds = worst.seconds;
+  return outcome;
 }
 
 }  // namespace
 
-Loss loss_of(const Application& application, model::DomainIndex domain) {
-  Loss loss{application.in_domain[domain], application.in_domain[domain], true};
-  if (const auto found = application.partitions.find(domain); found != application.partitions.end())
-    loss.partition = found->second;
-  return loss;
-}
-
-Loss loss_of(model::NodeIndex node) { return loss_of(std::vector{spot_of(node)}); }
-
-Loss loss_of(std::vector<SpotIndex> spots) {
-  std::ranges::sort(spots);
-  spots.erase(std::unique(spots.begin(), spots.end()), spots.end());
-  SpotRuns runs;
-  for (const SpotIndex spot : spots) append(runs, spot);
-  return {runs, runs};
-}
-
-Loss loss_of(const Application& application, const model::Topology& topology,
-             const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
-             std::span<const model::PlaceIndex> places) {
-  const std::vector<model::PlaceIndex> whole(places.begin(), places.end());
-  SpotRuns runs;
-  for (const SpotIndex index : application.spots.indices()) {
-    const Spot& spot = application.spots[index];
-    const bool lost = spot.node   ? !nodes.empty() && nodes[*spot.node]
-                      : spot.pool ? !pools.empty() && pools[*spot.pool]
-                                  : model::lies_in(topology, spot.place, whole);
-    if (lost) append(runs, index);
-  }
-  return {runs, runs, !places.empty()};
-}
-
-Loss joined(const Loss& a, const Loss& b) {
-  return {united(a.down, b.down), united(a.without_tasks, b.without_tasks), a.of_places || b.of_places,
-          a.partition ? a.partition : b.partition};
+std::string_view name_of(State state) {
+  constexpr std::string_view kNames[] = {"works", "recovers", "unknown", "may_stop", "stops"};
+  return kNames[static_cast<std::size_t>(state)];
 }
 
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss) {
-  if (!part.checked()) return {State::unknown};
-  const Count count = count_lost(application, part, loss);
-  Outcome outcome{State::works, Cause::none, part.up - count.lost.at_worst, part.up - count.lost.at_best};
-  if (loss.partition && (part.kind == Kind::swarm || part.kind == Kind::quorum))
-    apply_partition(application, part, loss, outcome);
-  if (count.movable.at_worst > 0) outcome.seconds = restart_time(application, loss);
-  // After a partition it is not known on which side a member restarts.
-  const Taken back = outcome.seconds && !(loss.partition && part.kind == Kind::quorum) ? count.movable : Taken{};
-  if (part.kind == Kind::entry && outcome.left < part.up) outcome.seconds = application.failover_s;
-  if (outcome.left + back.at_worst < part.needs) {
-    outcome.state = State::stops;
-    outcome.cause = cause_of(part, count);
-    outcome.by_choice = outcome.left_at_best + back.at_best >= part.needs;
-    outcome.seconds.reset();
-  } else if (is_in_doubt(application, part, loss, outcome.left + back.at_worst)) {
-    outcome.state = State::unknown;
-  } else if (outcome.left < part.needs) {
-    outcome.state = State::recovers;
-  }
-  return outcome;
+  if (part.gap == Gap::idle) return {State::stops, Cause::already};
+  if (part.gap == Gap::place && loss.places.empty()) return {};
+  if (!part.checked()) return {State::unknown, Cause::not_checked};
+  return Judge{application, part, loss}.with_unplaced_nodes();
 }
 
 bool is_determined(const Application& application, const Part& part) {

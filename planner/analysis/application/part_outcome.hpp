@@ -1,6 +1,6 @@
 #pragma once
-// What a loss does to a part of the application. Where Swarm chooses the nodes, the worst choice counts.
-#include <cstdint>
+// The judge: what a loss does to a part of the application. Every command asks it. Where Swarm chooses the nodes, the
+// worst choice counts.
 #include <optional>
 #include <span>
 #include <string>
@@ -8,22 +8,25 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/links_after.hpp"
 
 namespace planner::application {
 
-/// Everything that is lost at the same moment.
-struct Loss {
-  SpotRuns down;
-  SpotRuns without_tasks;  // down or drained
-  bool of_places = false;  // it takes whole places, so it may take members whose place is not known
-  std::optional<Partition> partition = {};
+/// A domain, or else a machine.
+struct Losable {
+  std::optional<model::DomainIndex> domain;
+  SpotIndex spot{};
+  int weight = 0;  // upper bound of the members that it takes
 };
 
-Loss loss_of(const Application& application, model::DomainIndex domain);
-Loss loss_of(model::NodeIndex node);
+/// "eu.a", "db-3", or "a machine in eu.a" for one without a name.
+std::string id_of(const Application& application, const model::Topology& topology, const Losable& one);
 
-/// `spots` may be in any order.
-Loss loss_of(std::vector<SpotIndex> spots);
+// These have the partition that the loss causes.
+Loss loss_of(const Application& application, const Losable& one);
+Loss loss_of(const Application& application, model::DomainIndex domain);
+Loss loss_of(const Application& application, model::NodeIndex node);
+Loss loss_of(const Application& application, std::span<const Losable> together, Loss before = {});
 
 /// These nodes, these autoscaled pools (both by index; may be empty), and whatever is outside the layout in `places`.
 /// The nodes of `places` must be in `nodes`.
@@ -31,61 +34,57 @@ Loss loss_of(const Application& application, const model::Topology& topology,
              const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
              std::span<const model::PlaceIndex> places);
 
-/// Both at once. Keeps the partition of the first that has one.
-Loss joined(const Loss& a, const Loss& b);
-
-/// From the best to the worst.
+/// From the best to the worst. The first two are promises: they hold for every placement that Swarm may choose.
 enum class State {
   works,     // without interruption
   recovers,  // it stops, and works again by itself after Outcome::seconds
-  unknown,   // not checked, or it depends on something whose place is not known
+  unknown,   // neither a promise nor a stop can be shown
+  may_stop,  // with some placements
   stops,     // until what is lost is back
 };
 
-enum class Cause {
-  none,
-  already,      // it does not work before the loss
-  too_few,      // fewer members are left than it needs; of a service: Part::tie says why none replaces them
-  partition,    // enough members are up, but too few reach each other
-  pinned,       // no node is left that may run the service
-  data,         // its data is on the lost nodes
-  no_managers,  // Swarm would restart it elsewhere, but the managers have lost their quorum
-};
+/// As in JSON: "may_stop".
+std::string_view name_of(State state);
 
 struct Outcome {
   State state = State::works;
-  Cause cause = Cause::none;  // with State::stops
+  Cause cause = Cause::none;  // from State::unknown on
   int left = 0;               // of Part::members, at the moment of the loss, with the worst placement
   int left_at_best = 0;       // with the best placement
-  bool by_choice = false;     // it stops with some placements and not with others: "may stop"
   /// At most this long until the lost tasks run elsewhere, or until DNS leaves out the lost load balancers. Also set
-  /// with State::works. Nullopt if nothing is lost, nothing is replaced, or no figure is known.
+  /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
 
-  bool stops() const { return state == State::stops; }
+  bool stops() const { return state >= State::may_stop; }
+  bool by_choice() const { return state == State::may_stop; }
+  bool promised() const { return state <= State::recovers; }
 };
 
 /// Costs a binary search for each fixed member and branch of the part, and of the Swarm if the part depends on it.
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss);
 
-/// Any so many domains of each level together, as in model::SurvivalGoal: {{"zone", 2}}, {{"node", 1}}.
-using AnyLoss = std::vector<std::pair<std::string, int>>;
-
 enum class Often { never, sometimes, always };
 
 struct AnyOutcome {
-  Often stops = Often::never;        // over the choices of domains, each with its worst placement
-  Outcome worst;                     // of the choice that is worst
-  std::vector<std::string> witness;  // ids of that choice; leaves out what adds nothing
-  int most_left = 0;                 // after the mildest choice
+  Often stops = Often::never;    // over the choices of domains, each with its worst placement
+  Outcome worst;                 // of the choice that is worst
+  std::vector<Losable> witness;  // that choice; leaves out what adds nothing
+  int most_left = 0;             // after the mildest choice
   /// False if the search ended at its limit. Then `never` is not claimed unless it is proved: `worst.state` is
   /// State::unknown and `stops` is `sometimes`. Otherwise only the numbers may be too favourable.
   bool exact = true;
 };
 
-/// In addition to `before`. Links count only for the loss of one domain.
+/// In addition to `before`.
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
                           const AnyLoss& any, const Loss& before = {});
+
+/// The same for all parts, in their order. Services that are placed alike are judged once.
+std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
+                                        const AnyLoss& any);
+
+/// For each part, the number of the first one to which every loss does the same.
+std::vector<std::size_t> first_alike(const Application& application);
 
 /// True if the places of all members are known: Swarm has no choice.
 bool is_determined(const Application& application, const Part& part);

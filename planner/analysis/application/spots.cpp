@@ -2,7 +2,10 @@
 #include "planner/analysis/application/spots.hpp"
 
 #include <algorithm>
+#include <map>
 #include <utility>
+
+#include "planner/analysis/quorum/unplaced_managers.hpp"
 
 namespace planner::application {
 namespace {
@@ -31,6 +34,18 @@ Takers find_takers(const model::Topology& topology) {
 
 void add_all(Domains& to, const Domains& more) { to.insert(to.end(), more.begin(), more.end()); }
 
+void find_unplaced(const model::Cluster& cluster, Application& application) {
+  std::map<model::Level, std::shared_ptr<SpotRuns>> by_level;
+  for (const model::Place& place : cluster.topology.places) {
+    const auto [found, fresh] = by_level.try_emplace(place.level, std::make_shared<SpotRuns>());
+    if (fresh)
+      for (const model::NodeIndex node : cluster.topology.nodes.indices())
+        if (quorum::is_unplaced(cluster, node, model::name_of(place.level))) append(*found->second, spot_of(node));
+    application.maybe_in.push_back(found->second);
+  }
+  if (std::ranges::all_of(by_level, [](const auto& each) { return each.second->empty(); })) application.maybe_in.clear();
+}
+
 }  // namespace
 
 void add_machines(const model::Topology& topology, Application& application) {
@@ -41,7 +56,7 @@ void add_machines(const model::Topology& topology, Application& application) {
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[index];
     for (int i = 0; pool.scaling && i < std::max(1, pool.scaling->min); ++i)
-      application.spots.push_back({std::nullopt, index, pool.place});
+      application.spots.push_back({std::nullopt, index, pool.place, pool.scaling->min > 0});
   }
 }
 
@@ -58,7 +73,11 @@ std::vector<model::PlaceIndex> zones_in(const model::Topology& topology, model::
   return zones;
 }
 
-void index_domains(const model::Topology& topology, Application& application) {
+void index_domains(const model::Cluster& cluster, Application& application) {
+  const model::Topology& topology = cluster.topology;
+  for (const model::FailureDomain& domain : topology.domains)
+    application.places_of.push_back(domain.place ? std::vector{*domain.place} : domain.whole_places);
+  if (cluster.live) find_unplaced(cluster, application);
   const Takers takers = find_takers(topology);
   application.domains_of.resize(application.spots.size());
   application.in_domain.resize(topology.domains.size());
@@ -82,6 +101,16 @@ void index_domains(const model::Topology& topology, Application& application) {
 void append(SpotRuns& runs, SpotIndex spot) {
   if (runs.empty() || runs.back().end != spot) runs.push_back({spot, spot});
   ++runs.back().end;
+}
+
+SpotRuns united(const SpotRuns& a, const SpotRuns& b) {
+  SpotRuns all(a.size() + b.size()), runs;
+  std::ranges::merge(a, b, all.begin(), {}, &SpotRun::first, &SpotRun::first);
+  for (const SpotRun& run : all) {
+    if (runs.empty() || runs.back().end < run.first) runs.push_back(run);
+    runs.back().end = std::max(runs.back().end, run.end);
+  }
+  return runs;
 }
 
 bool contains(const SpotRuns& runs, SpotIndex spot) {
@@ -133,6 +162,19 @@ std::vector<std::pair<SpotIndex, int>> most_on_spots(const Application& applicat
     sums.back().second += members;
   }
   return sums;
+}
+
+std::vector<const std::vector<SpotIndex>*> spots_of(const Application& application, const Part& part) {
+  std::vector<const std::vector<SpotIndex>*> lists;
+  for (const Group& group : part.groups) {
+    lists.insert(lists.end(), {&group.fixed, &group.servers});
+    for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.spots]);
+    if (group.restarts_on) lists.push_back(&application.sets[*group.restarts_on]);
+    if (group.room) lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
+  }
+  if (part.unsure) lists.push_back(&application.sets[*part.unsure]);
+  std::erase_if(lists, [](const auto* spots) { return spots->empty(); });
+  return lists;
 }
 
 }  // namespace planner::application

@@ -4,12 +4,14 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
+#include "planner/base/model/cluster.hpp"
 
 namespace planner::application {
 
 inline SpotIndex spot_of(model::NodeIndex node) { return SpotIndex(node.value()); }
 
-/// Adds the nodes and the machines of autoscaled pools. Such a pool has its minimum, and at least one.
+/// Adds the nodes and the machines of autoscaled pools. Such a pool has its minimum; for a minimum of 0 it has one
+/// spot that is not a machine.
 void add_machines(const model::Topology& topology, Application& application);
 
 /// Adds a spot outside the layout.
@@ -18,11 +20,13 @@ SpotIndex add_spot(model::PlaceIndex place, bool machine, Application& applicati
 /// The zones inside a group or a region; a zone or a rack itself.
 std::vector<model::PlaceIndex> zones_in(const model::Topology& topology, model::PlaceIndex place);
 
-/// Fills in Application::in_domain and Application::domains_of, once all spots are there.
-void index_domains(const model::Topology& topology, Application& application);
+/// Fills in which spots and places belong to which domains, once all spots are there.
+void index_domains(const model::Cluster& cluster, Application& application);
 
 /// `spot` must be behind all of `runs`.
 void append(SpotRuns& runs, SpotIndex spot);
+
+SpotRuns united(const SpotRuns& a, const SpotRuns& b);
 
 bool contains(const SpotRuns& runs, SpotIndex spot);
 
@@ -34,5 +38,9 @@ IndexedVector<model::DomainIndex, int> most_in_domains(const Application& applic
 
 /// Each spot that may hold members, with an upper bound of their number; sorted.
 std::vector<std::pair<SpotIndex, int>> most_on_spots(const Application& application, const Part& part);
+
+/// The sets and lists of spots that can decide what a loss does to the part, apart from those of the managers. Spots
+/// that are in the same ones are interchangeable. Some may be listed twice.
+std::vector<const std::vector<SpotIndex>*> spots_of(const Application& application, const Part& part);
 
 }  // namespace planner::application

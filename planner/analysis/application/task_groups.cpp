@@ -2,7 +2,9 @@
 // Model: constraints, platform, availability, reservations, host ports and max_replicas_per_node are hard limits. A
 // spread is a preference: it holds at a deploy, but the tasks of a node or zone that is away start elsewhere and never
 // move back. So the members of a quorum, which cannot be spread again without risk, may be anywhere within the hard
-// limits. Other services are taken as deployed: evenly over the values of their first spread and the nodes of each.
+// limits. Other services are taken as deployed: evenly over the values of their outermost spread, as far as there is
+// room. Below that they are even over the nodes only without a further spread, because Swarm divides what a branch gets
+// in a second round as if it had got nothing in the first.
 //
 // Example: three replicas, spread over zones a, b and c with two nodes each, max_replicas_per_node 1. A service has one
 // task in each zone. A quorum has two in b for good once a has been down.
@@ -12,15 +14,18 @@
 
 #include <algorithm>
 #include <cstdint>
-#include <map>
+#include <set>
 
 #include "planner/analysis/application/spots.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/timing.hpp"
+#include "planner/base/text/ascii.hpp"
 
 namespace planner::application {
 namespace {
 
 int most_per_node(const model::Service& service) {
-  if (!host_port_of(service).empty()) return 1;
+  if (service.is_global() || !host_port_of(service).empty()) return 1;
   const int limit = model::bounded(service.max_per_node.value_or(0));
   return limit > 0 ? std::min(limit, service.count()) : service.count();
 }
@@ -30,26 +35,98 @@ int times_up_to(int each, int nodes, int most) {
   return static_cast<int>(std::min<std::int64_t>(most, std::int64_t{each} * nodes));
 }
 
-}  // namespace
-
-std::string host_port_of(const model::Service& service) {
-  std::string least;
-  for (const model::PortMapping& port : service.ports) {
-    if (!port.is_host() || !port.published || *port.published == 0) continue;
-    const std::string name = std::to_string(*port.published) + "/" + *port.protocol;
-    if (least.empty() || name < least) least = name;
-  }
-  return least;
+/// True if it chooses nodes that were prepared for the service.
+bool picks_nodes(const docker::Constraint& constraint) {
+  return constraint.equal && (constraint.key == "node.hostname" || constraint.key.starts_with("node.labels."));
 }
+
+/// The branch of a node under a preference, such as "node.labels.zone".
+std::string_view branch_of(const docker::NodeAttributes& node, const std::string& preference) {
+  const std::string_view key = std::string_view(preference).substr(preference.find('.', preference.find('.') + 1) + 1);
+  const std::string kind = text::lower_case(preference);
+  if (kind.starts_with("node.labels.")) return docker::label_of(node.labels, key);
+  return kind.starts_with("engine.labels.") && node.engine_labels ? docker::label_of(*node.engine_labels, key) : "";
+}
+
+void add_restart_policy(const model::Service& service, Group& group) {
+  if (!service.restart) return;
+  group.attempts = model::bounded(service.restart->max_attempts.value_or(0));
+  if (const std::optional<double> delay = docker::parse_docker_duration(*service.restart->delay))
+    group.delay_s = std::max(0.0, *delay - docker::kRestartDelay);
+}
+
+}  // namespace
 
 TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& stack, bool as_seen,
                        Application& application)
-    : cluster_(cluster), stack_(stack), application_(application), eligible_(cluster.topology, application) {
+    : cluster_(cluster), stack_(stack), application_(application) {
+  if (cluster.control == model::Control::decentralized ||
+      std::ranges::all_of(stack.services, &model::Service::placeholder))
+    return;
+  nodes_.emplace(cluster.topology);
+  for (SpotIndex spot(cluster.topology.nodes.size()); application.spots.has(spot); ++spot)
+    if (const auto pool = application.spots[spot].pool) first_of_pool_.emplace(*pool, spot);
+  std::vector<Demand> demands;
+  for (const model::Service& service : stack.services)
+    if (!needs_of(service).empty() && (service.is_global() || service.count() > 0))
+      demands.push_back(demand_of(service));
+  crowding_.emplace(cluster.topology, application, demands);
   if (!as_seen || !cluster.live || cluster.live->tasks.empty()) return;
   seen_.resize(stack.services.size());  // no service of a running Swarm is split
   for (const model::RunningTask& task : cluster.live->tasks)
     if (!application.spots[spot_of(task.node)].down) seen_[task.service].push_back(spot_of(task.node));
   for (std::vector<SpotIndex>& spots : seen_) std::ranges::sort(spots);
+}
+
+const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) {
+  const stackfile::Eligible& eligible = nodes_->of(service);
+  const auto [found, fresh] = usable_.try_emplace({&eligible, needs_of(service)});
+  Usable& usable = found->second;
+  if (!fresh) return usable;
+  const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
+  std::vector<SpotIndex> spots;
+  for (const stackfile::NodeRun& run : eligible.runs) {
+    const model::Pool& pool = cluster_.topology.pools[run.pool];
+    const bool active = pool.availability == model::Availability::active;
+    if (room_for(found->first.second, pool, 1) == 0) continue;
+    usable.may_grow = usable.may_grow || (active && pool.scaling);
+    if (!active || pool.down) usable.away += active || picked ? run.count : 0;
+    const SpotIndex first = pool.scaling ? first_of_pool_.at(run.pool) : spot_of(run.first);
+    for (const SpotIndex spot : IndexRange(first, active && !pool.down ? run.count : 0)) spots.push_back(spot);
+  }
+  std::ranges::sort(spots);
+  const auto [set, added] = sets_.try_emplace(spots, application_.sets.next());
+  if (added) application_.sets.push_back(std::move(spots));
+  usable.spots = set->second;
+  return usable;
+}
+
+const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, SetIndex spots) {
+  std::vector<std::string> labels = service.count() == 1 ? std::vector<std::string>() : model::values_of(service.preferences);
+  std::erase_if(labels, [&](const std::string& label) {
+    const auto [found, fresh] = values_.try_emplace(label);
+    std::set<std::string_view> values;
+    for (const stackfile::NodeRun& run : nodes_->all())
+      if (fresh && run.count > 0) values.insert(branch_of(nodes_->attributes(run.pool), label));
+    if (fresh) found->second = static_cast<int>(values.size());
+    return found->second < 2;
+  });
+  const auto [found, fresh] = spreads_.try_emplace({spots, labels}, Spread{{spots}});
+  if (!fresh || labels.empty()) return found->second;
+  std::map<std::string_view, std::vector<SpotIndex>> branches;
+  for (const SpotIndex spot : application_.sets[spots])
+    branches[branch_of(nodes_->attributes(*application_.spots[spot].pool), labels.front())].push_back(spot);
+  found->second = {{}, values_[labels.front()], labels.size() > 1};
+  for (auto& [value, own] : branches) found->second.branches.push_back(application_.sets.push_back(std::move(own)));
+  return found->second;
+}
+
+Demand TaskGroups::demand_of(const model::Service& service) {
+  Tasks tasks{{}, service.count(), usable_for(service).spots, ""};
+  Demand demand{tasks.eligible, needs_of(service), service.is_global(), service.count(), most_per_node(service), 1};
+  if (!demand.global) place_evenly(service, tasks);
+  for (const Branch& branch : tasks.group.branches) demand.even = std::max(demand.even, branch.per_spot);
+  return demand;
 }
 
 void TaskGroups::place_on_each(Tasks& tasks) const {
@@ -60,10 +137,11 @@ void TaskGroups::place_on_each(Tasks& tasks) const {
 Tasks TaskGroups::on_hosts() {
   if (!hosts_) {
     std::vector<SpotIndex> hosts;
-    for (const SpotIndex index : application_.spots.indices()) {
-      const Spot& spot = application_.spots[index];
-      if (spot.pool && cluster_.topology.pools[*spot.pool].role == model::Role::service) hosts.push_back(index);
-    }
+    for (const SpotIndex index : application_.spots.indices())
+      if (const Spot& spot = application_.spots[index];
+          spot.pool && spot.machine && pool_of(index).role == model::Role::service &&
+          !cluster_.topology.places[spot.place].edge)
+        hosts.push_back(index);
     hosts_ = application_.sets.push_back(std::move(hosts));
   }
   Tasks tasks{{}, size_of(*hosts_), *hosts_, ""};
@@ -74,9 +152,10 @@ Tasks TaskGroups::on_hosts() {
 /// One branch for each number of tasks that a node can hold.
 void TaskGroups::place_anywhere(const model::Service& service, Tasks& tasks) {
   const int limit = most_per_node(service);
+  const Needs needs = needs_of(service);
   std::map<int, std::vector<SpotIndex>> by_room;
   for (const SpotIndex spot : application_.sets[tasks.eligible])
-    by_room[room_for(service, cluster_.topology.pools[*application_.spots[spot].pool], limit)].push_back(spot);
+    by_room[room_for(needs, pool_of(spot), limit)].push_back(spot);
   Group& group = tasks.group;
   for (auto& [room, spots] : by_room) {
     const SetIndex set = by_room.size() == 1 ? tasks.eligible : application_.sets.push_back(std::move(spots));
@@ -90,9 +169,7 @@ void TaskGroups::place_evenly(const model::Service& service, Tasks& tasks) {
   const int limit = most_per_node(service);
   const int count = tasks.group.count = times_up_to(limit, size_of(tasks.eligible), tasks.wanted);
   if (count == 0) return;
-  const std::vector<std::string> labels = service.spread();
-  const Spread whole{{tasks.eligible}, 1};
-  const Spread& spread = labels.empty() || count == 1 ? whole : eligible_.spread(tasks.eligible, labels.front());
+  const Spread& spread = spread_of(service, tasks.eligible);
   const int share = count / spread.values;
   int most = share + (count % spread.values == 0 ? 0 : 1), rest = count;
   // The share of a branch without room goes to any other.
@@ -104,33 +181,76 @@ void TaskGroups::place_evenly(const model::Service& service, Tasks& tasks) {
   if (!even) most = share + rest;
   for (const SetIndex spots : spread.branches) {
     const int nodes = size_of(spots), own = times_up_to(limit, nodes, most);
-    tasks.group.branches.push_back({spots, (own - 1) / nodes + 1, std::min(share, own), own});
+    const int per_spot = spread.nested ? std::min(limit, own) : (own - 1) / nodes + 1;
+    tasks.group.branches.push_back({spots, per_spot, std::min(share, own), own});
   }
+}
+
+/// Some nodes may be full. Swarm still uses every branch that has room before it uses one twice, if there are as many
+/// tasks as values, and within a branch every node.
+void TaskGroups::place_crowded(const model::Service& service, Tasks& tasks) {
+  const Room& room = *tasks.group.room;
+  const Spread& spread = spread_of(service, tasks.eligible);
+  const Needs needs = needs_of(service);
+  const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));  // that are certain to have room
+  std::vector<std::int64_t> sizes;
+  std::int64_t all = 0;
+  for (const SetIndex spots : spread.branches) {
+    Branch& branch = tasks.group.branches.emplace_back(Branch{spots, 0, 0, 0});
+    std::int64_t holds = 0;
+    for (const SpotIndex spot : application_.sets[spots]) {
+      const int here = room_for(needs, pool_of(spot), most_per_node(service));
+      branch.per_spot = std::max(branch.per_spot, here);
+      holds += here;
+    }
+    branch.most = model::bounded(holds);
+    all += holds;
+    sizes.push_back(size_of(spots));
+  }
+  std::ranges::sort(sizes, std::greater<>());
+  int branches = 0;  // that are certain to have room
+  for (std::int64_t rest = nodes; rest > 0; ++branches) rest -= sizes[at(branches)];
+  const int count = tasks.group.count = std::min(tasks.wanted, model::bounded(all));
+  if (count < spread.values && std::ssize(sizes) < spread.values) branches = std::min(branches, 1);
+  const int apart = spread.values == 1 ? nodes : branches;  // nodes that get a task each
+  for (Branch& branch : tasks.group.branches) {
+    branch.most = std::min(branch.most, count - std::clamp(branches, 1, std::max(count, 1)) + 1);
+    const int others = std::max(apart, spread.nested ? 1 : std::min(nodes, 2));
+    branch.per_spot = std::min(branch.per_spot, count - std::clamp(others, 1, std::max(count, 1)) + 1);
+  }
+  if (count == 0) tasks.group.branches.clear();
 }
 
 Tasks TaskGroups::of(std::size_t service, bool votes) {
   const model::Service& spec = stack_.services[service];
-  Tasks tasks;
-  if (cluster_.control == model::Control::decentralized) {
-    tasks = on_hosts();
-  } else {
-    const Eligible& eligible = eligible_.of(spec);
-    tasks.eligible = eligible.spots;
-    tasks.wanted = spec.is_global() ? size_of(eligible.spots) + eligible.away : spec.count();
-    tasks.unknown = eligible.unknown;
-    if (seen()) {
-      tasks.group.fixed = seen_[service];
-      tasks.group.count = static_cast<int>(seen_[service].size());
-      tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, tasks.group.count);
-    } else if (spec.is_global()) {
-      place_on_each(tasks);
-    } else if (votes && tasks.wanted > 0) {
-      place_anywhere(spec, tasks);
-    } else {
-      place_evenly(spec, tasks);
-    }
+  if (!nodes_) {
+    Tasks tasks = on_hosts();
+    tasks.group.services = {spec.declared_name()};
+    return tasks;
   }
-  tasks.group.services = {spec.declared_name()};
+  const Usable& usable = usable_for(spec);
+  Tasks tasks{{{spec.declared_name()}, 0, {}, {}},
+              spec.is_global() ? size_of(usable.spots) + usable.away : spec.count(),
+              usable.spots,
+              nodes_->of(spec).undecided,
+              usable.may_grow};
+  Group& group = tasks.group;
+  add_restart_policy(spec, group);
+  if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
+  if (seen()) {
+    group.fixed = seen_[service];
+    group.count = static_cast<int>(group.fixed.size());
+    tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, group.count);
+    if (group.room) group.room->at_deploy = false;
+  } else if (spec.is_global()) {
+    place_on_each(tasks);
+  } else if (votes && tasks.wanted > 0) {
+    place_anywhere(spec, tasks);
+  } else if (group.room && group.room->at_deploy) {
+    place_crowded(spec, tasks);
+  } else {
+    place_evenly(spec, tasks);
+  }
   return tasks;
 }
 

@@ -1,19 +1,24 @@
 #pragma once
 // Turns the tasks of a service into a group of members: where they are, or where Swarm may put them.
+#include <map>
+#include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "planner/analysis/application/eligible_spots.hpp"
+#include "planner/analysis/application/crowding.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::application {
 
 struct Tasks {
-  Group group;     // `restarts_on` is not set
+  Group group;     // `restarts_on` and `servers` are not set
   int wanted = 0;  // including those that are down or have no node
   SetIndex eligible{};
-  std::string unknown;  // a constraint because of which nothing is known about their nodes
+  std::string unknown;    // a constraint because of which nothing is known about their nodes
+  bool may_grow = false;  // an autoscaled pool may run them once it has a machine
 };
 
 class TaskGroups {
@@ -27,21 +32,41 @@ class TaskGroups {
   bool seen() const { return !seen_.empty(); }
 
  private:
+  struct Usable {
+    SetIndex spots{};  // up, active and large enough
+    int away = 0;      // further nodes of a running Swarm that are meant for the service: down, drained or paused
+    bool may_grow = false;
+  };
+  /// The usable spots by the value of the outermost label of a spread that has several.
+  struct Spread {
+    std::vector<SetIndex> branches;
+    int values = 1;       // in the whole Swarm, with those of branches that have no usable spot
+    bool nested = false;  // a further label divides the branches
+  };
+
+  const Usable& usable_for(const model::Service& service);
+  const Spread& spread_of(const model::Service& service, SetIndex spots);
+  Demand demand_of(const model::Service& service);
   Tasks on_hosts();
   void place_anywhere(const model::Service& service, Tasks& tasks);
   void place_evenly(const model::Service& service, Tasks& tasks);
+  void place_crowded(const model::Service& service, Tasks& tasks);
   void place_on_each(Tasks& tasks) const;
+  const model::Pool& pool_of(SpotIndex spot) const { return cluster_.topology.pools[*application_.spots[spot].pool]; }
   int size_of(SetIndex spots) const { return static_cast<int>(application_.sets[spots].size()); }
 
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   Application& application_;
-  EligibleSpots eligible_;
+  std::optional<stackfile::EligibleNodes> nodes_;         // nullopt without a Swarm or services
+  std::map<model::PoolIndex, SpotIndex> first_of_pool_;  // of autoscaled pools
+  std::map<std::pair<const stackfile::Eligible*, Needs>, Usable> usable_;
+  std::map<std::vector<SpotIndex>, SetIndex> sets_;  // those of `usable_`
+  std::map<std::pair<SetIndex, std::vector<std::string>>, Spread> spreads_;
+  std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
+  std::optional<Crowding> crowding_;
   std::vector<std::vector<SpotIndex>> seen_;  // by service: the nodes of its tasks that are up
   std::optional<SetIndex> hosts_;             // of a decentralized plan
 };
-
-/// "2379/tcp": a port of the node that the service takes, so that no other task with it runs there. Empty if none.
-std::string host_port_of(const model::Service& service);
 
 }  // namespace planner::application

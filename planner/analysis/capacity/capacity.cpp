@@ -31,7 +31,7 @@ struct Judge {
   std::map<Counts, Fit> known = {};
 
   const model::Topology& topology() const { return cluster.topology; }
-  Fit ask(const FitQuestion& question);
+  Fit ask(const Counts& left, int one_more = -1);
   const Fit& fit(const Counts& left);
   Bottleneck name(const Shortage& shortage, const std::vector<int>& runs) const;
   CapacityAfter describe(const Fit& fit, const Lost& lost);
@@ -39,10 +39,14 @@ struct Judge {
   std::optional<std::int64_t> how_many_more(Counts left, int kind);
 };
 
-Fit Judge::ask(const FitQuestion& question) {
+/// `one_more` is a kind of task, or -1.
+Fit Judge::ask(const Counts& left, int one_more) {
   if (--questions_left < 0) return {};
-  Fit fit = judge_fit(question, undecided < kUndecidedAtMost ? kFitSteps : kQuickSteps);
-  add_address_shortages(model, question, fit);
+  const std::int64_t steps = undecided < kUndecidedAtMost ? kFitSteps : kQuickSteps;
+  FitQuestion question = one_more < 0 ? FitQuestion() : with_nodes(model, left);
+  if (one_more >= 0) ++question.tasks[at(one_more)].count;
+  Fit fit = one_more < 0 ? judge_left(model, left, steps) : judge_fit(question, steps);
+  add_address_shortages(model, left, one_more, fit);
   if (fit.fits == Fits::unknown) ++undecided;
   fit.witness.clear();
   return fit;
@@ -50,7 +54,7 @@ Fit Judge::ask(const FitQuestion& question) {
 
 const Fit& Judge::fit(const Counts& left) {
   const auto found = known.find(left);
-  return found != known.end() ? found->second : known.emplace(left, ask(with_nodes(model, left))).first->second;
+  return found != known.end() ? found->second : known.emplace(left, ask(left)).first->second;
 }
 
 Bottleneck Judge::name(const Shortage& shortage, const std::vector<int>& runs) const {
@@ -61,7 +65,7 @@ Bottleneck Judge::name(const Shortage& shortage, const std::vector<int>& runs) c
   if (shortage.kind == Shortage::Kind::addresses) {
     const TightNetwork& tight = model.networks[at(shortage.index)];
     bottleneck.what = tight.network.name;
-    bottleneck.addresses = count_addresses(model, tight, with_nodes(model, kinds_left(model, runs)));
+    bottleneck.addresses = count_addresses(model, tight, kinds_left(model, runs));
     bottleneck.addresses.tasks += shortage.wanted - bottleneck.addresses.sum();  // one that an update starts first
   }
   if (shortage.kind == Shortage::Kind::alone) {
@@ -163,6 +167,7 @@ LevelCapacity judge_level(Judge& judge, const LossLevel& level) {
   });
   if (losses > kLossesAtMost) result.unknown = result.domains - result.failing;
   if (worst.gravity >= 0) result.worst = judge.describe(worst.fit, worst.lost);
+  std::erase_if(crowded.fit.shortages, [&](const Shortage& each) { return only_member_waits(judge.model, each); });
   if (crowded.gravity > 0) result.most_crowded = judge.describe(crowded.fit, crowded.lost);
   return result;
 }
@@ -212,7 +217,7 @@ std::optional<Shortage> stuck_on_a_node(const FitQuestion& question, int task) {
 
 std::optional<UpdateStuck> stuck_after(Judge& judge, int task, const Lost& lost) {
   const std::vector<int> runs = runs_left(judge.topology(), judge.model, lost);
-  FitQuestion question = with_nodes(judge.model, kinds_left(judge.model, runs));
+  const FitQuestion question = with_nodes(judge.model, kinds_left(judge.model, runs));
   std::string after = lost.empty() ? "" : lost.front()->id;
   if (question.tasks[at(task)].global) {
     const std::optional<Shortage> shortage = stuck_on_a_node(question, task);
@@ -221,8 +226,7 @@ std::optional<UpdateStuck> stuck_after(Judge& judge, int task, const Lost& lost)
   }
   if (question.tasks[at(task)].count == 0) return std::nullopt;
   if (judge.fit(kinds_left(judge.model, runs)).fits != Fits::yes) return std::nullopt;  // reported without an update
-  ++question.tasks[at(task)].count;
-  const Fit fit = judge.ask(question);
+  const Fit fit = judge.ask(kinds_left(judge.model, runs), task);
   if (fit.fits != Fits::no) return std::nullopt;
   return UpdateStuck{at(task), std::move(after), judge.name(fit.shortages.front(), runs)};
 }
@@ -311,7 +315,7 @@ std::vector<Bottleneck> short_networks_after(const model::Cluster& cluster, cons
   const LossDomain lost = all_lost(cluster.topology, down, down_pools);
   const std::vector<int> runs = runs_left(cluster.topology, *model, {&lost});
   Fit fit;
-  add_address_shortages(*model, with_nodes(*model, kinds_left(*model, runs)), fit);
+  add_address_shortages(*model, kinds_left(*model, runs), -1, fit);
   std::vector<Bottleneck> short_networks;
   for (const Shortage& shortage : fit.shortages) short_networks.push_back(Judge{cluster, *model}.name(shortage, runs));
   return short_networks;

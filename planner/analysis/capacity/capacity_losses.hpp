@@ -60,7 +60,11 @@ void each_loss_of_goal(const model::Topology& topology, const CapacityModel& mod
 /// Returns the number of tasks without a node, or for a resource the missing share. 0 if unknown, −1 if all tasks fit.
 double gravity(const Fit& fit);
 
-/// The same, but ignores services without any remaining node; −1 if there are no others. `left` is by kind of node.
+/// A member of a data quorum that waits for its node is what a good layout looks like after a loss.
+bool only_member_waits(const CapacityModel& model, const Shortage& shortage);
+
+/// The gravity without these, and without the services that have no node left; −1 if there are no others. `left` is by
+/// kind of node.
 double crowding(const CapacityModel& model, const Fit& fit, const std::vector<std::int64_t>& left);
 
 }  // namespace planner::capacity

@@ -7,47 +7,21 @@
 #include <map>
 #include <set>
 
-#include "planner/base/model/node_labels.hpp"
+#include "planner/analysis/capacity/fit_room.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 
 namespace planner::capacity {
 namespace {
 
-/// Pools (or hosts, if constraints name them) times different lists of constraints.
+/// Eligible pools (or hosts, if constraints name them), over all different lists of constraints.
 constexpr std::size_t kLooksAtMost = 5'000'000;
 constexpr std::size_t kKindsAtMost = 5'000;
+constexpr std::size_t kFewCells = 1'000;  // kinds of node times kinds of task
 constexpr double kNano = 1e9;
 
 std::int64_t nano_cpus(double cpus) {
   return cpus >= 9e9 ? kUnbounded - 1 : static_cast<std::int64_t>(std::llround(cpus * kNano));
-}
-
-/// The different lists of constraints. Services with equal constraints may use the same nodes.
-struct Lists {
-  std::vector<std::vector<docker::Constraint>> lists;
-  std::vector<bool> impossible;  // Swarm refuses a constraint of the list
-  std::vector<std::size_t> of;   // by kind of task
-  bool hosts = false;
-};
-
-Lists constraint_lists(const CapacityModel& model) {
-  Lists result;
-  std::map<std::vector<std::string>, std::size_t> known;
-  for (const model::Service* service : model.services) {
-    const auto [found, fresh] = known.emplace(model::values_of(service->constraints), result.lists.size());
-    result.of.push_back(found->second);
-    if (!fresh) continue;
-    std::vector<docker::Constraint>& list = result.lists.emplace_back();
-    result.impossible.push_back(false);
-    for (const std::string& text : found->first) {
-      const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
-      if (!constraint) result.impossible.back() = true;
-      if (constraint) list.push_back(*constraint);
-      if (constraint && docker::names_node(*constraint)) result.hosts = true;
-    }
-  }
-  return result;
 }
 
 struct ModelMaker {
@@ -61,6 +35,7 @@ struct ModelMaker {
   Amounts sizes_of(const model::Pool& pool) const;
   void add_run(model::PoolIndex pool, model::NodeIndex first, int count, std::vector<bool> may);
   bool add_nodes();
+  void index_tasks(const std::vector<model::DataQuorum>& quorums);
 };
 
 void ModelMaker::add_service(const model::Service& service) {
@@ -128,36 +103,65 @@ void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int coun
 }
 
 bool ModelMaker::add_nodes() {
-  const Lists lists = constraint_lists(model);
-  const std::size_t rows = lists.hosts ? topology.nodes.size() : topology.pools.size();
-  if (rows * lists.lists.size() > kLooksAtMost) return false;
-  const std::vector<std::string> levels = model::level_labels(topology);
-  for (const model::PoolIndex index : topology.pools.indices()) {
-    const model::Pool& pool = topology.pools[index];
-    if (!pool.in_swarm || pool.down || pool.availability != model::Availability::active) continue;
-    docker::NodeAttributes node = stackfile::pool_attributes(topology, index, levels);
-    const auto may = [&] {
-      std::vector<bool> met, result;
-      for (std::size_t i = 0; i < lists.lists.size(); ++i)
-        met.push_back(!lists.impossible[i] && std::ranges::all_of(lists.lists[i], [&](const docker::Constraint& c) {
-          return docker::matches(node, c);
-        }));
-      for (const std::size_t list : lists.of) result.push_back(met[list]);
-      return result;
-    };
-    const int count = pool.scaling ? pool.scaling->min : pool.node_count;
-    if (!lists.hosts || pool.scaling) {
-      add_run(index, pool.first_node, count, may());
-      continue;
+  stackfile::EligibleNodes nodes(topology);
+  std::map<const stackfile::Eligible*, std::vector<std::size_t>> tasks;  // of services with the same constraints
+  for (std::size_t task = 0; task < model.services.size(); ++task)
+    tasks[&nodes.of(*model.services[task])].push_back(task);
+  using Users = std::vector<const std::vector<std::size_t>*>;
+  IndexedVector<model::PoolIndex, Users> of_pool(topology.pools.size());
+  std::map<model::NodeIndex, Users> of_node;  // where constraints tell the nodes of a pool apart
+  std::size_t looks = 0;
+  for (const auto& [eligible, users] : tasks)
+    for (const stackfile::NodeRun& run : eligible->runs) {
+      const bool whole = run.count >= topology.pools[run.pool].node_count;
+      if ((looks += whole ? 1 : at(run.count)) > kLooksAtMost) return false;
+      if (whole) of_pool[run.pool].push_back(&users);
+      for (const model::NodeIndex node : IndexRange(run.first, whole ? 0 : run.count)) of_node[node].push_back(&users);
     }
-    for (const model::NodeIndex host : model::nodes_of(pool)) {
-      const model::Node& one = topology.nodes[host];
-      node.host_name = one.id;
-      node.address = one.address.empty() ? std::nullopt : std::optional(one.address);
-      add_run(index, host, 1, may());
-    }
+  const auto may = [&](const Users& users, std::vector<bool> result) {
+    for (const std::vector<std::size_t>* some : users)
+      for (const std::size_t task : *some) result[task] = true;
+    return result;
+  };
+  for (const stackfile::NodeRun& run : nodes.all()) {
+    const model::Pool& pool = topology.pools[run.pool];
+    if (pool.down || pool.availability != model::Availability::active) continue;
+    const std::vector<bool> everywhere = may(of_pool[run.pool], std::vector<bool>(model.services.size(), false));
+    const auto apart = of_node.lower_bound(run.first);
+    if (pool.scaling || apart == of_node.end() || apart->first >= run.first + run.count)
+      add_run(run.pool, run.first, run.count, everywhere);
+    else
+      for (const model::NodeIndex node : model::nodes_of(pool))
+        add_run(run.pool, node, 1, may(of_node[node], everywhere));
+    if (model.question.nodes.size() > kKindsAtMost) return false;
   }
   return true;
+}
+
+void ModelMaker::index_tasks(const std::vector<model::DataQuorum>& quorums) {
+  model.kinds_of.resize(model.services.size());
+  for (std::size_t kind = 0; kind < model.question.nodes.size(); ++kind) {
+    const NodeKind& nodes = model.question.nodes[kind];
+    NodeRoom rest{nodes.has, {}};
+    for (std::size_t task = 0; task < model.services.size(); ++task) {
+      if (!nodes.may[task]) continue;
+      model.kinds_of[task].push_back(static_cast<int>(kind));
+      if (!model.limited || model.competing) continue;
+      TaskKind tasks = model.question.tasks[task];
+      if (tasks.global) tasks.count = 1;
+      const std::int64_t alone = tasks.global ? 1 : room_for(tasks, {nodes.has, {}});
+      model.competing = room_for(tasks, rest) < alone;
+      if (!model.competing && alone > 0) take(rest, tasks, alone);
+    }
+  }
+  std::set<std::string_view> members;
+  for (const model::DataQuorum& quorum : quorums)
+    if (!quorum.suspected) members.insert(quorum.services.begin(), quorum.services.end());
+  for (std::size_t task = 0; task < model.services.size(); ++task) {
+    model.members.push_back(members.contains(model.services[task]->declared_name()));
+    const auto is_empty = [&](int kind) { return model.question.nodes[at(kind)].count == 0; };
+    if (!model.kinds_of[task].empty() && std::ranges::all_of(model.kinds_of[task], is_empty)) model.owed[task] = false;
+  }
 }
 
 /// Networks that can never be too small, whatever is lost, are left out.
@@ -189,13 +193,8 @@ std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const
     if (!service.placeholder && !service.is_job()) maker.add_service(service);
   if (maker.model.services.empty()) return std::nullopt;
   maker.name_resources();
-  if (!maker.add_nodes() || maker.model.question.nodes.size() > kKindsAtMost) return std::nullopt;
-  for (std::size_t task = 0; task < maker.model.services.size(); ++task) {
-    const auto usable = [&](const NodeKind& kind) { return kind.count > 0 && kind.may[task]; };
-    const auto may_come = [&](const NodeKind& kind) { return kind.may[task]; };
-    const std::vector<NodeKind>& nodes = maker.model.question.nodes;
-    if (std::ranges::none_of(nodes, usable) && std::ranges::any_of(nodes, may_come)) maker.model.owed[task] = false;
-  }
+  if (!maker.add_nodes()) return std::nullopt;
+  maker.index_tasks(cluster.quorums);
   for (std::size_t i = 0; i < maker.unsized.size(); ++i)
     if (maker.unsized[i]) maker.model.unsized.push_back(maker.model.resources[i]);
   add_networks(cluster, stack, maker.model);
@@ -220,10 +219,45 @@ FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_
   FitQuestion question = model.question;
   for (std::size_t i = 0; i < left.size(); ++i) question.nodes[i].count = left[i];
   for (std::size_t task = 0; task < question.tasks.size(); ++task) {
-    const auto usable = [&](const NodeKind& kind) { return kind.count > 0 && kind.may[task]; };
-    if (!model.owed[task] && std::ranges::none_of(question.nodes, usable)) question.tasks[task].count = 0;
+    const auto usable = [&](int kind) { return left[at(kind)] > 0; };
+    if (!model.owed[task] && std::ranges::none_of(model.kinds_of[task], usable)) question.tasks[task].count = 0;
   }
   return question;
+}
+
+Fit judge_left(const CapacityModel& model, const std::vector<std::int64_t>& left, std::int64_t steps,
+               bool members_wait) {
+  Fit fit{Fits::yes, {}, {}};
+  std::vector<std::pair<std::size_t, std::int64_t>> waiting;  // kind of task, and how many of them have room
+  for (std::size_t task = 0; task < model.services.size(); ++task) {
+    const TaskKind& tasks = model.question.tasks[task];
+    const auto held_by = [&](int kind) {
+      const std::int64_t room = model.limited ? room_for(tasks, {model.question.nodes[at(kind)].has, {}}) : tasks.count;
+      return std::min(saturated_product(room, left[at(kind)]), tasks.count);
+    };
+    Shortage shortage{Shortage::Kind::alone, 0, {}, tasks.global ? 0 : tasks.count, 0, {}};
+    for (const int kind : model.kinds_of[task])
+      if (shortage.held < shortage.wanted) shortage.held += held_by(kind);
+    const auto usable = [&](int kind) { return left[at(kind)] > 0; };
+    if (shortage.held >= shortage.wanted || (!model.owed[task] && std::ranges::none_of(model.kinds_of[task], usable)))
+      continue;
+    if (members_wait && model.members[task]) {
+      waiting.emplace_back(task, shortage.held);
+      continue;
+    }
+    shortage.tasks = {static_cast<int>(task)};
+    shortage.held_by.resize(left.size());
+    for (const int kind : model.kinds_of[task]) shortage.held_by[at(kind)] = held_by(kind);
+    fit.fits = Fits::no;
+    fit.shortages.push_back(std::move(shortage));
+  }
+  // The full question names the shortages more exactly, because it counts the global services.
+  if (!model.competing || (fit.fits == Fits::no && left.size() * model.services.size() > kFewCells)) return fit;
+  FitQuestion question = with_nodes(model, left);
+  for (const auto& [task, count] : waiting) question.tasks[task].count = count;
+  fit = judge_fit(question, steps);
+  fit.witness.clear();
+  return fit;
 }
 
 }  // namespace planner::capacity

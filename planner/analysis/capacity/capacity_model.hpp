@@ -34,6 +34,9 @@ struct CapacityModel {
   // By kind of task: the tasks are wanted even if no node is left for them. False for model::Service::per_place, and
   // for services that can run only on autoscaling pools with `min` 0.
   std::vector<bool> owed;
+  std::vector<bool> members;               // by kind of task: of a data quorum, which may work while one of them waits
+  std::vector<std::vector<int>> kinds_of;  // by kind of task: the kinds of node that it may use
+  bool competing = false;                  // on some node, the tasks of one service can leave too little for another's
   std::vector<std::string> resources;  // "cpus", "memory", then generic resources by name
   std::vector<std::string> ports;      // "443/tcp"
   bool reserves = false;               // a service reserves resources
@@ -55,10 +58,16 @@ std::vector<std::int64_t> count_left(const model::Topology& topology, const Capa
 /// Returns the question for these numbers of remaining nodes.
 FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_t>& left);
 
-/// Once only the nodes of `question` are left, or with the tasks that it has more than the model.
-AddressCount count_addresses(const CapacityModel& model, const TightNetwork& tight, const FitQuestion& question);
+/// Judges that question, without a witness. With `members_wait`, the members of a data quorum that their nodes cannot
+/// take are left out. If no services compete, it costs one look at the kinds of node of each.
+Fit judge_left(const CapacityModel& model, const std::vector<std::int64_t>& left, std::int64_t steps,
+               bool members_wait = false);
 
-/// Adds a shortage for each network that is too small; then not all fits.
-void add_address_shortages(const CapacityModel& model, const FitQuestion& question, Fit& fit);
+/// Once only these nodes are left.
+AddressCount count_addresses(const CapacityModel& model, const TightNetwork& tight,
+                             const std::vector<std::int64_t>& left);
+
+/// Adds a shortage for each network that is too small; then not all fits. `one_more` is a kind of task, or -1.
+void add_address_shortages(const CapacityModel& model, const std::vector<std::int64_t>& left, int one_more, Fit& fit);
 
 }  // namespace planner::capacity

@@ -24,12 +24,17 @@ double gravity(const Fit& fit) {
   return gravity_of(fit.shortages);
 }
 
+bool only_member_waits(const CapacityModel& model, const Shortage& shortage) {
+  return shortage.kind == Shortage::Kind::alone && model.members[at(shortage.tasks.front())];
+}
+
 double crowding(const CapacityModel& model, const Fit& fit, const std::vector<std::int64_t>& left) {
   std::vector<Shortage> crowded = fit.shortages;
   std::erase_if(crowded, [&](const Shortage& shortage) {
-    for (std::size_t kind = 0; kind < left.size(); ++kind)
-      for (const int task : shortage.tasks)
-        if (left[kind] > 0 && model.question.nodes[kind].may[at(task)]) return false;
+    if (only_member_waits(model, shortage)) return true;
+    for (const int task : shortage.tasks)
+      for (const int kind : model.kinds_of[at(task)])
+        if (left[at(kind)] > 0) return false;
     return true;
   });
   return crowded.empty() ? -1 : gravity_of(crowded);

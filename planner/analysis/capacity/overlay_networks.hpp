@@ -1,6 +1,7 @@
 #pragma once
 // The overlay networks that a stack uses, and how many addresses each has for them.
 #include <cstdint>
+#include <map>
 #include <span>
 #include <string>
 #include <vector>
@@ -40,5 +41,13 @@ struct AddressCount {
 
 /// On as few nodes as there may be: one.
 AddressCount least_addresses(const OverlayNetwork& network);
+
+struct AddressRisk {
+  std::string network;
+  bool now = false;  // it may lack addresses even before a loss
+};
+
+/// The services of the stack on a network that may have no address for the replacement of a lost task.
+std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster, const stackfile::Stack& stack);
 
 }  // namespace planner::capacity

@@ -16,16 +16,17 @@ constexpr int kStoppedLossesAtMost = 2'000;
 RoomLeft::RoomLeft(const model::Topology& topology, const CapacityModel& model)
     : topology_(topology), model_(model), rest_(model) {}
 
-bool RoomLeft::fits(const std::vector<std::int64_t>& left) {
-  const auto found = known_.find(left);
-  if (found != known_.end()) return found->second;
-  const Fits fits = judge_fit(with_nodes(model_, left), kStepsOfOne).fits;
+bool RoomLeft::fits(const std::vector<std::int64_t>& left, bool members_wait) {
+  if (!model_.competing) return judge_left(model_, left, kStepsOfOne, members_wait).fits == Fits::yes;
+  const auto [found, fresh] = known_.try_emplace({left, members_wait});
+  if (!fresh) return found->second;
+  const Fits fits = judge_left(model_, left, kStepsOfOne, members_wait).fits;
   undecided_ = undecided_ || fits == Fits::unknown;
-  return known_.emplace(left, fits == Fits::yes).first->second;
+  return found->second = fits == Fits::yes;
 }
 
 bool RoomLeft::fits(const Stopped& stopped) {
-  return fits(count_left(topology_, model_, stopped.nodes, stopped.pools));
+  return fits(count_left(topology_, model_, stopped.nodes, stopped.pools), true);
 }
 
 /// Rebuilds `rest_` from the nodes that are not stopped.
@@ -63,7 +64,7 @@ bool RoomLeft::fits_after(const Stopped& stopped, const model::CapacityGoal& goa
                     [&](const Lost&, const std::vector<std::int64_t>& left, std::int64_t) {
                       const bool given_up = ++losses > kStoppedLossesAtMost;
                       undecided_ = undecided_ || given_up;
-                      all = !given_up && fits(left);
+                      all = !given_up && fits(left, false);
                       return all;
                     });
   return all;

@@ -20,23 +20,23 @@ class RoomLeft {
   /// Keeps references to both arguments and to the stack of the model.
   RoomLeft(const model::Topology& topology, const CapacityModel& model);
 
-  /// Returns true if a placement of all tasks was found.
+  /// Returns true if a placement of all tasks was found, apart from members of data quorums that wait for their nodes.
   bool fits(const Stopped& stopped);
 
-  /// Returns true if this also holds after every loss that the goal names.
+  /// Returns true if all tasks, those members too, also have a place after every loss that the goal names.
   bool fits_after(const Stopped& stopped, const model::CapacityGoal& goal);
 
   /// Returns true if some search was stopped by its limit. Then a result `false` may be wrong.
   bool undecided() const { return undecided_; }
 
  private:
-  bool fits(const std::vector<std::int64_t>& left);
+  bool fits(const std::vector<std::int64_t>& left, bool members_wait);
   void take_out(const Stopped& stopped);
 
   const model::Topology& topology_;
   const CapacityModel& model_;
   CapacityModel rest_;  // without what is stopped
-  std::map<std::vector<std::int64_t>, bool> known_;
+  std::map<std::pair<std::vector<std::int64_t>, bool>, bool> known_;
   bool undecided_ = false;
 };
 

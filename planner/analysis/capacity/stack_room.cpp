@@ -4,103 +4,43 @@
 #include <limits>
 #include <map>
 
-#include "planner/base/docker/constraint.hpp"
-#include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::capacity {
 namespace {
 
 constexpr std::size_t kMostCompared = 200;  // services with the same name
 
-/// The Swarm's nodes by pool.
-struct Pools {
-  const model::Topology& topology;
-  std::vector<model::PoolIndex> indices = {};  // pools that have nodes or can get some
-  std::vector<docker::NodeAttributes> attributes = {};
-};
-
-Pools swarm_pools(const model::Topology& topology) {
-  Pools pools{topology};
-  const std::vector<std::string> levels = model::level_labels(topology);
-  for (const model::PoolIndex i : topology.pools.indices()) {
-    const model::Pool& pool = topology.pools[i];
-    if (!pool.in_swarm || (pool.count == 0 && !pool.scaling)) continue;
-    pools.indices.push_back(i);
-    pools.attributes.push_back(stackfile::pool_attributes(topology, pools.indices.back(), levels));
+/// The first constraint that no node meets, including drained ones.
+std::optional<std::size_t> first_unmet(stackfile::EligibleNodes& nodes, const model::Service& service) {
+  model::Service alone;
+  for (std::size_t i = 0; i < service.constraints.size(); ++i) {
+    alone.constraints = {service.constraints[i], "node.platform.os != any"};  // which nodes with Windows meet too
+    if (nodes.of(alone).runs.empty()) return i;
   }
-  return pools;
+  return std::nullopt;
 }
 
-struct Finder {
-  const Pools& pools;
-  std::vector<docker::Constraint> constraints = {};
-  bool names_nodes = false;
-  std::vector<bool> met = {};  // by constraint: some node meets it
-  StackRoom room = {};
-
-  bool meets(const docker::NodeAttributes& node);
-  void add(const model::Pool& pool, const RoomRun& run);
-  void look_at(model::PoolIndex index, docker::NodeAttributes node);
-};
-
-bool Finder::meets(const docker::NodeAttributes& node) {
-  bool all = true;
-  for (std::size_t i = 0; i < constraints.size(); ++i) {
-    const bool here = docker::matches(node, constraints[i]);
-    met[i] = met[i] || here;
-    all = all && here;
-  }
-  return all && docker::takes_images(node, constraints);
-}
-
-void Finder::add(const model::Pool& pool, const RoomRun& run) {
-  if (pool.availability != model::Availability::active) {
-    room.drained += run.count;
-    room.paused = room.paused || pool.availability == model::Availability::pause;
-    return;
-  }
-  room.may_grow = room.may_grow || pool.scaling;
-  room.nodes += run.count;
-  room.on_manager = room.on_manager || (pool.role == model::Role::manager && run.count > 0);
-  room.up += pool.down ? 0 : run.count;
-  room.most_cpus = std::max(room.most_cpus, pool.cpus.value_or(std::numeric_limits<double>::infinity()));
-  if (!room.runs.empty() && room.runs.back().pool == run.pool && !pool.scaling &&
-      room.runs.back().first + room.runs.back().count == run.first)
-    room.runs.back().count += run.count;
-  else
+StackRoom room_of(const model::Topology& topology, stackfile::EligibleNodes& nodes, const model::Service& service) {
+  const stackfile::Eligible& eligible = nodes.of(service);
+  if (!eligible.readable) return {.known = false};
+  StackRoom room;
+  if (eligible.runs.empty()) room.unmet = first_unmet(nodes, service);
+  for (const RoomRun& run : eligible.runs) {
+    const model::Pool& pool = topology.pools[run.pool];
+    if (pool.availability != model::Availability::active) {
+      room.drained += run.count;
+      room.paused = room.paused || pool.availability == model::Availability::pause;
+      continue;
+    }
+    room.may_grow = room.may_grow || pool.scaling;
+    room.nodes += run.count;
+    room.on_manager = room.on_manager || (pool.role == model::Role::manager && run.count > 0);
+    room.up += pool.down ? 0 : run.count;
+    room.most_cpus = std::max(room.most_cpus, pool.cpus.value_or(std::numeric_limits<double>::infinity()));
     room.runs.push_back(run);
-}
-
-void Finder::look_at(model::PoolIndex index, docker::NodeAttributes node) {
-  const model::Pool& pool = pools.topology.pools[index];
-  if (pool.scaling || !names_nodes) {
-    const int count = pool.scaling ? pool.scaling->min : pool.node_count;
-    if (meets(node)) add(pool, {index, pool.first_node, count});
-    return;
   }
-  for (const model::NodeIndex i : model::nodes_of(pool)) {
-    const model::Node& one = pools.topology.nodes[i];
-    node.host_name = one.id;
-    node.address = one.address.empty() ? std::nullopt : std::optional(one.address);
-    if (meets(node)) add(pool, {index, i, 1});
-  }
-}
-
-StackRoom room_of(const Pools& pools, const model::Service& service) {
-  Finder finder{pools};
-  for (const model::Text& text : service.constraints) {
-    std::optional<docker::Constraint> constraint = text ? docker::parse_constraint(*text) : std::nullopt;
-    if (!constraint) return {.known = false};
-    finder.names_nodes = finder.names_nodes || docker::names_node(*constraint);
-    finder.constraints.push_back(std::move(*constraint));
-  }
-  finder.met.assign(finder.constraints.size(), false);
-  for (std::size_t i = 0; i < pools.indices.size(); ++i) finder.look_at(pools.indices[i], pools.attributes[i]);
-  const auto unmet = std::ranges::find(finder.met, false);
-  if (unmet != finder.met.end()) finder.room.unmet = static_cast<std::size_t>(unmet - finder.met.begin());
-  return std::move(finder.room);
+  return room;
 }
 
 bool holds_run(const model::Topology& topology, const model::FailureDomain& domain, const RoomRun& run) {
@@ -126,16 +66,10 @@ struct Swarm {
   IndexedVector<model::DomainIndex, bool> whole = {};  // the domain contains all nodes
 };
 
-Swarm swarm_of(const Pools& pools) {
-  Swarm swarm{pools.topology};
-  std::vector<RoomRun> runs;
-  for (const model::PoolIndex index : pools.indices) {
-    const model::Pool& pool = pools.topology.pools[index];
-    runs.push_back({index, pool.first_node, pool.scaling ? pool.scaling->min : pool.node_count});
-    swarm.nodes += runs.back().count;
-  }
-  for (const model::FailureDomain& domain : pools.topology.domains)
-    swarm.whole.push_back(holds_all(pools.topology, domain, runs));
+Swarm swarm_of(const model::Topology& topology, const std::vector<RoomRun>& runs) {
+  Swarm swarm{topology};
+  for (const RoomRun& run : runs) swarm.nodes += run.count;
+  for (const model::FailureDomain& domain : topology.domains) swarm.whole.push_back(holds_all(topology, domain, runs));
   return swarm;
 }
 
@@ -188,9 +122,7 @@ std::vector<std::pair<std::string, std::string>> names_of(const model::Service& 
   return names;
 }
 
-/// Leaves out constraints that are not known, so that a reported shortage holds for every value.
 model::Service scheduled(model::Service service, const StackRoom& room) {
-  std::erase_if(service.constraints, [](const model::Text& text) { return !text || !docker::parse_constraint(*text); });
   service.per_place = room.answered_elsewhere;
   service.where = service.replicas.where;
   return service;
@@ -199,8 +131,8 @@ model::Service scheduled(model::Service service, const StackRoom& room) {
 }  // namespace
 
 std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vector<model::Service>& services) {
-  const Pools pools = swarm_pools(topology);
-  const Swarm swarm = swarm_of(pools);
+  stackfile::EligibleNodes nodes(topology);
+  const Swarm swarm = swarm_of(topology, nodes.all());
   std::vector<StackRoom> rooms;
   std::vector<const model::FailureDomain*> soles;
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> by_name;
@@ -209,7 +141,7 @@ std::vector<StackRoom> rooms_of(const model::Topology& topology, const std::vect
     std::vector<std::string> constraints;
     for (const model::Text& text : services[i].constraints) constraints.push_back(text ? *text : "");
     const auto [same, fresh] = by_constraints.try_emplace(std::move(constraints), i);
-    rooms.push_back(fresh ? room_of(pools, services[i]) : rooms[same->second]);
+    rooms.push_back(fresh ? room_of(topology, nodes, services[i]) : rooms[same->second]);
     soles.push_back(fresh ? find_sole(swarm, rooms.back()) : soles[same->second]);
     for (auto& name : names_of(services[i])) by_name[std::move(name)].push_back(i);
   }
@@ -239,6 +171,8 @@ StackOnLayout judge_stack(const model::Cluster& cluster, const stackfile::StackF
     judged.stack.services.push_back(scheduled(file.services[i], judged.rooms[i]));
   if (const yaml::YamlValue* networks = file.root.get("networks"))
     judged.stack.definitions.networks = networks->entries;
+  if (const yaml::YamlValue* volumes = file.root.get("volumes")) judged.stack.definitions.volumes = volumes->entries;
+  judged.stack.shared = cluster.shared;
   judged.stack.mtu = stackfile::underlay_mtu(cluster);
   judged.capacity = judge_capacity(cluster, judged.stack);
   return judged;

@@ -7,17 +7,13 @@
 
 #include "planner/analysis/capacity/capacity.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
 
 namespace planner::capacity {
 
-/// Consecutive nodes of one pool.
-struct RoomRun {
-  model::PoolIndex pool{};
-  model::NodeIndex first{};  // unused for an autoscaling pool
-  int count = 0;             // for an autoscaling pool its minimum
-};
+using RoomRun = stackfile::NodeRun;
 
 struct StackRoom {
   bool known = true;                   // false if a constraint has a variable without a default, or is malformed

@@ -53,8 +53,8 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
 }  // namespace
 
 std::optional<Advice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
-                                       const application::Part& part) {
-  if (part.kind != application::Kind::quorum || !part.checked() || part.unplaced > 0) return std::nullopt;
+                                       const application::Verdict& verdict, const application::Part& part) {
+  if (part.kind != application::Kind::quorum || !part.checked() || part.unseen > 0) return std::nullopt;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   const Size size = size_of_quorum(stated, part);
   if (size.members > kMostMembers || part.needs < 2) return std::nullopt;
@@ -66,8 +66,8 @@ std::optional<Advice> advise_on_quorum(const model::Cluster& cluster, const appl
   Advice advice = advise(seating, cluster.topology, {part.members, part.needs});
   advice.now.fatal = part.fatal;
   if (advice.obstacle && advice.obstacle->kind == Obstacle::Kind::few_nodes) advice.best = advice.now;
-  for (const application::MissedGoal& missed : application.missed_goals)
-    if (&application.parts[missed.part] == &part)
+  for (const application::MissedGoal& missed : verdict.missed_survival)
+    if (missed.hit.part == &part)
       advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);
   return advice;
 }

@@ -257,11 +257,8 @@ void ServiceComparison::add_tasks(const MatchedNodes& matched,
     docker::NodeAttributes attributes = stackfile::pool_attributes(planned_.topology, *node->second->pool, levels);
     attributes.host_name = dump_.nodes[node->second->number].hostname;
     attributes.id = dump_.nodes[node->second->number].id;
-    const bool allowed = std::ranges::all_of(shown(service->constraints), [&](const std::string& text) {
-      const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
-      return !constraint || docker::matches(attributes, *constraint);
-    });
-    if (!allowed) ++misplaced[{live->name, node->second->name}];
+    if (!docker::may_run(attributes, docker::read_placement(service->constraints).constraints))
+      ++misplaced[{live->name, node->second->name}];
   }
   for (const auto& [where, count] : misplaced)
     found.push_back({Kind::task,

@@ -4,9 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/failure/promise.hpp"
+#include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/docker/timing.hpp"
 
 namespace planner::failure {
@@ -29,25 +33,32 @@ links::SiteMap sites_of(const model::Cluster& cluster) {
   return links::map_sites(cluster, model::managers_of(cluster.topology));
 }
 
-/// Without data quorums only the domains matter that `managers` knows to cut the managers off from each other.
-void find_partitions(const model::Cluster& cluster, const quorum::Quorum* managers, application::Application& parts) {
-  const model::Topology& topology = cluster.topology;
-  const links::SiteMap map = sites_of(cluster);
-  const Failure none = read_failure(topology, {}).failure;
-  for (const model::DomainIndex index : topology.domains.indices()) {
-    const model::FailureDomain& domain = topology.domains[index];
-    if (cluster.quorums.empty() && managers != nullptr && !managers->domains[index].parts(managers->majority)) continue;
+/// The application may outlive the cluster, so its links keep what they need of it.
+std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, const application::Application& parts) {
+  const auto layout = std::make_shared<model::Cluster>();
+  layout->topology = cluster.topology;
+  layout->network = cluster.network;
+  layout->links = cluster.links;
+  const auto links = std::make_shared<application::Links>();
+  links->cost = parts.spots.size() + cluster.links.size();
+  links->find = [layout, map = sites_of(cluster), none = read_failure(cluster.topology, {}).failure](
+                    const application::Application& all, const application::Loss& loss) {
     Failure failure = none;
-    failure.places = domain.place ? std::vector{*domain.place} : domain.whole_places;
-    for (const application::SpotRun& run : parts.in_domain[index])
-      for (application::SpotIndex each = run.first; each < run.end; ++each) {
-        const application::Spot& spot = parts.spots[each];
-        if (spot.node) failure.down[*spot.node] = true;
-        if (!spot.node && spot.pool) failure.down_pools[*spot.pool] = true;
-      }
-    if (std::optional<application::Partition> partition = partition_after(cluster, map, parts, failure))
-      parts.partitions.emplace(index, std::move(*partition));
-  }
+    failure.places = loss.places;
+    for (const application::SpotRun& run : loss.down)
+      for (application::SpotIndex each = run.first; each < run.end; ++each)
+        if (const std::optional<model::NodeIndex> node = all.spots[each].node) failure.down[*node] = true;
+    return partition_after(*layout, map, all, failure);
+  };
+  if (!links::has_tunnels(cluster)) return links;
+  const links::TunnelWays ways = links::tunnel_ways(cluster);
+  std::set<int> passed;
+  for (const links::TunnelWay& way : ways.ways)
+    if (way.to.size() > 1) passed.insert(way.through);
+  for (const int region : passed)
+    if (const std::optional<model::NodeIndex> relay = links::relay_of(cluster.topology, ways.regions[at(region)]))
+      links->relays.push_back(application::spot_of(*relay));
+  return links;
 }
 
 /// True if the goal names a loss that has all of the failure.
@@ -55,51 +66,54 @@ bool is_covered(const model::Topology& topology, const model::SurvivalGoal& goal
   std::vector<model::NodeIndex> nodes;
   for (const model::NodeIndex node : topology.nodes.indices())
     if (failure.down[node]) nodes.push_back(node);
-  return promised(topology, goal, nodes, failure.places);
+  std::vector<model::PlaceIndex> places = failure.places;
+  for (const model::PoolIndex pool : topology.pools.indices())
+    if (failure.down_pools[pool]) places.push_back(topology.pools[pool].place);
+  return promised(topology, goal, nodes, places);
 }
 
-/// Survival goals do not cover cuts and drains, so these are left out.
+/// Goals do not cover cuts and drains, so these are left out.
 void break_goals(const model::Cluster& cluster, const application::Application& parts, Failure failure,
                  Simulation& simulation) {
   failure.cuts.clear();
   failure.drained.assign(failure.drained.size(), false);
   failure.drained_pools.assign(failure.drained_pools.size(), false);
   const application::Loss loss = loss_of(cluster, parts, failure);
-  const auto lost = std::ranges::find_if(parts.parts, [&](const application::Part& part) {
-    return part.kind == application::Kind::quorum && !part.assumed &&
-           application::outcome_of(parts, part, loss).stops();
-  });
-  if (lost == parts.parts.end()) return;
-  for (std::size_t i = 0; i < cluster.goals.survive.size(); ++i) {
+  std::string quorum_lost, part_lost;
+  for (const application::Part& part : parts.parts) {
+    const application::Hit hit{&part, application::outcome_of(parts, part, loss)};
+    if (!part.required || hit.outcome.promised()) continue;
+    if (part_lost.empty())
+      part_lost = fmt::format("the goal covers this loss, but {} {}", application::part_name(part),
+                              hit.outcome.state == application::State::stops ? "stops" : "may stop");
+    if (quorum_lost.empty() && part.kind == application::Kind::quorum && !part.assumed && hit.outcome.stops())
+      quorum_lost = fmt::format("the goal covers this loss, but {} loses its quorum", part.id);
+  }
+  for (std::size_t i = 0; i < cluster.goals.survive.size() && !quorum_lost.empty(); ++i) {
     const model::SurvivalGoal& goal = cluster.goals.survive[i];
     if (!is_covered(cluster.topology, goal, failure)) continue;
-    const GoalAfter broken{name_of(goal), false,
-                           fmt::format("the goal covers this loss, but {} loses its quorum", lost->id)};
     if (!simulation.quorum)
-      simulation.goals.push_back(broken);
+      simulation.goals.push_back({name_of(goal), false, quorum_lost});
     else if (simulation.goals[i].met)  // the survival goals come first
-      simulation.goals[i] = broken;
+      simulation.goals[i] = {name_of(goal), false, quorum_lost};
+  }
+  for (const model::SurvivalGoal& goal : cluster.goals.application) {
+    const bool met = part_lost.empty() || !is_covered(cluster.topology, goal, failure);
+    simulation.goals.push_back({application_goal_name(goal), met, met ? "" : part_lost});
   }
 }
 
 }  // namespace
 
-application::Application timed_parts(const model::Cluster& cluster, const stackfile::Stack& stack,
-                                     application::PartsWanted wanted) {
-  application::Application parts = application::find_parts(cluster, stack, wanted);
+application::Application find_application(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                          application::Placed placed) {
+  application::Application parts = application::find_parts(cluster, stack, placed);
+  if (!cluster.links.empty()) parts.links = links_of(cluster, parts);
   const std::optional<model::StatedTime>& heartbeat = cluster.network.dispatcher_heartbeat;
   const Failover times = failover_times(heartbeat ? heartbeat->seconds : docker::kDispatcherHeartbeat);
   parts.restart_s = times.replaced_leader_outside.most;
   parts.restart_new_leader_s = times.replaced_leader_inside.most;
   if (cluster.dns) parts.failover_s = cluster.dns->failover_s;
-  return parts;
-}
-
-application::Application judge_application(const model::Cluster& cluster, const stackfile::Stack& stack,
-                                           const quorum::Quorum* managers) {
-  application::Application parts = timed_parts(cluster, stack);
-  if (!cluster.links.empty()) find_partitions(cluster, managers, parts);
-  application::find_fatal_losses(cluster, parts);
   return parts;
 }
 
@@ -110,9 +124,10 @@ application::Loss loss_of(const model::Cluster& cluster, const application::Appl
       application::loss_of(application, topology, failure.down, failure.down_pools, failure.places);
   const application::Loss drained =
       application::loss_of(application, topology, failure.drained, failure.drained_pools, {});
-  loss.without_tasks = application::joined(loss, drained).down;
-  if (!cluster.links.empty() || !failure.cuts.empty())
-    loss.partition = partition_after(cluster, sites_of(cluster), application, failure);
+  loss.without_tasks = application::united(loss.down, drained.down);
+  if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
+  if (std::optional<application::Partition> parted = partition_after(cluster, sites_of(cluster), application, failure))
+    loss.partition = application::seen_by_leaders(application, loss, std::move(*parted));
   return loss;
 }
 
@@ -121,12 +136,13 @@ void add_application(const model::Cluster& cluster, const application::Applicati
   const application::Loss loss = loss_of(cluster, application, failure);
   for (const application::Part& part : application.parts) {
     const application::Outcome outcome = application::outcome_of(application, part, loss);
-    if (part.kind == application::Kind::quorum && part.checked())
+    if (part.kind == application::Kind::quorum && part.checked() && !part.suspected)
       simulation.quorums.push_back(
           {part.id, part.members, outcome.left, part.needs, !outcome.stops(), simulation.parts.size()});
     simulation.parts.push_back(outcome);
   }
-  if (!std::ranges::all_of(simulation.quorums, &DataQuorumAfter::kept))
+  simulation.application = application::application_after(application, simulation.parts);
+  if (!cluster.goals.survive.empty() || !cluster.goals.application.empty())
     break_goals(cluster, application, failure, simulation);
 }
 

@@ -73,15 +73,10 @@ std::vector<std::string> stranded_services(const model::Cluster& cluster, const 
   const std::vector<std::int64_t> left =
       capacity::count_left(cluster.topology, *model, failure.down, failure.down_pools);
   std::vector<std::string> names;
-  for (std::size_t task = 0; task < model->services.size(); ++task) {
-    bool before = false, after = false;
-    for (std::size_t kind = 0; kind < left.size(); ++kind) {
-      if (!model->question.nodes[kind].may[task]) continue;
-      before = true;
-      after = after || left[kind] > 0;
-    }
-    if (before && !after) names.push_back(model->services[task]->name);
-  }
+  for (std::size_t task = 0; task < model->services.size(); ++task)
+    if (const std::vector<int>& kinds = model->kinds_of[task];
+        !kinds.empty() && std::ranges::none_of(kinds, [&](int kind) { return left[at(kind)] > 0; }))
+      names.push_back(model->services[task]->name);
   return names;
 }
 

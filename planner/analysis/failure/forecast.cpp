@@ -28,7 +28,7 @@
 #include "planner/analysis/failure/zone_tally.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/base/text/shell_word.hpp"
-#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::failure {
@@ -221,17 +221,24 @@ std::optional<Forecast> forecast(const model::Cluster& cluster, const stackfile:
 
 const model::DataQuorum* quorum_of(const model::Cluster& cluster, const model::Service& service) {
   const auto found = std::ranges::find_if(cluster.quorums, [&](const model::DataQuorum& quorum) {
-    return quorum.needs != 1 && std::ranges::find(quorum.services, service.declared_name()) != quorum.services.end();
+    if (std::ranges::count(quorum.services, service.declared_name()) == 0) return false;
+    // One that keeps data on its nodes gets a warning for that.
+    const auto keeps_data = [&] {
+      return stackfile::DataPlaces(cluster.objects.volumes, cluster.shared).of(service).may_stay_behind();
+    };
+    return quorum.suspected ? !keeps_data() : quorum.needs != 1;
   });
   return found == cluster.quorums.end() ? nullptr : &*found;
 }
 
 ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) {
   const model::Service& deployed = stack.services[service];
-  const std::string data = stackfile::data_left_behind(stack, deployed);
+  const stackfile::KeptData data = stackfile::DataPlaces(stack).of(deployed);
   return {stackfile::deployed_name(stack.name, deployed.name),
           stackfile::update_policy(deployed).order == "start-first",
-          data.empty() ? "" : data + ": a task that moves leaves the data behind, unless all nodes share it"};
+          !data.may_stay_behind() ? ""
+          : data.what.empty()     ? data.doubt + ": a task that moves may leave its data behind"
+                                  : data.what + ": a task that moves leaves the data behind, unless all nodes share it"};
 }
 
 std::vector<std::string> words_of(const ForceUpdate& update) {

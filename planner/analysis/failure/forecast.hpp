@@ -49,8 +49,8 @@ struct ForceUpdate {
   std::string risk = {};       // what it may break: a sentence without a full stop; empty: nothing that is known
 };
 
-/// The data quorum in which the tasks of the service vote; null if there is none. A forced update would restart them
-/// without waiting for the quorum, on other nodes and without their data, so none is ever proposed.
+/// The data quorum in which the tasks of the service vote or may vote; null if there is none. A forced update would
+/// restart them without waiting for the quorum, on other nodes and without their data, so none is ever proposed.
 const model::DataQuorum* quorum_of(const model::Cluster& cluster, const model::Service& service);
 
 /// `service` is one of the stack, by its number.

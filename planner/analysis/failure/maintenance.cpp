@@ -5,12 +5,12 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/failure/reach.hpp"
 #include "planner/analysis/failure/stop_search.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/input/stackfile/data_held.hpp"
 
 namespace planner::failure {
 namespace {
@@ -155,24 +155,22 @@ std::int64_t steps_with_services(const model::Topology& topology) {
 
 }  // namespace
 
-StopRisks stop_risks(const stackfile::Stack& stack, const capacity::CapacityModel& model) {
+StopRisks stop_risks(const application::Application& application, const stackfile::Stack& stack) {
   StopRisks risks;
-  for (std::size_t task = 0; task < model.services.size(); ++task) {
-    const model::Service& service = *model.services[task];
-    if (service.is_global() || service.count() == 0) continue;
-    const auto add_to = [&](std::vector<std::string>& names) {
-      if (names.empty() || names.back() != service.declared_name()) names.push_back(service.declared_name());
-    };
-    std::int64_t nodes = 0;
-    for (const capacity::NodeKind& kind : model.question.nodes) nodes += kind.may[task] ? kind.count : 0;
-    if (service.restart_condition() == "none") add_to(risks.not_replaced);
-    if (nodes > 1 && !stackfile::data_left_behind(stack, service).empty()) add_to(risks.data_left);
+  std::set<std::string_view> not_replaced;
+  for (const model::Service& service : stack.services)
+    if (!service.is_global() && service.restart_condition() == "none") not_replaced.insert(service.declared_name());
+  for (const application::Part& part : application.parts) {
+    if (part.kind != application::Kind::service) continue;
+    if (not_replaced.contains(part.id)) risks.not_replaced.push_back(part.id);
+    if (part.leaves_data) risks.data_left.push_back(part.id);
   }
   return risks;
 }
 
 Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
                          std::int64_t steps, ServiceNeeds* needs) {
+  if (needs != nullptr && !needs->any()) needs = nullptr;
   StopSearch plan = make_plan(cluster, failure, steps, level);
   Maintenance result{std::string(level), 0, {}, {}, {}, {}};
   count_goals(plan, plan.before, result.missed);
@@ -186,6 +184,9 @@ Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, 
   result.quorum_only = stop(false, nullptr);
   if (needs != nullptr) {
     result.with_services = stop(false, needs);
+    result.services = needs->has_services();
+    result.room = needs->asks_room();
+    result.risks = stop_risks(needs->application(), needs->stack());
     result.reserves = needs->model().reserves;
     result.unsized = needs->model().unsized;
     result.missed.insert(result.missed.end(), needs->missed().begin(), needs->missed().end());
@@ -203,7 +204,7 @@ StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, Ser
   judged.quorum = plan.quorum_holds(plan.before);
   for (const model::SurvivalGoal* goal : plan.counted)
     if (!plan.goal_holds(*goal, plan.before)) judged.goals.push_back(name_of(*goal));
-  if (needs != nullptr) judged.needs = needs->broken(without_tasks(failure));
+  if (needs != nullptr) judged.needs = needs->broken(failure);
   std::erase_if(judged.needs.goals,
                 [&](const std::string& goal) { return std::ranges::find(judged.goals, goal) != judged.goals.end(); });
   return judged;
@@ -220,19 +221,12 @@ std::string covering_goal(const model::Cluster& cluster, const Failure& failure)
     if (topology.pools[pool].scaling && stopped.pools[pool]) places.push_back(topology.pools[pool].place);
   for (const model::SurvivalGoal& goal : cluster.goals.survive)
     if (promised(topology, goal, nodes, places)) return name_of(goal);
+  for (const model::SurvivalGoal& goal : cluster.goals.application)
+    if (promised(topology, goal, nodes, places)) return application_goal_name(goal);
   for (const model::CapacityGoal& goal : cluster.goals.capacity)
     if (promised(topology, {{{goal.level, goal.count}}, false, goal.where}, nodes, places))
       return "capacity." + goal.level;
   return "";
-}
-
-capacity::Stopped without_tasks(const Failure& failure) {
-  capacity::Stopped stopped{failure.down, failure.down_pools, failure.places};
-  for (const model::NodeIndex node : failure.drained.indices())
-    if (failure.drained[node]) stopped.nodes[node] = true;
-  for (const model::PoolIndex pool : failure.drained_pools.indices())
-    if (failure.drained_pools[pool]) stopped.pools[pool] = true;
-  return stopped;
 }
 
 }  // namespace planner::failure

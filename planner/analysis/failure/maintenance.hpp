@@ -20,8 +20,7 @@ struct StopRisks {
   std::vector<std::string> data_left;     // they may move to another node, and their data does not
 };
 
-/// `model` must belong to `stack`.
-StopRisks stop_risks(const stackfile::Stack& stack, const capacity::CapacityModel& model);
+StopRisks stop_risks(const application::Application& application, const stackfile::Stack& stack);
 
 /// One step tries one set. This limit takes about half a second for ordinary layouts.
 constexpr std::int64_t kMaintenanceSteps = 20'000;
@@ -44,6 +43,8 @@ struct Maintenance {
   bool reserves = false;                     // some service reserves resources; if not, any node has room for all
   std::vector<std::string> unsized = {};     // reserved resources that some node gives no size for
   StopRisks risks = {};
+  bool services = false;  // the layout has services or data quorums
+  bool room = true;       // every task has a place before the stop
 };
 
 /// Applies in addition to `failure`, whose cuts are ignored. Needs at least one manager. `needs` must start from the
@@ -57,16 +58,15 @@ struct StopJudged {
   std::vector<std::string> goals;  // survival goals that are no longer met: "survive.zone"
   NeedsBroken needs;
   std::vector<std::string> edges = {};  // "no home serves pop.ams"; whoever knows the edges adds them
-  // From a forecast: services that the stop leaves without a replica, and networks without addresses for new tasks.
-  std::vector<std::string> gone = {}, networks = {};
+  std::vector<std::string> networks = {};  // from a forecast: those without addresses for new tasks
   /// A goal that plans for this loss: "survive.zone". The stop may then use up the goals: none promises a second loss.
   std::string covered_by = {};
   std::vector<std::string> broken = {};  // goals that the stop itself breaks, each with its reason; from a simulation
+  bool holds = true;                     // ApplicationAfter::holds of that simulation
 
   bool uses_up_goals() const { return !goals.empty() || !needs.goals.empty(); }
   bool allowed() const {
-    return quorum && !needs.room && !needs.traffic && needs.interrupted.empty() && needs.quorums.empty() &&
-           edges.empty() && gone.empty() && networks.empty() && broken.empty() &&
+    return quorum && holds && !needs.any() && edges.empty() && networks.empty() && broken.empty() &&
            (!uses_up_goals() || !covered_by.empty());
   }
 };
@@ -75,10 +75,7 @@ struct StopJudged {
 /// only the managers are judged.
 StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, ServiceNeeds* needs);
 
-/// The first survival or capacity goal whose losses hold everything that fails or is drained; empty if there is none.
+/// The first goal whose losses hold everything that fails or is drained; empty if there is none.
 std::string covering_goal(const model::Cluster& cluster, const Failure& failure);
-
-/// Returns the nodes and pools that fail or are drained.
-capacity::Stopped without_tasks(const Failure& failure);
 
 }  // namespace planner::failure

@@ -12,6 +12,9 @@ namespace planner::failure {
 /// "survive.zone", "survive_together"
 std::string name_of(const model::SurvivalGoal& goal);
 
+/// "application.zone"
+std::string application_goal_name(const model::SurvivalGoal& goal);
+
 /// One step tries one domain.
 constexpr std::int64_t kPromiseSteps = 1'000'000;
 

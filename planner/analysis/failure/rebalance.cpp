@@ -34,11 +34,6 @@ constexpr std::size_t kFewNodes = 200;  // up to this number an update is played
 constexpr int kRuns = 20, kRunsOnExcerpt = 5;
 constexpr std::string_view kOfLabels = "node.labels.";
 
-bool takes_tasks(const placement::State& state, const placement::View& view, NodeIndex node) {
-  return view.constraint[node] && view.platform[node] && state.nodes[node].status == placement::Status::ready &&
-         state.nodes[node].availability == placement::Availability::active;
-}
-
 /// The nodes of a view that may get tasks. No update changes them.
 struct Usable {
   IndexedVector<placement::BranchIndex, int> in_branch;

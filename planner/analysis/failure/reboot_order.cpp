@@ -38,23 +38,19 @@ RebootBatch manager_batch(const model::Cluster& cluster, model::NodeIndex manage
   failure.down[manager] = true;
   const StopJudged judged = judge_stop(cluster, failure, needs);
   const NeedsBroken& broken = judged.needs;
-  return {{manager},
-          judged.quorum,
-          !broken.room && !broken.traffic && broken.interrupted.empty() && broken.quorums.empty(),
-          judged.goals.empty() && broken.goals.empty(),
-          broken.quorums,
-          broken};
+  return {{manager}, judged.quorum, !broken.any(), judged.goals.empty() && broken.goals.empty(), broken};
 }
 
 struct ZoneBatches {
+  const model::Topology& topology;
   ServiceNeeds& needs;
   std::vector<RebootBatch>& batches;
 
-  /// Returns how many of the nodes from `first` on may stop together.
+  /// Returns how many of the nodes from `first` on may stop together. It tries few nodes first.
   int most_together(const std::vector<model::NodeIndex>& nodes, std::size_t first, bool goals) {
     int least = 0, most = static_cast<int>(nodes.size() - first);
     while (least < most) {
-      const int middle = least + (most - least + 1) / 2;
+      const int middle = std::min(2 * least + 1, least + (most - least + 1) / 2);
       capacity::Stopped stopped = needs.before();
       for (int i = 0; i < middle; ++i) stopped.nodes[nodes[first + at(i)]] = true;
       if (needs.met(stopped, goals))
@@ -79,10 +75,9 @@ struct ZoneBatches {
   }
 
   void name_what_breaks(RebootBatch& alone) {
-    capacity::Stopped stopped = needs.before();
-    stopped.nodes[alone.nodes.front()] = true;
-    alone.needs = needs.broken(stopped);
-    alone.quorums = alone.needs.quorums;
+    Failure failure = nothing_fails(topology);
+    failure.down[alone.nodes.front()] = true;
+    alone.needs = needs.broken(failure);
   }
 };
 
@@ -177,11 +172,12 @@ RebootOrder reboot_order(const model::Cluster& cluster, const stackfile::Stack& 
   for (const model::NodeIndex manager : managers) order.batches.push_back(manager_batch(cluster, manager, needs));
   for (const auto& [zone, nodes] : others_by_zone(topology)) {
     if (needs != nullptr)
-      ZoneBatches{*needs, order.batches}.add(nodes);
+      ZoneBatches{topology, *needs, order.batches}.add(nodes);
     else
       order.batches.push_back({nodes});
   }
-  if (needs == nullptr) return order;
+  const auto has_several = [](const model::Service& each) { return !each.is_global() && each.count() > 1; };
+  if (needs == nullptr || !needs->has_services() || std::ranges::none_of(stack.services, has_several)) return order;
   const Failure none = nothing_fails(topology);
   const SwarmLayout swarm = swarm_layout(cluster, stack, none, simulate_failure(cluster, {}, none));
   for (const ServiceIndex service : Rehearsed(swarm, order.batches, topology).gathered())

@@ -13,10 +13,7 @@ struct RebootBatch {
   bool quorum = true;                   // the quorum is kept meanwhile
   bool services = true;                 // the needs of services and clients are met meanwhile
   bool goals = true;                    // every goal that is met now stays met meanwhile
-  /// Ids of the data quorums that are lost meanwhile, or may be where Swarm chooses the nodes. The batch is then one
-  /// node, and `services` is false.
-  std::vector<std::string> quorums = {};
-  NeedsBroken needs = {};  // what makes `services` false
+  NeedsBroken needs = {};               // what makes `services` false; the batch is then one node
 };
 
 struct RebootOrder {

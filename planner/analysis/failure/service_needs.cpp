@@ -1,248 +1,265 @@
-// Question: do the services and their clients allow these nodes to stop at the same time?
-// Model: every task has a place on the remaining nodes, also after each loss that a capacity goal names. A service with
-// several replicas keeps one running at the moment when the nodes stop. One load balancer remains.
-//
-// Idea: at that moment it is unknown which nodes run the tasks. But the scheduler divides r tasks evenly among the z
-// branches of the spread, and within a branch it uses each node once before it uses any twice. So each branch has r / z
-// tasks, and r mod z branches have one more. All tasks may stop at once if every branch loses as many nodes as it has
-// tasks, or all its nodes, and enough branches lose one more. A dump with tasks says where they are.
-//
-// Example: four replicas over zones a and b with three nodes each. Two nodes of a and two of b may run all four. Three
-// nodes of a and one of b cannot: a second task remains in b.
-//
-// Cost: one visit of each node and each distinct service for a set. Source: swarmkit, docs/placement.md.
+// A dump is judged twice: with the tasks where they are, and, once nodes are drained, wherever Swarm may put them.
 #include "planner/analysis/failure/service_needs.hpp"
 
 #include <algorithm>
 #include <map>
+#include <set>
 
-#include "planner/base/docker/node_match.hpp"
-#include "planner/base/model/node_labels.hpp"
-#include "planner/base/text/index.hpp"
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/failure/promise.hpp"
 
 namespace planner::failure {
 namespace {
 
-constexpr std::string_view kNodeLabels = "node.labels.";
+using application::Kind;
+using application::Part;
+using application::State;
 
-bool all_stopped(const std::vector<model::NodeIndex>& nodes, const capacity::Stopped& stopped) {
-  return std::ranges::all_of(nodes, [&](model::NodeIndex node) { return stopped.nodes[node]; });
+constexpr std::size_t kFewSpots = 16;  // a part that depends on more is asked about every set
+
+void add_once(std::vector<std::string>& names, const std::string& name) {
+  if (std::ranges::find(names, name) == names.end()) names.push_back(name);
 }
 
-bool has_endpoint(const model::Topology& topology) {
-  return std::ranges::any_of(topology.places, [](const model::Place& place) { return !place.endpoint.empty(); });
+/// Of what lies outside the Swarm, only that which is checked. Nothing is known about the tasks of a service that is
+/// not, so they may be on any node.
+bool is_needed(const Part& part) {
+  return part.required && part.kind != Kind::swarm && (part.checked() || part.kind == Kind::service || part.quorum);
+}
+
+/// The stop is planned, so the managers get their quorum back.
+State state_of(const application::Outcome& outcome) {
+  return outcome.cause == application::Cause::no_managers ? State::recovers : outcome.state;
+}
+
+/// True if it makes no difference on which of its nodes the one task runs.
+bool moves_freely(const Part& part) {
+  return part.members == 1 && part.groups.size() == 1 && !part.if_restarted && part.groups.front().restarts_on &&
+         !part.groups.front().room && part.groups.front().attempts == 0;
 }
 
 }  // namespace
 
-ServiceNeeds::ServiceNeeds(const model::Cluster& cluster, const capacity::CapacityModel& model,
-                           capacity::Stopped before)
-    : cluster_(cluster), model_(model), room_(cluster.topology, model), before_(std::move(before)) {
+ServiceNeeds::ServiceNeeds(const model::Cluster& cluster, const stackfile::Stack& stack, const Failure& before)
+    : cluster_(cluster),
+      stack_(stack),
+      model_(std::make_unique<capacity::CapacityModel>(
+          capacity::model_capacity(cluster, stack).value_or(capacity::CapacityModel()))),
+      room_(cluster.topology, *model_),
+      failed_(before),
+      before_(without_tasks(before)),
+      traits_(cluster.topology.nodes.size()),
+      asks_room_(room_.fits(before_)) {
   const model::Topology& topology = cluster.topology;
+  failed_.cuts.clear();
   concerned_.nodes.assign(topology.nodes.size(), false);
   concerned_.pools.assign(topology.pools.size(), false);
-  for (const capacity::NodeRun& run : model.runs) {
-    if (topology.pools[run.pool].scaling) {
-      concerned_.pools[run.pool] = true;
-      continue;
-    }
-    for (const model::NodeIndex node : IndexRange(run.first, run.count)) concerned_.nodes[node] = true;
+  for (const capacity::NodeRun& run : model_->runs) {
+    if (topology.pools[run.pool].scaling) concerned_.pools[run.pool] = true;
+    for (const model::NodeIndex node : IndexRange(run.first, topology.pools[run.pool].scaling ? 0 : run.count))
+      concerned_.nodes[node] = true;
   }
-  asks_traffic_ = !has_endpoint(topology) && !no_balancer(before_);
-  for (const model::PoolIndex pool : topology.pools.indices()) {
-    if (!asks_traffic_ || topology.pools[pool].role != model::Role::loadbalancer) continue;
-    if (topology.pools[pool].scaling) concerned_.pools[pool] = true;
-    for (const model::NodeIndex node : model::nodes_of(topology.pools[pool])) concerned_.nodes[node] = true;
-  }
-  stopped_before_ = stopped_of_runs(before_);
-  add_services();
-  add_seen();
-  asks_room_ = room_.fits(before_);
   if (!asks_room_) missed_.emplace_back("room for all tasks");
   for (const model::CapacityGoal& goal : cluster.goals.capacity) {
+    if (model_->services.empty()) break;
     if (asks_room_ && room_.fits_after(before_, goal))
-      goals_.push_back(&goal);
+      capacity_goals_.push_back(&goal);
     else
       missed_.push_back("capacity." + goal.level);
   }
+  add_view(application::Placed::as_seen);
 }
 
-void ServiceNeeds::add_quorums(const stackfile::Stack& stack) {
-  if (cluster_.quorums.empty()) return;
-  quorums_.emplace(cluster_, stack, before_);
-  missed_.insert(missed_.end(), quorums_->missed().begin(), quorums_->missed().end());
-  quorums_->for_each_spot([&](const application::Spot& spot, int trait) {
-    if (spot.node) running_on_[*spot.node].push_back(-1 - trait);
-    if (spot.node) concerned_.nodes[*spot.node] = true;
-    if (!spot.node && spot.pool) concerned_.pools[*spot.pool] = true;
-  });
+void ServiceNeeds::expect_moves() {
+  if (views_.size() == 1 && cluster_.live && !cluster_.live->tasks.empty()) add_view(application::Placed::anew);
 }
 
-ServiceNeeds::Part ServiceNeeds::part_of(std::size_t task, const std::vector<std::string>& levels) const {
-  const capacity::TaskKind& kind = model_.question.tasks[task];
-  const std::vector<model::Text>& preferences = model_.services[task]->preferences;
-  const bool spread = !preferences.empty() && preferences.front()->starts_with(kNodeLabels);
-  const std::string key = spread ? preferences.front()->substr(kNodeLabels.size()) : "";
-  std::map<std::string, std::vector<int>> branches;
-  for (std::size_t run = 0; run < model_.runs.size(); ++run) {
-    const capacity::NodeRun& nodes = model_.runs[run];
-    if (!model_.question.nodes[at(nodes.kind)].may[task] || nodes.count == stopped_before_[run]) continue;
-    const std::string value =
-        spread ? std::string(docker::label_of(model::labels_of_pool(cluster_.topology, nodes.pool, levels), key)) : "";
-    branches[value].push_back(static_cast<int>(run));
+void ServiceNeeds::add_view(application::Placed placed) {
+  const bool first = views_.empty();
+  View& view = views_.emplace_back(View{find_application(cluster_, stack_, placed)});
+  const application::Loss before = loss_of(cluster_, view.parts, failed_);
+  const std::vector<std::size_t> alike = application::first_alike(view.parts);
+  std::map<std::pair<std::size_t, bool>, std::size_t> known;
+  for (std::size_t index = 0; index < alike.size(); ++index) {
+    const Part& part = view.parts.parts[index];
+    // A task that Swarm cannot restart matters where it runs now.
+    if (!is_needed(part) || (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))))
+      continue;
+    const State now = part.gap == application::Gap::unknown ? State::works
+                                                            : state_of(outcome_of(view.parts, part, before));
+    const State wanted = part.kind == Kind::service && part.members == 1 ? State::recovers : State::works;
+    if (now > wanted && first)
+      missed_.push_back((part.kind == Kind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
+    if (now > State::unknown) continue;
+    const auto [found, fresh] = known.try_emplace({alike[index], part.assumed}, view.needs.size());
+    if (fresh) view.needs.push_back({{}, std::max(now, wanted)});
+    view.needs[found->second].parts.push_back(index);
+    if (fresh && first) add_goals(view, before, view.needs.back());
   }
-  Part part{kind.global, kind.global ? 0 : static_cast<int>(kind.count), {}};
-  for (auto& [value, runs] : branches) part.branches.push_back(std::move(runs));
-  return part;
+  index_needs(view);
 }
 
-int ServiceNeeds::tasks_of(const Running& service) const {
-  int tasks = 0;
-  for (const Part& part : service.parts) {
-    tasks += part.branches.empty() ? 0 : part.replicas;
-    for (const std::vector<int>& runs : part.branches)
-      for (const int run : runs) tasks += part.global ? model_.runs[at(run)].count - stopped_before_[at(run)] : 0;
-  }
-  return tasks;
-}
-
-/// Leaves out services with one task: it stops whenever its node does.
-void ServiceNeeds::add_services() {
-  const std::vector<std::string> levels = model::level_labels(cluster_.topology);
-  std::vector<Running> all;
-  for (std::size_t task = 0; task < model_.services.size(); ++task) {
-    const std::string& name = model_.services[task]->declared_name();
-    if (all.empty() || all.back().names.front() != name) all.push_back({{name}, {}});
-    all.back().parts.push_back(part_of(task, levels));
-  }
-  std::map<std::vector<Part>, std::size_t> known;
-  for (Running& service : all) {
-    if (tasks_of(service) < 2) continue;
-    const auto [found, fresh] = known.emplace(service.parts, services_.size());
-    if (fresh)
-      services_.push_back(std::move(service));
+void ServiceNeeds::add_goals(const View& view, const application::Loss& before, Need& need) {
+  const Part& part = view.parts.parts[need.parts.front()];
+  const auto add = [&](const model::SurvivalGoal& goal, const std::string& name) {
+    if (application::outcome_of_any(view.parts, cluster_.topology, part, goal.losses, before).worst.promised())
+      need.goals.emplace_back(&goal, name);
     else
-      services_[found->second].names.push_back(service.names.front());
-  }
+      add_once(missed_, name + " for " + part_name(part));
+  };
+  for (const model::SurvivalGoal& goal : cluster_.goals.survive)
+    if (part.kind == Kind::quorum && !part.assumed) add(goal, name_of(goal));
+  for (const model::SurvivalGoal& goal : cluster_.goals.application) add(goal, application_goal_name(goal));
 }
 
-void ServiceNeeds::add_seen() {
-  const model::Topology& topology = cluster_.topology;
-  running_on_.resize(topology.nodes.size());
-  only_where_seen_ = cluster_.live && !cluster_.live->tasks.empty();
-  if (!only_where_seen_) return;
-  std::map<std::size_t, std::vector<model::NodeIndex>> tasks;  // by service
-  for (const model::RunningTask& task : cluster_.live->tasks)
-    if (!topology.pools[topology.nodes[task.node].pool].down) tasks[task.service].push_back(task.node);
-  for (auto& [service, nodes] : tasks) {
-    const model::Service& spec = cluster_.services[service];
-    const bool several = nodes.size() > 1 || (!spec.is_global() && spec.count() > 1);
-    if (!several || spec.is_job() || all_stopped(nodes, before_)) continue;
-    for (const model::NodeIndex node : nodes) {
-      concerned_.nodes[node] = true;
-      running_on_[node].push_back(static_cast<int>(service));
+void ServiceNeeds::mark(const application::Spot& spot, int trait) {
+  if (spot.node) traits_[*spot.node].push_back(trait);
+  if (spot.node) concerned_.nodes[*spot.node] = true;
+  if (!spot.node && spot.pool) concerned_.pools[*spot.pool] = true;
+}
+
+void ServiceNeeds::index_needs(View& view) {
+  const application::Application& all = view.parts;
+  view.on_spot.resize(all.spots.size());
+  std::set<const std::vector<application::SpotIndex>*> marked;
+  for (std::size_t need = 0; need < view.needs.size(); ++need) {
+    const Part& part = all.parts[view.needs[need].parts.front()];
+    const std::vector<const std::vector<application::SpotIndex>*> lists = application::spots_of(all, part);
+    const bool few = part.checked() && std::ranges::all_of(lists, [](auto* spots) { return spots->size() <= kFewSpots; });
+    if (!few) view.wide.push_back(need);
+    for (const std::vector<application::SpotIndex>* spots : lists) {
+      for (const application::SpotIndex spot : few ? std::span(*spots) : std::span<const application::SpotIndex>())
+        view.on_spot[spot].push_back(need);
+      if ((moves_freely(part) && spots == &part.groups.front().fixed) || !marked.insert(spots).second) continue;
+      for (const application::SpotIndex spot : *spots) mark(all.spots[spot], next_trait_);
+      ++next_trait_;
     }
-    seen_.push_back({spec.name, std::move(nodes)});
+    if (part.checked()) continue;
+    concerned_.nodes.assign(concerned_.nodes.size(), true);
+    concerned_.pools.assign(concerned_.pools.size(), true);
   }
+  if (all.links && !view.needs.empty())
+    for (const application::SpotIndex relay : all.links->relays) mark(all.spots[relay], next_trait_++);
 }
 
-std::vector<std::string> ServiceNeeds::interrupted(const capacity::Stopped& stopped) const {
-  std::vector<std::string> names;
-  for (const Seen& service : seen_)
-    if (all_stopped(service.nodes, stopped)) names.push_back(service.name);
-  if (only_where_seen_ || !names.empty()) return names;
-  const std::vector<int> runs = stopped_of_runs(stopped);
-  for (const Running& service : services_)
-    if (interrupted(service, runs)) names.insert(names.end(), service.names.begin(), service.names.end());
-  return names;
+bool ServiceNeeds::concern(model::PlaceIndex place) const {
+  const application::Application& all = application();
+  const auto is_inside = [&](const application::Spot& spot) {
+    return !spot.pool && place_inside(cluster_.topology, spot.place, place);
+  };
+  return !views_.front().needs.empty() &&
+         (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
+          std::ranges::any_of(all.parts, [](const Part& part) { return part.unseen > 0; }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,
                                                                const std::vector<model::NodeIndex>& nodes) const {
-  std::vector<int> left(seen_.size(), 0);  // nodes of each service
-  IndexedVector<model::NodeIndex, std::vector<std::size_t>> services_on(cluster_.topology.nodes.size());
-  for (std::size_t service = 0; service < seen_.size(); ++service)
-    for (const model::NodeIndex node : seen_[service].nodes) {
-      if (stopped.nodes[node] || (!services_on[node].empty() && services_on[node].back() == service)) continue;
-      services_on[node].push_back(service);
-      ++left[service];
+  const View& view = views_.front();
+  std::vector<int> spare;
+  IndexedVector<model::NodeIndex, std::vector<std::pair<std::size_t, int>>> members(stopped.nodes.size());
+  for (const Need& need : view.needs) {
+    const Part& part = view.parts.parts[need.parts.front()];
+    if (moves_freely(part) || !application::is_determined(view.parts, part)) continue;
+    spare.push_back(part.up - part.needs);
+    for (const auto& [spot, count] : application::most_on_spots(view.parts, part)) {
+      const std::optional<model::NodeIndex> node = view.parts.spots[spot].node;
+      if (node) members[*node].emplace_back(spare.size() - 1, count);
+      if (node && stopped.nodes[*node]) spare.back() -= count;
     }
+  }
   std::vector<model::NodeIndex> chosen;
   for (const model::NodeIndex node : nodes) {
-    if (std::ranges::any_of(services_on[node], [&](std::size_t service) { return left[service] == 1; })) continue;
-    for (const std::size_t service : services_on[node]) --left[service];
+    if (std::ranges::any_of(members[node], [&](const auto& each) { return spare[each.first] < each.second; })) continue;
+    for (const auto& [part, count] : members[node]) spare[part] -= count;
     chosen.push_back(node);
   }
   return chosen;
 }
 
-std::vector<int> ServiceNeeds::stopped_of_runs(const capacity::Stopped& stopped) const {
-  std::vector<int> counts;
-  for (const capacity::NodeRun& run : model_.runs) {
-    if (cluster_.topology.pools[run.pool].scaling) {
-      counts.push_back(stopped.pools[run.pool] ? run.count : 0);
-      continue;
+/// Without `broken` it returns at the first part that does not.
+bool ServiceNeeds::parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const {
+  const bool everywhere = loss.partition || !loss.places.empty();
+  std::vector<bool> asked(view.needs.size(), everywhere);
+  for (const std::size_t need : view.wide) asked[need] = true;
+  for (const application::SpotRun& run : loss.without_tasks)
+    for (application::SpotIndex spot = run.first; spot < run.end; ++spot)
+      for (const std::size_t need : view.on_spot[spot]) asked[need] = true;
+  for (std::size_t i = 0; i < asked.size(); ++i) {
+    if (!asked[i]) continue;
+    const Need& need = view.needs[i];
+    const Part& first = view.parts.parts[need.parts.front()];
+    const application::Outcome outcome = application::outcome_of(view.parts, first, loss);
+    if (state_of(outcome) <= need.allowed) continue;
+    if (broken == nullptr) return false;
+    for (const std::size_t part : need.parts) {
+      if (first.kind == Kind::service && state_of(outcome) == State::recovers)
+        add_once(broken->interrupted, view.parts.parts[part].id);
+      else if (std::ranges::find(broken->parts, part, &PartAtRisk::part) == broken->parts.end())
+        broken->parts.push_back({part, outcome});
     }
-    const auto first = stopped.nodes.begin() + run.first.value();
-    counts.push_back(static_cast<int>(std::count(first, first + run.count, true)));
-  }
-  return counts;
-}
-
-bool ServiceNeeds::may_stop_whole(const Part& part, const std::vector<int>& stopped) const {
-  if (part.branches.empty() || (!part.global && part.replicas == 0)) return true;
-  const auto branches = static_cast<int>(part.branches.size());
-  const int each = part.replicas / branches, one_more = part.replicas % branches;
-  int can_lose_one_more = 0;
-  for (const std::vector<int>& runs : part.branches) {
-    int nodes = 0, lost = 0;
-    for (const int run : runs) {
-      nodes += model_.runs[at(run)].count - stopped_before_[at(run)];
-      lost += stopped[at(run)] - stopped_before_[at(run)];
-    }
-    if (lost < (part.global ? nodes : std::min(each, nodes))) return false;
-    if (lost >= std::min(each + 1, nodes)) ++can_lose_one_more;
-  }
-  return can_lose_one_more >= one_more;
-}
-
-bool ServiceNeeds::interrupted(const Running& service, const std::vector<int>& stopped) const {
-  return std::ranges::all_of(service.parts, [&](const Part& part) { return may_stop_whole(part, stopped); });
-}
-
-bool ServiceNeeds::no_balancer(const capacity::Stopped& stopped) const {
-  const model::Topology& topology = cluster_.topology;
-  for (const model::PoolIndex index : topology.pools.indices()) {
-    const model::Pool& pool = topology.pools[index];
-    if (pool.role != model::Role::loadbalancer || !pool.in_swarm) continue;
-    if (pool.scaling && !stopped.pools[index]) return false;
-    for (const model::NodeIndex node : model::nodes_of(pool))
-      if (!stopped.nodes[node]) return false;
   }
   return true;
 }
 
-bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
-  if (asks_traffic_ && no_balancer(stopped)) return false;
-  if (!interrupted(stopped).empty()) return false;
-  if (quorums_ && (!quorums_->lost(stopped).empty() || (goals && !quorums_->goals_missed(stopped).empty())))
-    return false;
-  if (asks_room_ && !room_.fits(stopped)) return false;
-  return !goals ||
-         std::ranges::all_of(goals_, [&](const model::CapacityGoal* goal) { return room_.fits_after(stopped, *goal); });
+/// Without `broken` it returns at the first goal that does not. A dump has no goals.
+bool ServiceNeeds::goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, NeedsBroken* broken) {
+  for (const model::CapacityGoal* goal : capacity_goals_) {
+    if (room_.fits_after(stopped, *goal)) continue;
+    if (broken == nullptr) return false;
+    broken->goals.push_back("capacity." + goal->level);
+  }
+  const View& view = views_.front();
+  for (const Need& need : view.needs)
+    for (const auto& [goal, name] : need.goals) {
+      const Part& part = view.parts.parts[need.parts.front()];
+      if (application::outcome_of_any(view.parts, cluster_.topology, part, goal->losses, loss).worst.promised()) continue;
+      if (broken == nullptr) return false;
+      add_once(broken->goals, name);
+    }
+  return true;
 }
 
-NeedsBroken ServiceNeeds::broken(const capacity::Stopped& stopped) {
+bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
+  if (stopped.nodes == before_.nodes && stopped.pools == before_.pools && stopped.places == before_.places) return true;
+  Failure failure = failed_;
+  for (const model::NodeIndex node : stopped.nodes.indices())
+    if (stopped.nodes[node] && !before_.nodes[node]) failure.down[node] = true;
+  for (const model::PoolIndex pool : stopped.pools.indices())
+    if (stopped.pools[pool] && !before_.pools[pool]) failure.down_pools[pool] = true;
+  failure.places = stopped.places;
+  std::ranges::sort(failure.places);
+  const application::Loss loss = loss_of(cluster_, application(), failure);  // all views have the same spots
+  return std::ranges::all_of(views_, [&](const View& view) { return parts_hold(view, loss, nullptr); }) &&
+         (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
+}
+
+NeedsBroken ServiceNeeds::broken(const Failure& failure) {
   NeedsBroken result;
-  result.traffic = asks_traffic_ && no_balancer(stopped);
+  const capacity::Stopped stopped = without_tasks(failure);
+  const application::Loss loss = loss_of(cluster_, application(), failure);
+  for (const View& view : views_) parts_hold(view, loss, &result);
+  std::ranges::sort(result.parts, {}, &PartAtRisk::part);
+  for (const PartAtRisk& each : result.parts) {
+    const Part& part = application().parts[each.part];
+    if (each.outcome.state == State::unknown) continue;
+    result.traffic = result.traffic || part.kind == Kind::entry;
+    if (part.kind == Kind::quorum) result.quorums.push_back(part.id);
+    if (part.kind == Kind::service && part.members > 1) add_once(result.interrupted, part.id);
+  }
   result.room = asks_room_ && !room_.fits(stopped);
-  result.interrupted = interrupted(stopped);
-  for (const model::CapacityGoal* goal : goals_)
-    if (!room_.fits_after(stopped, *goal)) result.goals.push_back("capacity." + goal->level);
-  if (!quorums_) return result;
-  result.quorums = quorums_->lost(stopped);
-  for (std::string& goal : quorums_->goals_missed(stopped)) result.goals.push_back(std::move(goal));
+  goals_hold(loss, stopped, &result);
   return result;
+}
+
+capacity::Stopped without_tasks(const Failure& failure) {
+  capacity::Stopped stopped{failure.down, failure.down_pools, failure.places};
+  for (const model::NodeIndex node : failure.drained.indices())
+    if (failure.drained[node]) stopped.nodes[node] = true;
+  for (const model::PoolIndex pool : failure.drained_pools.indices())
+    if (failure.drained_pools[pool]) stopped.pools[pool] = true;
+  return stopped;
 }
 
 }  // namespace planner::failure

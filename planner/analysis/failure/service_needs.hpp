@@ -1,109 +1,113 @@
 #pragma once
-// What services and clients need from the remaining nodes while others are stopped.
-#include <compare>
+// What the application needs from the remaining nodes while others are stopped on purpose.
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/application/part_outcome.hpp"
 #include "planner/analysis/capacity/room_left.hpp"
-#include "planner/analysis/failure/quorum_needs.hpp"
-#include "planner/base/model/cluster.hpp"
+#include "planner/analysis/failure/failure.hpp"
 
 namespace planner::failure {
+
+/// A part of the application that a stop leaves without a promise.
+struct PartAtRisk {
+  std::size_t part = 0;  // index in Application::parts
+  application::Outcome outcome;
+};
 
 /// What a stop breaks that was not broken before.
 struct NeedsBroken {
   bool room = false;                     // not every task has a place
-  bool traffic = false;                  // no load balancer is left
+  std::vector<PartAtRisk> parts;         // in their order
+  bool traffic = false;                  // of those: the entry stops
+  std::vector<std::string> quorums;      // of those: ids of the data quorums that are lost, or may be
   std::vector<std::string> interrupted;  // services with several replicas that may all stop at the same moment
-  std::vector<std::string> goals;        // "capacity.zone"; "survive.zone" if a declared data quorum no longer meets it
-  std::vector<std::string> quorums = {};  // ids of the data quorums that are lost, or may be where Swarm chooses nodes
+  std::vector<std::string> goals;        // "capacity.zone", "application.zone"; "survive.zone" for a declared quorum
+
+  /// Apart from the goals.
+  bool any() const { return room || !parts.empty() || !interrupted.empty(); }
 };
 
-/// Judges many sets of nodes. If the needs are met for a set, they are met for every subset.
+/// Asks the judge about many sets of nodes. Every required part must be promised to work, and only a service with one
+/// replica may be interrupted. Whether the managers keep their quorum is not asked here.
 class ServiceNeeds {
  public:
   /// `before` is what is stopped already. Needs that are not met then are listed in `missed` and ignored. Keeps
-  /// references to the cluster and the model.
-  ServiceNeeds(const model::Cluster& cluster, const capacity::CapacityModel& model, capacity::Stopped before);
+  /// references to the cluster and to its stack.
+  ServiceNeeds(const model::Cluster& cluster, const stackfile::Stack& stack, const Failure& before);
 
-  /// From now on the data quorums of the cluster are needs too. `stack` must be the cluster's own.
-  void add_quorums(const stackfile::Stack& stack);
+  /// False if the layout has nothing but managers and idle nodes.
+  bool any() const { return has_services() || !views_.front().needs.empty(); }
+  bool has_services() const { return !model_->services.empty() || !cluster_.quorums.empty(); }
 
-  /// Returns true if a service or a member of a data quorum may run there, or if it is a load balancer.
-  bool concern(model::PlaceIndex place) const { return quorums_ && quorums_->has_member_in(place); }
+  /// Returns true if stopping it can matter to a part.
+  bool concern(model::PlaceIndex place) const;
   bool concern(model::NodeIndex node) const { return concerned_.nodes[node]; }
   bool concern(model::PoolIndex pool) const { return concerned_.pools[pool]; }
 
-  /// Numbers of the services that are known to run on the node, and negative ones for the members of data quorums
-  /// that may. Nodes that differ in them are not interchangeable.
-  const std::vector<int>& running_on(model::NodeIndex node) const { return running_on_[node]; }
+  /// Nodes that differ in these numbers are not interchangeable.
+  const std::vector<int>& traits_of(model::NodeIndex node) const { return traits_[node]; }
 
   /// From now on the tasks of a running Swarm may also be wherever the scheduler would put them, as after a drain.
-  void expect_moves() {
-    only_where_seen_ = false;
-    if (quorums_) quorums_->expect_moves();
-  }
+  void expect_moves();
 
-  /// Goes through the nodes and returns those that can stop together, on top of `stopped`, without taking the last task
-  /// that a service of a running Swarm is known to have. The other needs are not judged.
+  /// Goes through the nodes and returns those that can stop together, on top of `stopped`, without taking a member that
+  /// a part is known to need. The other needs are not judged.
   std::vector<model::NodeIndex> sparing_last_tasks(const capacity::Stopped& stopped,
                                                    const std::vector<model::NodeIndex>& nodes) const;
 
-  /// `stopped` must include `before`. Without `goals` the capacity goals are ignored.
+  /// `stopped` must include `before`. If the needs are met for a set, they are met for every subset.
   bool met(const capacity::Stopped& stopped, bool goals);
-  NeedsBroken broken(const capacity::Stopped& stopped);
+  NeedsBroken broken(const Failure& failure);
 
   const capacity::Stopped& before() const { return before_; }
-  const capacity::CapacityModel& model() const { return model_; }
+  const capacity::CapacityModel& model() const { return *model_; }
+  const application::Application& application() const { return views_.front().parts; }
+  const stackfile::Stack& stack() const { return stack_; }
   const std::vector<std::string>& missed() const { return missed_; }  // "capacity.zone", "room for all tasks"
+  bool asks_room() const { return asks_room_; }
   bool undecided() const { return room_.undecided(); }
 
  private:
-  /// A service, or its part in one zone. The scheduler divides its tasks evenly among the branches of the spread.
-  struct Part {
-    bool global = false;
-    int replicas = 0;
-    std::vector<std::vector<int>> branches;  // runs of the capacity model
-
-    friend auto operator<=>(const Part&, const Part&) = default;
+  /// Parts to which every loss does the same.
+  struct Need {
+    std::vector<std::size_t> parts;
+    application::State allowed = application::State::works;
+    std::vector<std::pair<const model::SurvivalGoal*, std::string>> goals = {};  // with their names
   };
-  struct Running {
-    std::vector<std::string> names;  // services with the same parts
-    std::vector<Part> parts;
-  };
-
-  /// A service of a running Swarm with several replicas.
-  struct Seen {
-    std::string name;
-    std::vector<model::NodeIndex> nodes;
+  /// The tasks where they are, or where they may be.
+  struct View {
+    application::Application parts;
+    std::vector<Need> needs = {};
+    std::vector<std::size_t> wide = {};  // needs that are asked about every set
+    IndexedVector<application::SpotIndex, std::vector<std::size_t>> on_spot = {};  // the others
   };
 
-  void add_services();
-  void add_seen();
-  std::vector<std::string> interrupted(const capacity::Stopped& stopped) const;
-  Part part_of(std::size_t task, const std::vector<std::string>& levels) const;
-  int tasks_of(const Running& service) const;
-  std::vector<int> stopped_of_runs(const capacity::Stopped& stopped) const;
-  bool may_stop_whole(const Part& part, const std::vector<int>& stopped) const;
-  bool interrupted(const Running& service, const std::vector<int>& stopped) const;
-  bool no_balancer(const capacity::Stopped& stopped) const;
+  void add_view(application::Placed placed);
+  void add_goals(const View& view, const application::Loss& before, Need& need);
+  void index_needs(View& view);
+  void mark(const application::Spot& spot, int trait);
+  bool parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const;
+  bool goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, NeedsBroken* broken);
 
   const model::Cluster& cluster_;
-  const capacity::CapacityModel& model_;
+  const stackfile::Stack& stack_;
+  std::unique_ptr<const capacity::CapacityModel> model_;  // empty without services
   capacity::RoomLeft room_;
-  capacity::Stopped before_;
-  capacity::Stopped concerned_;
-  std::vector<int> stopped_before_;  // by run
-  std::vector<Running> services_;    // those with two or more tasks
-  std::vector<Seen> seen_;
-  IndexedVector<model::NodeIndex, std::vector<int>> running_on_;
-  bool only_where_seen_ = false;
-  std::vector<const model::CapacityGoal*> goals_;
+  Failure failed_;
+  capacity::Stopped before_, concerned_;
+  std::vector<View> views_;
+  IndexedVector<model::NodeIndex, std::vector<int>> traits_;
+  int next_trait_ = 0;
+  std::vector<const model::CapacityGoal*> capacity_goals_;
   bool asks_room_ = true;
-  bool asks_traffic_ = true;
   std::vector<std::string> missed_;
-  std::optional<QuorumNeeds> quorums_;
 };
+
+/// Returns the nodes and pools that fail or are drained.
+capacity::Stopped without_tasks(const Failure& failure);
 
 }  // namespace planner::failure

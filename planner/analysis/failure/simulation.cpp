@@ -109,8 +109,7 @@ std::optional<GoalAfter> GoalJudge::latency() const {
 }  // namespace
 
 bool Simulation::holds() const {
-  return (!quorum || quorum->kept) && std::ranges::all_of(quorums, &DataQuorumAfter::kept) &&
-         std::ranges::all_of(goals, &GoalAfter::met);
+  return (!quorum || quorum->kept) && application.holds && std::ranges::all_of(goals, &GoalAfter::met);
 }
 
 Simulation simulate_failure(const model::Cluster& cluster, const FailureQuestion& question, const Failure& failure) {

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/failure/failure.hpp"
 #include "planner/analysis/failure/reach.hpp"
 
@@ -49,11 +49,12 @@ struct Simulation {
   std::vector<Side> sides;            // more than one if the Swarm is partitioned
   std::vector<PlaceAfter> places;     // every group, region, zone and rack
   std::vector<GoalAfter> goals;
-  // add_application fills in these two.
+  // add_application fills in these three.
   std::vector<application::Outcome> parts = {};  // in the order of Application::parts
   std::vector<DataQuorumAfter> quorums = {};     // those that are checked
+  application::ApplicationAfter application = {};
 
-  /// True if the managers and the data quorums keep their quorum and no goal is broken.
+  /// True if the managers keep their quorum, no part of the application stops, and no goal is broken.
   bool holds() const;
 };
 

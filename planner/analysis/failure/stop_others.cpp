@@ -159,7 +159,7 @@ std::vector<std::vector<model::NodeIndex>> group_nodes(const model::Topology& to
   std::map<std::tuple<model::PoolIndex, std::vector<int>, std::vector<int>>, std::vector<model::NodeIndex>> groups;
   for (const model::NodeIndex node : topology.nodes.indices())
     if (!stopped.nodes[node] && needs.concern(node) && model::role_of(topology, node) != model::Role::manager)
-      groups[{topology.nodes[node].pool, traits[node], needs.running_on(node)}].push_back(node);
+      groups[{topology.nodes[node].pool, traits[node], needs.traits_of(node)}].push_back(node);
   std::vector<std::vector<model::NodeIndex>> result;
   for (auto& [key, nodes] : groups) result.push_back(std::move(nodes));
   return result;

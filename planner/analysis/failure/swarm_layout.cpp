@@ -9,7 +9,7 @@
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::failure {
@@ -18,15 +18,13 @@ namespace {
 std::int64_t nano(double cpus) { return std::llround(cpus * 1e9); }
 
 /// `spec` is in Swarm's terms.
-placement::Service converted(const model::Service& spec) {
+placement::Service converted(const model::Service& spec, const stackfile::Eligible& eligible) {
   placement::Service service;
   service.name = spec.name;
   service.global = spec.is_global();
   service.replicas = spec.count();
   service.preferences = model::values_of(spec.preferences);
-  for (const model::Text& text : spec.constraints)
-    if (std::optional<docker::Constraint> constraint = docker::parse_constraint(*text))
-      service.constraints.push_back(*constraint);
+  service.constraints = eligible.decided;
   service.nano_cpus = spec.reserved().nano_cpus();
   service.memory = *spec.reserved().memory;
   service.generic = spec.reserved().generic_amounts();
@@ -54,7 +52,8 @@ class Builder {
 
   SwarmLayout build(const model::Cluster& cluster, const stackfile::Stack& stack) {
     std::vector<placement::Service> services;
-    for (const model::Service& service : stack.services) services.push_back(converted(service));
+    stackfile::EligibleNodes eligible(topology_);
+    for (const model::Service& service : stack.services) services.push_back(converted(service, eligible.of(service)));
     constexpr const docker::EngineFact& hang = docker::engine_fact("nested-spread-hangs");
     result_.layout = placement::make_layout(std::move(nodes_), std::move(services),
                                             docker::holds_on_manager(hang, cluster.engines) != docker::Holds::yes);

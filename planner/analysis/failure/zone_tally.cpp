@@ -15,12 +15,6 @@ IndexedVector<placement::NodeIndex, bool> marked(std::size_t size, std::span<con
   return marks;
 }
 
-/// Ignores free resources.
-bool takes_tasks(const placement::State& state, const placement::View& view, placement::NodeIndex node) {
-  return view.constraint[node] && view.platform[node] && state.nodes[node].status == placement::Status::ready &&
-         state.nodes[node].availability == placement::Availability::active;
-}
-
 /// Calls `visit` for the branch of the node and those around it, except the root.
 template <class Visit>
 void up_from(const placement::View& view, placement::NodeIndex node, const Visit& visit) {

@@ -54,7 +54,7 @@ class StepList {
     if (!result_.all.machines[host].spare) return 0;
     const Effect effect = workload_.effect(host, with_role(host, true));
     if (!effect.stopped.empty())
-      return effect.stranded.empty() && effect.data.empty() && effect.quorums.empty() ? 2 : 3;
+      return effect.data.empty() && !effect.stops_a_part() ? 2 : 3;
     const Host& named = hosts()[host];
     const model::Topology& topology = (named.to ? to_ : from_).cluster.topology;
     return model::role_of(topology, named.to ? *named.to : *named.from) == model::Role::loadbalancer ? 1 : 0;
@@ -151,7 +151,7 @@ class StepList {
   /// Returns false if the step is held back.
   bool add_if_safe(Step step, NodeState next) {
     Effect effect = workload_.effect(step.host, next);
-    const bool safe = effect.stranded.empty() && effect.quorums.empty();
+    const bool safe = !effect.stops_a_part();
     if (safe)
       add(std::move(step), std::move(next));
     else

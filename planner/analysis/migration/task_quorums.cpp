@@ -7,6 +7,7 @@
 
 #include "planner/analysis/application/find_parts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/application/spots.hpp"
 
 namespace planner::migration {
 namespace {
@@ -15,11 +16,15 @@ bool has_member(const TaskQuorum& quorum, const std::vector<std::string>& servic
   return std::ranges::find_first_of(services, quorum.services) != services.end();
 }
 
+application::SpotRuns with_node(const application::SpotRuns& runs, model::NodeIndex node) {
+  return application::united(runs, {{application::spot_of(node), application::spot_of(node) + 1}});
+}
+
 }  // namespace
 
 QuorumMembers::QuorumMembers(const model::Cluster& cluster, const stackfile::Stack& stack) {
   if (cluster.quorums.empty()) return;
-  application_ = application::find_parts(cluster, stack, {.services = false});
+  application_ = application::find_parts(cluster, stack);
   for (std::size_t i = 0; i < application_.parts.size(); ++i) {
     const application::Part& part = application_.parts[i];
     if (part.kind != application::Kind::quorum || !part.checked() || part.needs < 2) continue;
@@ -40,11 +45,8 @@ std::vector<std::string> QuorumMembers::lost(model::NodeIndex node, const std::v
   std::vector<std::string> clauses;
   for (std::size_t i = 0; i < quorums_.size(); ++i) {
     if (!has_member(quorums_[i], services)) continue;
-    std::vector<application::SpotIndex> spots = gone_[i];
-    spots.emplace_back(node.value());
     const application::Part& part = application_.parts[parts_[i]];
-    const application::Outcome outcome =
-        application::outcome_of(application_, part, {{}, application::loss_of(std::move(spots)).without_tasks});
+    const application::Outcome outcome = application::outcome_of(application_, part, {{}, with_node(gone_[i], node)});
     if (outcome.left < part.needs)
       clauses.push_back(fmt::format("{} {} keep only {} of its {} members and needs {}", part.id,
                                     outcome.left_at_best < part.needs ? "would" : "might", outcome.left, part.members,
@@ -57,7 +59,7 @@ void QuorumMembers::stop(model::NodeIndex node, const std::vector<std::string>& 
   const auto restarts = [](const application::Group& group) { return group.services.empty() || group.restarts_on; };
   for (std::size_t i = 0; i < quorums_.size(); ++i)
     if (has_member(quorums_[i], services) && !std::ranges::all_of(application_.parts[parts_[i]].groups, restarts))
-      gone_[i].emplace_back(node.value());
+      gone_[i] = with_node(gone_[i], node);
 }
 
 }  // namespace planner::migration

@@ -32,8 +32,8 @@ class QuorumMembers {
  private:
   application::Application application_;
   std::vector<TaskQuorum> quorums_;
-  std::vector<std::size_t> parts_;                         // by quorum
-  std::vector<std::vector<application::SpotIndex>> gone_;  // by quorum
+  std::vector<std::size_t> parts_;           // by quorum
+  std::vector<application::SpotRuns> gone_;  // by quorum
 };
 
 }  // namespace planner::migration

@@ -1,15 +1,39 @@
-// Matches the constraints of the running services with the nodes, before and after each change.
+// Shows the judge the hosts of both layouts as one Swarm, with the roles and labels that they have at each step.
 #include "planner/analysis/migration/workload.hpp"
 
 #include <algorithm>
 #include <map>
 #include <utility>
 
+#include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/application/spots.hpp"
 #include "planner/base/model/node_labels.hpp"
-#include "planner/input/stackfile/data_held.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 
 namespace planner::migration {
+namespace {
+
+/// Adds the places of `other` that `topology` lacks, and returns where each of them is now.
+IndexedVector<model::PlaceIndex, model::PlaceIndex> add_places(const model::Topology& other, model::Topology& topology) {
+  std::map<std::string, model::PlaceIndex> known;
+  for (const model::PlaceIndex place : topology.places.indices()) known.emplace(topology.places[place].id, place);
+  IndexedVector<model::PlaceIndex, model::PlaceIndex> now;
+  for (model::Place place : other.places) {
+    const auto [found, fresh] = known.try_emplace(place.id, topology.places.next());
+    now.push_back(found->second);
+    if (place.parent) place.parent = now[*place.parent];
+    place.children.clear();
+    if (fresh) topology.places.push_back(std::move(place));
+  }
+  return now;
+}
+
+bool leaves_data(const application::Part& part) {
+  return part.tie == application::Tie::data || (part.tie != application::Tie::global && !part.data.doubt.empty());
+}
+
+}  // namespace
 
 NodeStates::NodeStates(const model::Topology& topology) : topology_(topology) {
   const std::vector<std::string> levels = model::level_labels(topology);
@@ -19,42 +43,72 @@ NodeStates::NodeStates(const model::Topology& topology) : topology_(topology) {
 
 NodeState NodeStates::of(model::NodeIndex node) const {
   const model::Node& named = topology_.nodes[node];
-  NodeState state = pools_[named.pool];
-  state.attributes.host_name = named.id;
-  if (!named.address.empty()) state.attributes.address = named.address;
-  return state;
+  return {stackfile::with_name(pools_[named.pool].attributes, named), pools_[named.pool].availability};
 }
 
 Workload::Workload(const Side& from, const Side& to, const Hosts& hosts)
-    : hosts_(hosts.hosts), members_(from.cluster, from.stack) {
+    : from_(from), to_(to), services_of_(&from), hosts_(hosts.hosts), members_(from.cluster, from.stack) {
   const NodeStates start(from.cluster.topology);
   for (const Host& host : hosts.hosts) {
     nodes_.push_back(host.from ? start.of(*host.from) : NodeState{});
     if (host.down) nodes_.back().availability = model::Availability::drain;
   }
-  add_services(from, to);
+  add_services(from);
   if (known())
     add_tasks(from, hosts);
   else
-    add_services(to, to);
+    add_services(to);
+  cluster_.services = services_of_->cluster.services;
+  cluster_.network = from.cluster.network;
+  parts();
+  for (const Running& running : services_)
+    if (leaves_data(*part_of_.at(running.service->declared_name()))) keeping_data_.insert(running.name);
 }
 
-void Workload::add_services(const Side& side, const Side& to) {
-  const NodeStates target(to.cluster.topology);
-  for (const model::Service& service : side.stack.services) {
-    if (service.placeholder || service.is_job() || (!service.is_global() && service.count() == 0)) continue;
-    Running running{stackfile::deployed_name(side.stack.name, service.name), &service};
-    for (const model::Text& text : service.constraints)
-      if (std::optional<docker::Constraint> constraint = docker::parse_constraint(*text))
-        running.constraints.push_back(std::move(*constraint));
-    running.data = !service.is_global() && !stackfile::data_left_behind(side.stack, service).empty();
-    const bool pinned = std::ranges::any_of(running.constraints, [](const docker::Constraint& constraint) {
-      return constraint.equal && docker::names_node(constraint);
-    });
-    for (const model::PoolIndex pool : to.cluster.topology.pools.indices())
-      running.scaled |= to.cluster.topology.pools[pool].scaling && !pinned && allows(running, target.of(pool));
-    services_.push_back(std::move(running));
+void Workload::add_services(const Side& side) {
+  services_of_ = &side;
+  for (const model::Service& service : side.stack.services)
+    if (!service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0))
+      services_.push_back({stackfile::deployed_name(side.stack.name, service.name), &service,
+                           docker::read_placement(service.constraints).constraints});
+}
+
+/// Host by host, so that their numbers are those of their spots; then the autoscaled pools of the target.
+model::Topology Workload::topology_now() const {
+  const model::Topology &start = from_.cluster.topology, &target = to_.cluster.topology;
+  model::Topology now{.places = target.places, .pools = {}, .nodes = {}, .domains = {}, .levels = {}, .as_labelled = true};
+  const IndexedVector<model::PlaceIndex, model::PlaceIndex> places = add_places(start, now);
+  for (std::size_t i = 0; i < hosts_.size(); ++i) {
+    const Host& host = hosts_[i];
+    model::Node node = host.from ? start.nodes[*host.from] : target.nodes[*host.to];
+    model::Pool pool = (host.from ? start : target).pools[node.pool];
+    pool.place = host.to ? model::place_of(target, *host.to) : places[pool.place];
+    pool.labels = nodes_[i].attributes.labels;
+    pool.role = nodes_[i].attributes.role == "manager"                   ? model::Role::manager
+                : docker::label_of(pool.labels, "role") == "loadbalancer" ? model::Role::loadbalancer
+                                                                          : model::Role::worker;
+    pool.availability = nodes_[i].availability;
+    pool.down = false;  // such a host counts as drained
+    pool.count = pool.node_count = 1;
+    pool.first_node = now.nodes.next();
+    node.pool = now.pools.push_back(std::move(pool));
+    now.nodes.push_back(std::move(node));
   }
+  const std::vector<std::string> levels = model::level_labels(target);
+  for (const model::PoolIndex pool : target.pools.indices())
+    if (target.pools[pool].scaling)
+      now.pools[now.pools.push_back(target.pools[pool])].labels = model::labels_of_pool(target, pool, levels);
+  return now;
+}
+
+const application::Application& Workload::parts() const {
+  if (parts_) return *parts_;
+  cluster_.topology = topology_now();
+  parts_ = application::find_parts(cluster_, services_of_->stack);
+  part_of_.clear();
+  for (const application::Part& part : parts_->parts)
+    if (part.kind == application::Kind::service) part_of_.emplace(part.id, &part);
+  return *parts_;
 }
 
 void Workload::add_tasks(const Side& from, const Hosts& hosts) {
@@ -69,38 +123,56 @@ void Workload::add_tasks(const Side& from, const Hosts& hosts) {
 }
 
 bool Workload::allows(const Running& running, const NodeState& node) {
-  return node.availability != model::Availability::drain &&
-         docker::takes_images(node.attributes, running.constraints) &&
-         std::ranges::all_of(running.constraints, [&](const docker::Constraint& constraint) {
-           return docker::matches(node.attributes, constraint);
-         });
+  return node.availability != model::Availability::drain && docker::may_run(node.attributes, running.constraints);
 }
 
 bool Workload::stops(const Running& running, std::size_t host, const NodeState& next) const {
   return (!running.seen || running.seen->contains(host)) && allows(running, nodes_[host]) && !allows(running, next);
 }
 
-bool Workload::has_other_node(const Running& running, std::size_t host) const {
-  for (std::size_t other = 0; other < nodes_.size() && !running.scaled; ++other)
-    if (other != host && nodes_[other].availability == model::Availability::active && allows(running, nodes_[other]))
-      return true;
-  return running.scaled;
+void Workload::add_part(const Running& running, const application::Loss& loss, Effect& effect) const {
+  using application::Cause;
+  const application::Part& part = *part_of_.at(running.service->declared_name());
+  const application::Hit hit{&part, application::outcome_of(*parts_, part, loss)};
+  const Cause cause = hit.outcome.cause;
+  if (cause == Cause::server) return;  // add_others names it
+  if (hit.outcome.state == application::State::stops && cause != Cause::room && cause != Cause::attempts &&
+      cause != Cause::no_managers && (cause != Cause::too_few || part.tie != application::Tie::no_restart))
+    return effect.stranded.push_back(running.name);
+  if (hit.outcome.stops() && (cause == Cause::room || cause == Cause::too_few))
+    effect.others.push_back(running.name + " may stop: " + application::why_it_stops(hit));
+  if (!running.service->is_global() && part.members == 1) effect.single.push_back(running.name);
+  if (leaves_data(part)) effect.data.push_back(running.name);
+}
+
+/// The parts that stop although none of their tasks does. A target without load balancers wants no entry.
+void Workload::add_others(const application::Loss& loss, Effect& effect) const {
+  const bool wants_entry = model::count_roles(to_.cluster.topology).loadbalancer > 0;
+  const auto has_server = [&](const application::Group& group) {
+    return application::count_in(group.servers, loss.down) > 0;
+  };
+  for (const application::Part& part : parts_->parts) {
+    if (part.kind == application::Kind::entry ? !wants_entry : std::ranges::none_of(part.groups, has_server)) continue;
+    if (const application::Hit hit{&part, application::outcome_of(*parts_, part, loss)}; hit.outcome.stops())
+      effect.others.push_back(application::part_name(part) + " would stop: " + application::why_it_stops(hit));
+  }
 }
 
 Effect Workload::effect(std::size_t host, const NodeState& next) const {
   Effect effect;
+  const application::SpotIndex spot(host);
+  application::Loss loss{{}, {{spot, spot + 1}}};
+  const bool drains = next.availability == model::Availability::drain && nodes_[host].availability != next.availability;
+  if (drains && !hosts_[host].to) loss.down = loss.without_tasks;  // it leaves next
+  loss.without_tasks = application::united(loss.without_tasks, drained_);
   for (const Running& running : services_) {
     if (!stops(running, host, next)) continue;
-    const model::Service& service = *running.service;
     effect.stopped.push_back(running.name);
-    if (service.per_place) continue;
-    if (!has_other_node(running, host)) {
-      effect.stranded.push_back(running.name);
-      continue;
-    }
-    if (!service.is_global() && service.count() == 1) effect.single.push_back(running.name);
-    if (running.data) effect.data.push_back(running.name);
+    parts();
+    if (!running.service->per_place) add_part(running, loss, effect);
   }
+  if (drains) parts();
+  if (drains) add_others(loss, effect);
   if (hosts_[host].from) effect.quorums = members_.lost(*hosts_[host].from, effect.stopped);
   return effect;
 }
@@ -111,15 +183,22 @@ void Workload::apply(std::size_t host, NodeState next) {
     if (!stops(running, host, next)) continue;
     stopped.push_back(running.name);
     running.seen.reset();
+    if (parts_ && leaves_data(*part_of_.at(running.service->declared_name()))) keeping_data_.insert(running.name);
   }
   if (hosts_[host].from) members_.stop(*hosts_[host].from, stopped);
+  if (next.availability == model::Availability::drain && next.attributes.role == nodes_[host].attributes.role) {
+    drained_ = application::united(drained_, {{application::SpotIndex(host), application::SpotIndex(host + 1)}});
+  } else {
+    parts_.reset();
+    drained_.clear();
+  }
   nodes_[host] = std::move(next);
 }
 
 std::vector<std::string> Workload::keeping_data() const {
   std::vector<std::string> names;
   for (const Running& running : services_)
-    if (running.data) names.push_back(running.name);
+    if (keeping_data_.contains(running.name)) names.push_back(running.name);
   return names;
 }
 

@@ -61,9 +61,7 @@ View make_view(const IndexedVector<NodeIndex, Node>& nodes, const Service& servi
   View view{{}, {}, {}, {Branch{}}};
   KnownBranches known;
   for (const Node& node : nodes) {
-    view.constraint.push_back(std::ranges::all_of(service.constraints, [&](const docker::Constraint& constraint) {
-      return docker::matches(node.attributes, constraint);
-    }));
+    view.constraint.push_back(docker::may_run(node.attributes, service.constraints));
     view.platform.push_back(runs_on(service, node.attributes));
     add_to_tree(view, known, node, service);
   }

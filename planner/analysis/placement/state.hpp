@@ -95,4 +95,10 @@ std::vector<TaskIndex> tasks_on(const State& state, NodeIndex node);
 /// Running, as far as Swarm knows: wanted, and on a node.
 bool runs(const Task& task);
 
+/// Ignores free resources.
+inline bool takes_tasks(const State& state, const View& view, NodeIndex node) {
+  return view.constraint[node] && view.platform[node] && state.nodes[node].status == Status::ready &&
+         state.nodes[node].availability == Availability::active;
+}
+
 }  // namespace planner::placement

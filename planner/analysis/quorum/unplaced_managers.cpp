@@ -4,16 +4,18 @@
 
 namespace planner::quorum {
 
+bool is_unplaced(const model::Cluster& cluster, model::NodeIndex node, std::string_view level) {
+  if (!cluster.live || level == model::name_of(model::Level::node)) return false;
+  // Groups and racks are optional; every machine is in some zone.
+  return std::ranges::binary_search(cluster.live->unplaced, node) ||
+         (level == model::name_of(model::Level::zone) &&
+          !model::ancestor(cluster.topology, model::place_of(cluster.topology, node), model::Level::zone));
+}
+
 std::vector<model::NodeIndex> unplaced_managers(const model::Cluster& cluster, std::string_view level) {
-  if (!cluster.live || level == model::name_of(model::Level::node)) return {};
-  const model::Topology& topology = cluster.topology;
-  std::vector<model::NodeIndex> managers = model::managers_up(topology);
-  std::erase_if(managers, [&](model::NodeIndex manager) {
-    if (std::ranges::binary_search(cluster.live->unplaced, manager)) return false;
-    // Groups and racks are optional; every machine is in some zone.
-    return level != model::name_of(model::Level::zone) ||
-           model::ancestor(topology, model::place_of(topology, manager), model::Level::zone).has_value();
-  });
+  if (!cluster.live) return {};
+  std::vector<model::NodeIndex> managers = model::managers_up(cluster.topology);
+  std::erase_if(managers, [&](model::NodeIndex manager) { return !is_unplaced(cluster, manager, level); });
   return managers;
 }
 

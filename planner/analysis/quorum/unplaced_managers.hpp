@@ -10,6 +10,9 @@
 
 namespace planner::quorum {
 
+/// True for a node of a running Swarm that may be in any place of this level.
+bool is_unplaced(const model::Cluster& cluster, model::NodeIndex node, std::string_view level);
+
 /// The managers that are up and may be in any place of this level ("zone"). Empty for a spec, and for the level "node".
 std::vector<model::NodeIndex> unplaced_managers(const model::Cluster& cluster, std::string_view level);
 

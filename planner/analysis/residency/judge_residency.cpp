@@ -15,7 +15,7 @@
 
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/base/model/reference_names.hpp"
-#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/logs_sent.hpp"
 
 namespace planner::residency {
@@ -143,7 +143,7 @@ void ResidencyJudge::judge_data(model::Service service, const std::vector<model:
     if (crossings.size() > before) return;
     service.image = {};  // a database keeps its data in that volume
   }
-  if (is_named(service.name) || !stackfile::data_held(service).empty())
+  if (is_named(service.name) || stackfile::DataPlaces(cluster.objects.volumes, {}).shown_by(service).reach != stackfile::Reach::none)
     judge_nodes(Crossing::Holder::service, service, runs_in, allowed_for(service.name, cluster.residency->places));
 }
 

@@ -48,10 +48,21 @@ bool matches(const NodeAttributes& node, const Constraint& constraint) {
   return false;
 }
 
-bool takes_images(const NodeAttributes& node, std::span<const Constraint> constraints) {
-  return !node.os || *node.os == "linux" || std::ranges::any_of(constraints, [](const Constraint& constraint) {
-    return text::lower_case(constraint.key) == "node.platform.os";
-  });
+bool may_run(const NodeAttributes& node, std::span<const Constraint> constraints) {
+  const auto names_os = [](const Constraint& each) { return text::same_word(each.key, "node.platform.os"); };
+  return std::ranges::all_of(constraints, [&](const Constraint& each) { return matches(node, each); }) &&
+         (!node.os || node.os->empty() || *node.os == "linux" || std::ranges::any_of(constraints, names_os));
+}
+
+Placement read_placement(std::span<const model::Text> constraints) {
+  Placement placement;
+  for (const model::Text& text : constraints) {
+    if (std::optional<Constraint> constraint = text ? parse_constraint(*text) : std::nullopt)
+      placement.constraints.push_back(std::move(*constraint));
+    else if (placement.unread.empty())
+      placement.unread = !text->empty() ? *text : text.written.empty() ? "\"\"" : text.written;
+  }
+  return placement;
 }
 
 bool names_node(const Constraint& constraint) {

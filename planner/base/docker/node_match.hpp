@@ -4,9 +4,11 @@
 #include <optional>
 #include <span>
 #include <string>
+#include <vector>
 
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/model/topology.hpp"
+#include "planner/base/model/value.hpp"
 
 namespace planner::docker {
 
@@ -26,9 +28,17 @@ std::string_view label_of(const model::Labels& labels, std::string_view key);
 /// know matches no node. node.ip accepts one address or subnet.
 bool matches(const NodeAttributes& node, const Constraint& constraint);
 
-/// Nodes with Windows run only Windows images. An image is for Linux unless a constraint on the operating system says
-/// otherwise.
-bool takes_images(const NodeAttributes& node, std::span<const Constraint> constraints);
+/// True if the node meets all constraints and runs the image. Availability and room are not its question. Nodes with
+/// Windows run only Windows images, and an image is for Linux unless a constraint on the operating system says otherwise.
+bool may_run(const NodeAttributes& node, std::span<const Constraint> constraints);
+
+/// The constraints of a service, as far as they can be read.
+struct Placement {
+  std::vector<Constraint> constraints;
+  std::string unread;  // the first one with a variable that has no value, or that Swarm refuses; it is left out
+};
+
+Placement read_placement(std::span<const model::Text> constraints);
 
 /// True if the constraint uses a host name or address, which differ between otherwise equal nodes.
 bool names_node(const Constraint& constraint);

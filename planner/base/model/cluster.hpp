@@ -55,6 +55,7 @@ struct StatedTime {
 struct Goals {
   std::vector<SurvivalGoal> survive;
   bool levels_stated = false;  // `survive` is written
+  std::vector<SurvivalGoal> application;  // every part works or recovers after such a loss; one level each
   std::vector<CapacityGoal> capacity;
   std::optional<MaxManagers> max_managers;
   std::optional<StatedTime> commit_latency;  // of one change, with the worst leader
@@ -146,6 +147,8 @@ struct Cluster {
   std::vector<text::Allowance> allowances;  // comments that silence a rule, as written
   std::optional<Live> live = {};            // nullopt: the layout is planned
   std::vector<DataQuorum> quorums = {};     // the declared ones; once the services are known, the assumed ones too
+  bool services_unread = false;             // the compose files have errors, so there are no services
+  std::vector<std::string> shared = {};     // paths under which all nodes see the same files
 };
 
 }  // namespace planner::model

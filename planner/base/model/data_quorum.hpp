@@ -27,6 +27,9 @@ struct DataQuorum {
   std::string evidence;                // of an assumed one: "the image etcd and its setting ETCD_INITIAL_CLUSTER"
   std::string file;                    // of `where`; empty: the spec or the dump
   text::SourceRange where;
+  /// The services may be a cluster of an unknown system, so `needs` is 1 only as a lower bound. `evidence` is then a
+  /// clause: "its 3 tasks keep data".
+  bool suspected = false;
 };
 
 }  // namespace planner::model

@@ -10,13 +10,14 @@
 
 namespace planner::model {
 
-/// The user's options for the places of nodes in a running Swarm. planner::live reads them.
+/// The user's options for what a running Swarm does not show: the places of its nodes, and the storage that they share.
 struct PlaceLabels {
   std::vector<std::string> by;  // "zone=az": the node label az; "zone={1}": the first group of `hosts`. Empty: the
                                 // labels that are commonly used
   std::string hosts;            // a regular expression for whole host names; may be empty
   std::string file = {};        // of a table of places, in place of these; may be empty
   std::string table = {};       // its content
+  std::vector<std::string> shared = {};  // as Cluster::shared
 };
 
 /// Stands for a label where places come from such a table.

@@ -50,6 +50,11 @@ std::vector<std::string> Service::spread() const {
   return keys;
 }
 
+std::string_view Service::label(std::string_view key) const {
+  const auto found = std::find_if(labels.rbegin(), labels.rend(), [&](const Pair& each) { return each.name == key; });
+  return found == labels.rend() ? std::string_view() : *found->value;
+}
+
 const Resources& Service::reserved() const {
   static const Resources kNothing;
   return reserve ? *reserve : kNothing;

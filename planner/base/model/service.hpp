@@ -139,6 +139,10 @@ struct Service {
   bool edge = false;         // also runs at every edge
   bool placeholder = false;  // ours, because the spec has no services; never linted
 
+  // Of a running Swarm that is known only in part.
+  bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown
+  bool placement_unknown = false;  // it is listed, or its placement depends on what the dump lacks of the nodes
+
   // Of a part of a service that is split into zones.
   std::string part_of{};   // the name of that service, which the part has as an alias
   bool per_place = false;  // others answer for it: the tasks of a lost place need not be replaced
@@ -151,12 +155,19 @@ struct Service {
   const std::string& declared_name() const { return part_of.empty() ? name : part_of; }
   /// The node labels of `preferences`: "zone".
   std::vector<std::string> spread() const;
+  /// The value of a label of the service; empty if it has none.
+  std::string_view label(std::string_view key) const;
 
   // Each of these is empty if the part that holds it is missing.
   const Resources& reserved() const;
   const Text& restart_condition() const;
   const Text& update_order() const;
 };
+
+/// The label that says who reaches the data of a service, and its values. The key `data` of a spec sets it.
+inline constexpr std::string_view kQuorumLabel = "swarmplan.quorum", kNeedsLabel = "swarmplan.needs";
+inline constexpr std::string_view kDataLabel = "swarmplan.data";
+inline constexpr std::string_view kDataValues[] = {"node", "zone", "region", "all", "disposable"};
 
 /// The value of `deploy.mode`.
 std::string mode_of(bool global, bool job);

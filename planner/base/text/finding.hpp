@@ -1,6 +1,7 @@
 #pragma once
 // A message about a position in a user's file.
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -28,6 +29,7 @@ struct Finding {
   SourceRange where{};
   std::string place{};  // id of the place, node, domain or service; may be empty
   std::string help{};   // the cure; may be empty for a syntax error
+  std::span<const std::string_view> same_as{};  // rules whose warning or error says the same, at `place` if there is one
 };
 
 struct Mistake {

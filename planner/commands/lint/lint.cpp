@@ -180,7 +180,7 @@ struct Reader {
 }  // namespace
 
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
-  Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input)};
+  Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input, inputs.places.shared)};
   const JoinedDump joined = join_dumps(sources, input.order);
   std::vector<std::string> stack_names = reader.read_named(sources, input.order, joined);
   FoundFiles found(sources, input.found);

@@ -26,12 +26,11 @@ const model::Cluster* StackJudge::layout_of(const std::string& file) const {
 }
 
 std::vector<rules::Checked> StackJudge::check(std::span<const std::vector<stackfile::StackFile>> deployments) const {
-  const model::Cluster none;
   std::vector<rules::FileAndLayout> files;
   for (const std::vector<stackfile::StackFile>& deployment : deployments)
     for (const stackfile::StackFile& stack : deployment) {
       const model::Cluster* layout = layout_of(stack.file);
-      files.push_back({stack, nullptr, layout == nullptr ? none : *layout, deployment});
+      files.push_back({stack, nullptr, layout == nullptr ? none_ : *layout, deployment});
     }
   std::vector<rules::Checked> checked(files.size());
   on_all_cores(files.size(), [&](std::size_t i) {

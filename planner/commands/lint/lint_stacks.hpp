@@ -20,7 +20,7 @@ namespace planner::lint {
 /// Applies the rules to stack files: each on the layout that belongs to it, and all of them on all cores.
 class StackJudge {
  public:
-  explicit StackJudge(const LintInput& input) : input_(input) {}
+  StackJudge(const LintInput& input, const std::vector<std::string>& shared) : input_(input) { none_.shared = shared; }
 
   /// `layout` is nullopt for a spec that is invalid. It still keeps the specs above it from the files of its folder.
   void add_spec(const std::string& name, std::optional<model::Cluster> layout);
@@ -39,6 +39,7 @@ class StackJudge {
 
  private:
   const LintInput& input_;
+  model::Cluster none_;  // the layout of a file that has none
   std::vector<std::string> specs_;  // paths from the working folder
   std::map<std::string, model::Cluster, std::less<>> layouts_;
   std::optional<model::Cluster> running_;

@@ -53,9 +53,14 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
 /// Returns the errors in the compose files.
 std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_view file,
                                          const model::InputFiles& inputs) {
-  if (!cluster.compose.empty()) return compose::read_compose(cluster, file, inputs);
-  if (cluster.services.empty()) cluster.services = stackfile::placeholder_services(cluster.topology);
-  return {};
+  cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
+  std::vector<text::Finding> errors;
+  if (!cluster.compose.empty())
+    errors = compose::read_compose(cluster, file, inputs);
+  else if (cluster.services.empty())
+    cluster.services = stackfile::placeholder_services(cluster.topology);
+  cluster.services_unread = !errors.empty();
+  return errors;
 }
 
 }  // namespace
@@ -160,8 +165,8 @@ void judge_fitting(rules::Facts& facts) {
   edges::follow_mesh(facts.endpoints, facts.mesh);
   facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
   if (facts.quorum) facts.capacity = capacity::judge_capacity(facts.cluster, facts.stack);
-  facts.application = failure::judge_application(facts.cluster, facts.stack, facts.quorum ? &*facts.quorum : nullptr);
-  if (facts.dump) leave_unchecked(facts.application, *facts.dump);
+  facts.application = failure::find_application(facts.cluster, facts.stack);
+  facts.verdict = application::find_verdict(facts.cluster, facts.application);
 }
 
 namespace {
@@ -172,7 +177,7 @@ void find_advice(rules::Facts& facts, bool all) {
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
     facts.advice.managers = distribution::advise_on_managers(cluster);
   for (std::size_t i = 0; all && i < facts.application.parts.size(); ++i)
-    if (auto advice = distribution::advise_on_quorum(cluster, facts.application, facts.application.parts[i]))
+    if (auto advice = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, facts.application.parts[i]))
       facts.advice.quorums.emplace(i, std::move(*advice));
 }
 
@@ -203,7 +208,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   facts.today = ask.today;
   facts.cluster = std::move(*opened.cluster);
   facts.dump = std::move(opened.dump);
-  facts.services_unknown = !compose.empty();
+  facts.compose_errors = compose;
 
   if (ask.quorum) judge_quorum(facts, ask);  // facts only
   if (ask.findings) judge_network(facts);
@@ -230,6 +235,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.findings && ask.stack && compose.empty())
     std::ranges::move(unused_comments(facts, allowed), std::back_inserter(report.findings));
   if (facts.dump) drop_guesses(report.findings, *facts.dump);
+  rules::drop_repeated(report.findings, allowed);
   const int count = static_cast<int>(allowed.size());
   return {std::move(report), {}, std::move(compose), count};
 }

@@ -1,6 +1,6 @@
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
-#include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -19,7 +19,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   if (fail.empty()) quorum = quorum::count_single_losses(cluster);
   application::Application parts;
   if (format == "svg" && opened.compose.empty())
-    parts = application::find_parts(cluster, stackfile::make_stack(cluster), {});
+    parts = failure::find_application(cluster, stackfile::make_stack(cluster));
   const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, failure);
   return {true, {}, {}, diagram::draw(drawn, format)};
 }

@@ -7,6 +7,7 @@
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
+#include "planner/input/systems/suspect_clusters.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -64,7 +65,15 @@ void add_assumed_quorums(model::Cluster& cluster, const live::Dump* dump) {
       services.push_back(systems::with_hostname(service, service.other_keys));
   const std::size_t declared = cluster.quorums.size();
   cluster.quorums = systems::recognise_quorums(services, std::move(cluster.quorums));
-  if (cluster.control == model::Control::decentralized) cluster.quorums.resize(declared);
+  const bool on_hosts = cluster.control == model::Control::decentralized;
+  if (on_hosts) std::erase_if(cluster.quorums, [](const model::DataQuorum& quorum) { return quorum.assumed; });
+  // Appwrite's variables say which of its volumes a bucket replaces.
+  std::vector<model::Service> with_bucket = cluster.storage ? cluster.services : std::vector<model::Service>();
+  for (std::size_t i = 0; i < with_bucket.size(); ++i) {
+    stackfile::add_appwrite_environment(cluster, with_bucket[i]);
+    services[i].service = &with_bucket[i];
+  }
+  systems::suspect_clusters(services, {cluster.objects.volumes, cluster.shared}, on_hosts, cluster.quorums);
   for (std::size_t i = declared; i < cluster.quorums.size(); ++i)
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
 }

@@ -1,5 +1,6 @@
 #pragma once
-// The data quorums of a layout whose services are known: checks the declared ones, and adds the assumed ones.
+// The data quorums of a layout whose services are known: checks the declared ones, and adds the assumed and
+// the suspected ones.
 #include <span>
 #include <string_view>
 #include <vector>
@@ -14,7 +15,7 @@ namespace planner::pipeline {
 std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
                                                   std::span<const layout::QuorumSpec> declared, std::string_view file);
 
-/// `dump` is null for a spec. Assumes nothing in a decentralized layout, where each host runs a stack of its own.
+/// `dump` is null for a spec. Recognises no system in a decentralized layout, where each host runs a stack of its own.
 void add_assumed_quorums(model::Cluster& cluster, const live::Dump* dump = nullptr);
 
 }  // namespace planner::pipeline

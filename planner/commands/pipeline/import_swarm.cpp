@@ -13,14 +13,29 @@
 #include "planner/input/live/import_spec.hpp"
 #include "planner/input/live/live_stack.hpp"
 #include "planner/input/live/read_dump.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/output/report/yaml_head.hpp"
 
 namespace planner::pipeline {
 
+std::string imported_spec(const live::Dump& dump, model::Cluster running) {
+  const stackfile::DataPlaces places(running.objects.volumes, running.shared);
+  for (model::Service& service : running.services) {
+    const stackfile::Reach reach = places.of(service).reach;
+    if (reach == stackfile::Reach::none && stackfile::database_served(service).empty()) continue;
+    // Where the reach is not known, the spec promises the least.
+    constexpr std::string_view kWords[] = {"disposable", "all", "node", "region", "zone", "node"};
+    std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });
+    service.labels.push_back({std::string(model::kDataLabel), std::string(kWords[static_cast<std::size_t>(reach)])});
+  }
+  return layout::format_spec(live::import_spec(dump, running));
+}
+
 Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs) {
   Opened opened = open_dump(dump, file, inputs);
   if (!opened.cluster) return {{}, opened.errors};
-  Imported imported{layout::format_spec(live::import_spec(*opened.dump, *opened.cluster)), {}};
+  Imported imported{imported_spec(*opened.dump, std::move(*opened.cluster)), {}};
   opened = {};  // its memory is needed
   imported.to_mend = layout::read_cluster(imported.spec, kImportedSpec).findings;
   return imported;

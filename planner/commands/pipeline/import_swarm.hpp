@@ -4,8 +4,10 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
+#include "planner/input/live/dump.hpp"
 
 namespace planner::pipeline {
 
@@ -17,6 +19,9 @@ struct Imported {
   std::vector<text::Finding> findings;      // errors in the dump; `spec` is then empty
   std::vector<text::Finding> to_mend = {};  // errors in `spec`: values of the Swarm that a spec does not allow
 };
+
+/// The spec has no mounts, so it says for each service which nodes reach its data. `running` is made of the dump.
+std::string imported_spec(const live::Dump& dump, model::Cluster running);
 
 Imported import_swarm(std::string_view dump, std::string_view file, const model::InputFiles& inputs);
 

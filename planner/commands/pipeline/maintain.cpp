@@ -5,7 +5,6 @@
 #include <tuple>
 #include <utility>
 
-#include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/live_cluster.hpp"
@@ -76,25 +75,18 @@ std::vector<std::string> deployed_names(const stackfile::Stack& stack, const std
 
 changes::Maintained plan_order(const migration::Side& layout) {
   const model::Cluster& cluster = layout.cluster;
-  std::optional<capacity::CapacityModel> model = capacity::model_capacity(cluster, layout.stack);
-  const bool has_services = model.has_value();
-  if (!model && !cluster.quorums.empty()) model.emplace();
-  std::optional<failure::ServiceNeeds> needs;
-  if (model)
-    needs.emplace(cluster, *model, failure::without_tasks(failure::read_failure(cluster.topology, {}).failure));
-  if (needs) needs->add_quorums(layout.stack);
+  failure::ServiceNeeds needs(cluster, layout.stack, failure::read_failure(cluster.topology, {}).failure);
   const std::string leader = layout.dump != nullptr ? live::leader_of(*layout.dump) : "";
   changes::Maintained maintained{layout,
-                                 failure::reboot_order(cluster, layout.stack, needs ? &*needs : nullptr, leader),
-                                 failure::timed_parts(cluster, layout.stack)};
+                                 failure::reboot_order(cluster, layout.stack, &needs, leader), needs.application()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
-  if (!has_services) return maintained;
-  const failure::StopRisks risks = failure::stop_risks(layout.stack, *model);
+  if (needs.model().services.empty()) return maintained;
+  const failure::StopRisks risks = failure::stop_risks(maintained.application, layout.stack);
   maintained.risks = {deployed_names(layout.stack, risks.not_replaced), deployed_names(layout.stack, risks.data_left)};
   std::set<std::string> members;
   for (const model::DataQuorum& quorum : cluster.quorums)
-    members.insert(quorum.services.begin(), quorum.services.end());
+    if (!quorum.suspected) members.insert(quorum.services.begin(), quorum.services.end());
   for (const model::Service& service : layout.stack.services)
     if (!service.is_global() && !service.is_job() && service.count() == 1 && !members.contains(service.declared_name()))
       maintained.single.push_back(stackfile::deployed_name(layout.stack.name, service.name));

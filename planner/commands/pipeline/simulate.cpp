@@ -12,7 +12,6 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
-#include "planner/commands/pipeline/unknown_placement.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/manager_trouble.hpp"
 #include "planner/output/languages/markdown_text.hpp"
@@ -66,11 +65,9 @@ std::vector<std::string> broken_for_edges(const model::Cluster& cluster, const r
   return broken;
 }
 
-/// What the forecast shows and the needs of services do not: restart policies and addresses.
+/// What the forecast shows and the needs of services do not: addresses.
 void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop) {
   const failure::Forecast& forecast = *simulated.forecast;
-  for (const failure::ServiceForecast* service : failure::services_gone(simulated.cluster, forecast))
-    if (service->lost.max > 0) stop.gone.push_back(service->name);
   if (std::ranges::any_of(forecast.services, [](const auto& service) { return service.lost.max > 0; }))
     for (const capacity::Bottleneck& network : simulated.short_networks) stop.networks.push_back(network.what);
 }
@@ -78,6 +75,7 @@ void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop)
 /// What `simulate` reports without --max: the answer is no for all of it. Call it after the edges are added.
 void add_simulation(const failure::Simulation& simulation, failure::StopJudged& stop) {
   if (simulation.quorum && !simulation.quorum->kept) stop.quorum = false;
+  stop.holds = simulation.application.holds;
   for (const failure::DataQuorumAfter& quorum : simulation.quorums)
     if (!quorum.kept && std::ranges::find(stop.needs.quorums, quorum.id) == stop.needs.quorums.end())
       stop.needs.quorums.push_back(quorum.id);
@@ -89,26 +87,18 @@ void add_simulation(const failure::Simulation& simulation, failure::StopJudged& 
 /// How much may be stopped on top of the failure, whether the failure itself may, and an order for all nodes.
 void judge_maintenance(const model::Cluster& cluster, const stackfile::Stack& stack, const failure::Failure& failure,
                        std::string_view level, std::string_view leader, report::Simulated& simulated) {
-  std::optional<capacity::CapacityModel> model = capacity::model_capacity(cluster, stack);
-  if (!model && !cluster.quorums.empty()) model.emplace();
-  std::optional<failure::ServiceNeeds> besides, needs;
-  if (model) besides.emplace(cluster, *model, failure::without_tasks(failure));
-  if (model)
-    needs.emplace(cluster, *model, failure::without_tasks(failure::read_failure(cluster.topology, {}).failure));
-  if (model) besides->add_quorums(stack);
-  if (model) needs->add_quorums(stack);
-  simulated.maintenance =
-      failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, besides ? &*besides : nullptr);
-  if (model) simulated.maintenance->risks = failure::stop_risks(stack, *model);
+  failure::ServiceNeeds besides(cluster, stack, failure);
+  failure::ServiceNeeds needs(cluster, stack, failure::read_failure(cluster.topology, {}).failure);
+  simulated.maintenance = failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, &besides);
   const failure::FailureQuestion& asked = simulated.simulation.asked;
   if (!asked.fail.empty() || !asked.drain.empty()) {
-    simulated.stop = failure::judge_stop(cluster, failure, needs ? &*needs : nullptr);
+    simulated.stop = failure::judge_stop(cluster, failure, &needs);
     simulated.stop->covered_by = failure::covering_goal(cluster, failure);
     simulated.stop->edges = broken_for_edges(cluster, simulated);
     add_simulation(simulated.simulation, *simulated.stop);
     if (simulated.forecast) add_forecast(simulated, *simulated.stop);
   } else if (asked.cut.empty()) {
-    simulated.order = failure::reboot_order(cluster, stack, needs ? &*needs : nullptr, leader);
+    simulated.order = failure::reboot_order(cluster, stack, &needs, leader);
   }
 }
 
@@ -139,8 +129,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   for (failure::GoalAfter& goal : edges::edge_goals_after(cluster, failure.failure))
     simulated.simulation.goals.push_back(std::move(goal));
   const stackfile::Stack stack = stackfile::make_stack(cluster);
-  simulated.application = failure::timed_parts(cluster, stack);
-  if (opened.dump) leave_unchecked(simulated.application, *opened.dump);
+  simulated.application = failure::find_application(cluster, stack);
   failure::add_application(cluster, simulated.application, failure.failure, simulated.simulation);
   if (!opened.dump || !live::nothing_runs(*opened.dump))
     judge_services(cluster, stack, failure.failure, question.seeds, simulated);

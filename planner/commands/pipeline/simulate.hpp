@@ -25,7 +25,7 @@ struct WhatIfAnswer {
   std::vector<text::Finding> findings;
   std::vector<model::QuestionError> errors;  // errors in the question; then there is no answer
   std::string content;
-  bool holds = true;  // the quorum survives, no goal is broken, every service keeps a replica
+  bool holds = true;  // the quorum survives, no goal is broken, no part of the application stops
 };
 
 /// `format`: text, json, markdown. `columns`: of the text.

@@ -13,9 +13,8 @@
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
 #include "planner/input/layout/edit_managers.hpp"
-#include "planner/input/layout/format_spec.hpp"
-#include "planner/input/live/import_spec.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/manager_trouble.hpp"
 #include "planner/output/report/outlook.hpp"
@@ -145,8 +144,9 @@ class SpecChange {
         changed.manager.reset();
         if (promoted) changed.manager.emplace().reachability = "reachable";
       }
-    const model::Cluster cluster = live::make_cluster(dump, live::find_places(dump, inputs_.places));
-    return layout::format_spec(live::import_spec(dump, cluster));
+    model::Cluster cluster = live::make_cluster(dump, live::find_places(dump, inputs_.places));
+    cluster.shared = facts_.cluster.shared;
+    return imported_spec(dump, std::move(cluster));
   }
 
   std::string refuse(std::string why) {

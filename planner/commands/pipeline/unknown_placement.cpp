@@ -1,7 +1,6 @@
-// The layout has these services without constraints and volumes, so every analysis takes them to be free to move.
+// The layout has these services without constraints and volumes, so the rules take them to be free to move.
 #include "planner/commands/pipeline/unknown_placement.hpp"
 
-#include <algorithm>
 #include <set>
 #include <string_view>
 
@@ -18,20 +17,6 @@ std::set<std::string_view> services_without_placement(const live::Dump& dump) {
 }
 
 }  // namespace
-
-void leave_unchecked(application::Application& application, const live::Dump& dump) {
-  const std::set<std::string_view> unknown = services_without_placement(dump);
-  const auto has_unknown = [&](const application::Group& group) {
-    return std::ranges::any_of(group.services, [&](const std::string& name) { return unknown.contains(name); });
-  };
-  for (application::Part& part : application.parts) {
-    if (std::ranges::none_of(part.groups, has_unknown)) continue;
-    part.not_checked = "the input does not show which nodes may run the tasks";
-    part.groups.clear();
-    part.fatal.clear();
-    part.fatal_nodes.clear();
-  }
-}
 
 void drop_guesses(std::vector<text::Finding>& findings, const live::Dump& dump) {
   const std::set<std::string_view> unknown = services_without_placement(dump);

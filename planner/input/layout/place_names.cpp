@@ -144,6 +144,8 @@ const Grammar kUrlPath{[](std::string_view text) {
                        "an HTTP path such as \"/health\"", "^[A-Za-z0-9/?._~%!$&()*+,;=:@-]+$"};
 const Grammar kServerName{[](std::string_view text) { return is_address(text) || is_host_name(text); },
                           "an IP address or a host name", "^[A-Za-z0-9._:][A-Za-z0-9._:-]{0,252}$"};
+const Grammar kAbsolutePath{[](std::string_view text) { return text.starts_with('/'); },
+                            "a path that starts with /, such as \"/mnt/pool\"", "^/"};
 const Grammar kNotEmpty{is_not_empty, "a text of at least one character", "."};
 
 }  // namespace planner::layout

@@ -29,6 +29,7 @@ extern const Grammar kServiceName;
 extern const Grammar kGoDuration;
 extern const Grammar kArchitecture;
 extern const Grammar kObjectName;
+extern const Grammar kAbsolutePath;
 extern const Grammar kNotEmpty;
 extern const Grammar kZoneName;
 extern const Grammar kDnsName;

@@ -246,6 +246,10 @@ const Field kServiceFields[] = {
                                            {.fallback = "the stack's own network", .grammar = &kObjectName}),
     field<kOwn, &model::Service::volumes>("volumes", Shape::records, "Mounts.",
                                           {.record = &kMountRecord, .shorthand_text = true}),
+    field<&ServiceSpec::data>("data", Shape::text,
+                              "Which nodes reach the data that a task writes; disposable: it may be lost. It becomes "
+                              "the label swarmplan.data.",
+                              {.fallback = "what the mounts show", .choices = model::kDataValues}),
     field<kOwn, &model::Service::secrets>("secrets", Shape::records, "Secrets that already exist in the Swarm.",
                                           {.record = &kGrantRecord, .shorthand_text = true}),
     field<kOwn, &model::Service::configs>("configs", Shape::records, "Configs that already exist in the Swarm.",

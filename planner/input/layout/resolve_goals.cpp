@@ -38,6 +38,9 @@ void resolve_goals(Resolver& resolver) {
         goal.losses.emplace_back(entry.key.value, static_cast<int>(entry.value.value));
     if (!goal.losses.empty()) goals.survive.push_back(std::move(goal));
   }
+  for (const IntegerEntry& entry : spec.application)
+    if (known_level(resolver, entry.key, "goals.application"))
+      goals.application.push_back({{{entry.key.value, static_cast<int>(entry.value.value)}}, false, entry.key.where});
   for (const IntegerEntry& entry : spec.capacity)
     if (known_level(resolver, entry.key, "goals.capacity"))
       goals.capacity.push_back({entry.key.value, static_cast<int>(entry.value.value), entry.key.where});

@@ -133,6 +133,10 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
   check_mounts(resolver.decoder, spec);
   check_grants(resolver.decoder, spec, service.secrets, "secret");
   check_grants(resolver.decoder, spec, service.configs, "config");
+  if (spec.data) {
+    std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });
+    service.labels.push_back({{std::string(model::kDataLabel), spec.data->where}, {spec.data->value, spec.data->where}});
+  }
   std::ranges::stable_sort(service.labels, {}, [](const model::Pair& label) { return std::tie(*label.name); });
   return service;
 }
@@ -160,6 +164,7 @@ void resolve_services(Resolver& resolver) {
   for (const ServiceSpec& spec : resolver.spec.services)
     resolver.cluster.services.push_back(make_service(resolver, spec));
   if (!resolver.spec.stack) return;
+  for (const Located<std::string>& path : resolver.spec.stack->shared) resolver.cluster.shared.push_back(path.value);
   const Texts& files = resolver.spec.stack->compose;
   if (files.size() > text::kMostComposeFiles)
     resolver.decoder.refuse(

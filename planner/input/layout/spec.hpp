@@ -24,7 +24,7 @@ struct LossSpec {  // { region = 1, zone = 2 }
 
 struct GoalsSpec {
   text::SourceRange where;
-  IntegerMap survive;
+  IntegerMap survive, application;
   std::vector<LossSpec> survive_together;
   Integer max_managers;
   IntegerMap capacity;
@@ -101,11 +101,12 @@ struct ServiceSpec {
   Integer per_zone;
   Flag global, strict_zone, edge;
   std::optional<TextList> spread;
+  Text data;
 };
 
 struct StackSpec {
   text::SourceRange where;
-  Texts compose;
+  Texts compose, shared;
 };
 
 struct NetworkSpec {

@@ -70,8 +70,6 @@ struct DumpedService : model::Service {
   std::string update_message;
   std::int64_t update_started = 0;  // seconds since 1970; 0: unknown
   bool limits_swap = false;         // has SwapBytes or MemorySwappiness
-  bool listed = false;              // only a table of its tasks has it: all but name, image and replicas is unknown
-  bool placement_unknown = false;   // it is listed, or its placement depends on what the dump lacks of the nodes
 };
 
 struct DumpedTask {

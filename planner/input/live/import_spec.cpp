@@ -221,6 +221,8 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     add_reservations(service, entries);
     add_ports(service, entries);
     add_policies(service, entries);
+    if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
+      entries.emplace_back("data", Toml::of(data));
     result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
     result.names.emplace(service.name, name);
   }
@@ -233,6 +235,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
   for (const model::Service& service : running.services) by_name.emplace(service.name, &service);
   std::set<std::string> ids;
   for (const model::DataQuorum& quorum : running.quorums) {
+    if (quorum.suspected) continue;
     std::vector<std::string> names;
     std::int64_t members = 0;
     for (const std::string& service : quorum.services) {
@@ -253,7 +256,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
     }
     services.text += Toml("\n") + toml_comment("Assumed from " + quorum.evidence + ".");
     services.text += Toml("[quorums.{}]\nservices = [{}]\n", toml_text::toml_key(id), Toml::join(names, ", "));
-    if (needs > majority) services.text += Toml("needs = {}\n", needs);
+    if (needs > majority || (quorum.needs && needs < majority)) services.text += Toml("needs = {}\n", needs);
   }
 }
 

@@ -47,8 +47,12 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
                          .replicas = dumped.replicas,
                          .max_per_node = dumped.max_per_node,
                          .reserve = dumped.reserve,
-                         .restart = dumped.restart};
+                         .restart = dumped.restart,
+                         .listed = dumped.listed,
+                         .placement_unknown = dumped.placement_unknown};
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service};
+  for (const model::Pair& label : dumped.labels)
+    if (label.name->starts_with("swarmplan.")) service.labels.push_back(label);
   for (const auto& [name, value] : dumped.env) service.env.push_back({name, *value});
   if (const yaml::YamlValue* hostname = dumped.other_keys.get("hostname")) {
     service.other_keys = yaml::new_mapping();

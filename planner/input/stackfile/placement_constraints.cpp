@@ -70,30 +70,7 @@ void add_archs(const model::Service& service, const SwarmNodes& nodes, std::vect
 
 bool is_populated(const model::Pool& pool) { return pool.in_swarm && (pool.count > 0 || pool.scaling.has_value()); }
 
-/// Returns whether a node of the pool may have this host name. An autoscaled pool may have any.
-bool some_host_matches(const model::Topology& topology, const model::Pool& pool, docker::NodeAttributes node,
-                       const docker::Constraint& constraint) {
-  if (pool.scaling) return docker::matches(node, constraint);
-  for (const model::NodeIndex index : model::nodes_of(pool)) {
-    node.host_name = topology.nodes[index].id;
-    if (docker::matches(node, constraint)) return true;
-  }
-  return false;
-}
-
 }  // namespace
-
-docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex index,
-                                       const std::vector<std::string>& levels) {
-  const model::Pool& pool = topology.pools[index];
-  docker::NodeAttributes node;
-  node.role = pool.role == model::Role::manager ? "manager" : "worker";
-  if (!pool.arch.empty()) node.arch = docker::reported_arch(pool.arch);
-  node.os = pool.os;
-  node.engine_labels = pool.engine_labels;
-  node.labels = model::labels_of_pool(topology, index, levels);
-  return node;
-}
 
 SwarmNodes swarm_nodes(const model::Topology& topology) {
   SwarmNodes nodes;
@@ -132,14 +109,10 @@ bool is_eligible(const model::Topology& topology, model::PoolIndex index, const 
   if (!service.arch.empty() && !pool.arch.empty() && std::none_of(service.arch.begin(), service.arch.end(), fits))
     return false;
   if (pool.os == "linux" && service.constraints.empty()) return true;
-  const docker::NodeAttributes node = pool_attributes(topology, index, nodes.levels);
-  std::vector<docker::Constraint> constraints;
-  for (const model::Text& text : service.constraints) {
-    std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
-    if (!constraint || !some_host_matches(topology, pool, node, *constraint)) return false;
-    constraints.push_back(std::move(*constraint));
-  }
-  return docker::takes_images(node, constraints);
+  std::vector<NodeRun> runs;
+  add_eligible(topology, {index, pool.first_node, pool.node_count}, pool_attributes(topology, index, nodes.levels),
+               docker::read_placement(service.constraints).constraints, runs);
+  return !runs.empty();
 }
 
 }  // namespace planner::stackfile

@@ -3,9 +3,9 @@
 #include <string>
 #include <vector>
 
-#include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/service.hpp"
 #include "planner/base/model/topology.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 
 namespace planner::stackfile {
 
@@ -21,10 +21,6 @@ SwarmNodes swarm_nodes(const model::Topology& topology);
 
 /// Returns constraints for the role, the user's own, then the architecture.
 std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes);
-
-/// The attributes of a pool's nodes that constraints use, without host names; `levels` is level_labels(topology).
-docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex pool,
-                                       const std::vector<std::string>& levels);
 
 /// Can a task of the service run on some node of the pool? Checks role, availability, architecture and the user's
 /// constraints, but not resources and ports. Attributes that the spec cannot know (node.id, engine.labels …) count as

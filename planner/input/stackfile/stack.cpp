@@ -149,6 +149,7 @@ Stack make_stack(const model::Cluster& cluster) {
   if (!cluster.live) stack.name = cluster.name;
   stack.mtu = underlay_mtu(cluster);
   stack.definitions = cluster.objects;
+  stack.shared = cluster.shared;
   if (cluster.control == model::Control::centralized)
     add_services(cluster, stack);
   else

@@ -25,6 +25,7 @@ struct Stack {
   std::vector<UnpublishedPorts> unpublished;
   yaml::YamlValue tree;            // all of it as `docker stack deploy` reads it; null in a decentralized layout
   std::vector<std::string> notes;  // where the stack may surprise the spec's author; whole sentences
+  std::vector<std::string> shared;  // as Cluster::shared
 };
 
 /// The name under which a service is deployed: "shop_api". Services of a running Swarm have theirs already.

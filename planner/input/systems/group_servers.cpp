@@ -26,12 +26,6 @@ std::string with_last_number_as(std::string name, std::string_view other) {
   return name.replace(first, last + 1 - first, other);
 }
 
-std::string short_name(const NamedService& named) {
-  const std::string& name = named.service->name;
-  const bool prefixed = !named.stack.empty() && name.starts_with(named.stack + "_");
-  return text::lower_case(prefixed ? name.substr(named.stack.size() + 1) : name);
-}
-
 class Groups {
  public:
   explicit Groups(std::vector<Member> servers) : servers_(std::move(servers)), parent_(servers_.size()) {
@@ -234,9 +228,16 @@ std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std:
   return groups.take();
 }
 
+std::string short_name(const NamedService& named) {
+  const std::string& name = named.service->name;
+  const bool prefixed = !named.stack.empty() && name.starts_with(named.stack + "_");
+  return text::lower_case(prefixed ? name.substr(named.stack.size() + 1) : name);
+}
+
 std::string stem_of(std::string_view name) {
   constexpr std::string_view kRoles[] = {"primary", "secondary", "arbiter", "master", "slave", "replica", "seed",
-                                         "leader",  "follower",  "one",     "two",    "three", "four",    "five"};
+                                         "leader",  "follower",  "standby", "one",    "two",   "three",   "four",
+                                         "five"};
   std::string rest(name);
   const bool lettered = rest.size() > 2 && !text::is_digit(rest.back()) &&
                         contains_any("-_0123456789", {std::string_view(rest).substr(rest.size() - 2, 1)});

@@ -24,6 +24,9 @@ struct Member {
 /// `servers` are of one system, `all` are all services. Each server is in one group; the order is kept.
 std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all);
 
+/// The name inside its stack, in lower case.
+std::string short_name(const NamedService& named);
+
 /// What siblings have in common: "etcd" for etcd1, etcd-b and etcd_primary.
 std::string stem_of(std::string_view name);
 

@@ -119,6 +119,7 @@ Found galera(const ProgramSettings& in, std::string_view image, std::string_view
   if (in.value({"wsrep_on"}) == "off" || in.value({"wsrep_on"}) == "0") return {};
   Seat seat{.sign = name_of(sign != nullptr ? sign : in.find(joins)), .cluster = in.value(names)};
   if (sign == nullptr && !own_image && !by_file && !contains_any(in.text, {"gcomm://"})) return {};
+  seat.by_image = seat.sign.empty() && !by_file;
   if (seat.sign.empty()) seat.sign = by_file ? "its configuration file" : "its name";
   const std::string_view url = after(in.text, "gcomm://");
   seat.peers = addresses_in(in.all(joins) + std::string(url.substr(0, url.find_first_of(" \n\"'?"))));
@@ -143,6 +144,7 @@ Found sentinel(const ProgramSettings& in, std::string_view image, std::string_vi
             .cluster = in.value({"master_set", "primary_set", "master_name"}),
             .peers = addresses_in(in.value({"master_host", "primary_host"})),
             .at_least = quorum == nullptr ? 0 : number_in(quorum->value)};
+  seat.by_image = quorum == nullptr && !program;
   // sentinel monitor NAME HOST PORT QUORUM
   const std::vector<std::string> monitor = split_at(after(in.text, "sentinel monitor "), " \t\r\n\\\"';>");
   if (monitor.size() < 4) return seat;
@@ -279,7 +281,7 @@ bool names_another_program(std::string_view image, const System& system) {
 /// For a service that may be no server: its image alone then shows no cluster.
 void ask_for_settings(Seat& seat) {
   seat.plain = false;
-  if (seat.sign == "its name") seat.sign.clear();
+  if (seat.by_image) seat.sign.clear();
 }
 
 bool runs_one_of(const ProgramSettings& settings, std::string_view list) {

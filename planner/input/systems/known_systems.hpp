@@ -21,6 +21,7 @@ struct Seat {
   int at_least = 0;                     // a setting that raises the majority
   std::string locality = {};            // the failure domain that the server is told it is in
   bool guessed = false;                 // the value that says whether it votes is not known
+  bool by_image = false;                // the name of its image is the only sign
   bool plain = false;  // several such servers are a cluster even without a sign: nobody runs them separately
 };
 

@@ -11,6 +11,7 @@
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::systems {
 namespace {
@@ -85,7 +86,7 @@ std::string evidence_of(const Member& member) {
   const std::string image = image_word(*member.named->service), &sign = member.seat.sign;
   const std::string first = image.empty() || image.starts_with('$') ? "the name " + member.named->service->name
                                                                     : "the image " + text::shortened(image);
-  if (sign.empty() || sign == "its name") return first;
+  if (sign.empty() || member.seat.by_image) return first;
   return fmt::format("{} and {}{}", first, contains_any(sign, {" "}) ? "" : "its setting ", text::shortened(sign));
 }
 
@@ -131,6 +132,29 @@ bool is_declared(const std::vector<Member>& group, const System& system,
   return found;
 }
 
+/// The labels swarmplan.quorum and swarmplan.needs declare a quorum, unless the spec names one of its services.
+void add_labelled(std::span<const NamedService> services, std::vector<model::DataQuorum>& declared) {
+  std::set<std::string> named, ids;
+  for (const model::DataQuorum& quorum : declared) {
+    named.insert(quorum.services.begin(), quorum.services.end());
+    ids.insert(quorum.id);
+  }
+  std::map<std::string, std::size_t> known;
+  for (const NamedService& each : services) {
+    const model::Service& service = *each.service;
+    const std::string name(service.label(model::kQuorumLabel));
+    const std::string id = stackfile::deployed_name(each.stack, name);
+    if (name.empty() || named.contains(service.name) || ids.contains(id)) continue;
+    const auto [found, fresh] = known.emplace(id, declared.size());
+    model::DataQuorum& quorum = fresh ? declared.emplace_back() : declared[found->second];
+    if (fresh) quorum.where = service.where;
+    quorum.id = id;
+    quorum.services.push_back(service.name);
+    if (const int needs = number_in(service.label(model::kNeedsLabel)); needs > quorum.needs.value_or(0))
+      quorum.needs = needs;
+  }
+}
+
 }  // namespace
 
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack) {
@@ -139,6 +163,7 @@ NamedService with_hostname(const model::Service& service, const yaml::YamlValue&
 
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,
                                                  std::vector<model::DataQuorum> declared) {
+  add_labelled(services, declared);
   std::multimap<std::string_view, model::DataQuorum*> by_service;
   std::set<std::string> ids;
   for (model::DataQuorum& quorum : declared) {

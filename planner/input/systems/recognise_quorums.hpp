@@ -12,8 +12,8 @@ namespace planner::systems {
 /// `keys` is a mapping that may have `hostname`.
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack = {});
 
-/// Returns `declared`, each with its system if that is recognised, and then the assumed quorums in the order of their
-/// first services. Nothing is assumed of a cluster of which a service is declared.
+/// Returns `declared` and the quorums that labels declare, each with its system if that is recognised, and then the
+/// assumed quorums in the order of their first services. Nothing is assumed of a cluster of which a service is declared.
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,
                                                  std::vector<model::DataQuorum> declared = {});
 

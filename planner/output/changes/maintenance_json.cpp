@@ -34,7 +34,7 @@ JsonText emit_maintenance_json(const Maintained& maintained) {
                                {"quorum", batch.quorum},
                                {"services", batch.services},
                                {"goals", batch.goals},
-                               {"quorums", batch.quorums},
+                               {"quorums", batch.needs.quorums},
                                {"effects", report::batch_effects(maintained.application, batch)}});
   for (const failure::ForceUpdate& update : maintained.order.spread_again)
     json["after_each"].push_back(failure::command_of(update));

@@ -55,6 +55,7 @@ void add_cautions(const migration::Effect& effect, Section& section) {
   };
   add(effect.stranded, "no other node may run {}. Change the constraints before this step.");
   add(effect.quorums, "{}. Move its members before this step.");
+  add(effect.others, "{}.");
   add(effect.single, "the only replica of {} may run here. The script stops if it does: add a replica first.");
   add(effect.data, "a task of {} that moves leaves its data behind. The script stops if one runs here.");
 }
@@ -162,6 +163,7 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
 
 std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
   std::vector<std::string> reasons = held.effect.quorums;
+  reasons.insert(reasons.end(), held.effect.others.begin(), held.effect.others.end());
   if (!held.effect.stranded.empty())
     reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
   return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name,

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "planner/analysis/edges/network.hpp"
+#include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -88,10 +89,10 @@ std::string stopped_words(const model::Cluster& cluster, const application::Appl
   const application::Loss loss = failure::loss_of(cluster, application, failure);
   std::vector<std::string> stop, may_stop;
   for (const application::Part& part : application.parts) {
-    if (part.kind == application::Kind::swarm || part.is_member()) continue;
+    if (part.kind == application::Kind::swarm || !part.required) continue;
     const application::Outcome outcome = application::outcome_of(application, part, loss);
-    const bool named = part.kind == application::Kind::quorum || part.kind == application::Kind::service;
-    if (outcome.stops()) (outcome.by_choice ? may_stop : stop).push_back(named ? part.id : "the " + part.id);
+    if (!outcome.promised() && (part.checked() || outcome.stops()))
+      (outcome.state == application::State::stops ? stop : may_stop).push_back(application::part_name(part));
   }
   std::vector<std::string> sentences;
   if (!stop.empty()) sentences.push_back(fmt::format("This stops {}.", text::folded(stop, kFailedNames)));

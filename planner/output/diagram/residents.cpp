@@ -83,9 +83,11 @@ struct ResidentFinder {
 
 std::vector<Resident> residents_of(const model::Topology& topology, const application::Application& application) {
   ResidentFinder finder{topology, application};
+  std::map<std::size_t, std::size_t> quorums;  // their parts, which come before the services
   for (const application::Part& part : application.parts) {
-    const bool service =
-        part.kind == application::Kind::service && !part.is_member() && part.tie != application::Tie::no_swarm;
+    const bool votes = part.is_member() && application.parts[quorums.at(*part.quorum)].needs != 1;
+    const bool service = part.kind == application::Kind::service && !votes && part.tie != application::Tie::no_swarm;
+    if (part.kind == application::Kind::quorum) quorums.emplace(*part.quorum, &part - application.parts.data());
     if (!service && (part.kind != application::Kind::quorum || part.needs == 1)) continue;
     for (const application::Group& group : part.groups) finder.add(part, group);
   }

@@ -12,6 +12,10 @@
  * @property {Runs} fixed
  * @property {number[][]} branches Set, members on a spot at most, least, most.
  * @property {number} restartsOn A set.
+ * @property {number[] | null} room The sets open and safe, full, and 1 for at_deploy.
+ * @property {number} attempts
+ * @property {number} delay
+ * @property {Runs} servers
  *
  * @typedef {object} Part As application::Part.
  * @property {string} id
@@ -19,10 +23,15 @@
  * @property {number} members
  * @property {number} up
  * @property {number} needs
- * @property {number} unplaced
+ * @property {string} gap Empty if it is checked.
+ * @property {number} unseen
+ * @property {string} always Why its state is not known; empty for no such doubt, as the next two.
+ * @property {string} ifLost
+ * @property {string} ifRestarted
+ * @property {boolean} nearData Its data stays in a zone or region, where Swarm may happen to restart it.
  * @property {number} unsure A set.
  * @property {string} note
- * @property {string} why Why a service stays down although the managers work.
+ * @property {string} why Why a service stays down although the managers work, or why the part is not checked.
  * @property {Group[]} groups
  *
  * @typedef {object} Region As in edges::Network.
@@ -49,13 +58,11 @@
  * @property {number} newLeaderSeconds
  * @property {number} failoverSeconds 0 without DNS.
  * @property {boolean} decentralized
- * @property {boolean} limited A node has room for only so many tasks.
- * @property {boolean} crowded Even without a failure, not all tasks are known to fit.
  * @property {number[][]} spots Runs: place, role, the nodes that each spot counts for, 1 if down now, spots.
  * @property {number[]} parents By place.
  * @property {number[]} levels By place.
  * @property {Record<number, {spots: Runs, places: number[]}>} domains
- * @property {Record<number, number[]>} unplaced By level, the managers whose place of this level is not known.
+ * @property {Record<number, Runs>} unplaced By level, the nodes whose place of this level is not known.
  * @property {Runs[]} sets
  * @property {Part[]} parts
  * @property {Suggestion[]} suggestions
@@ -82,13 +89,28 @@
  * @property {number[]} regionOf By place; -1 at an edge.
  * @property {(from: number, to: number) => boolean} reaches
  *
+ * @typedef {object} After What all parts are judged with.
+ * @property {Facts} facts
+ * @property {Spot[]} spots
+ * @property {Part | undefined} swarm
+ * @property {Partition | null} partition
+ * @property {number[]} leaders The regions of the managers that may lead after a partition.
+ *
+ * @typedef {object} Count What a loss takes from a part, as in application/part_outcome.cpp.
+ * @property {number[]} lost At worst and at best, as the next.
+ * @property {number[]} movable
+ * @property {number} restarted
+ * @property {number} waiting
+ * @property {string} obstacle
+ * @property {boolean} touched
+ * @property {number} delay
+ *
  * @typedef {object} Outcome As application::Outcome.
  * @property {Part} part
- * @property {string} state works, recovers, unknown, stops; or simulate, where the page cannot be exact.
- * @property {string} cause
+ * @property {string} state One of STATES.
+ * @property {string} cause A key of CAUSES, "already", "too few", or the reason for a doubt.
  * @property {number} left
  * @property {number} best
- * @property {boolean} byChoice
  * @property {number} seconds
  *
  * @typedef {{kept: boolean, left: number, up: number, members: number, needs: number, doubt: boolean}} Managers

@@ -3,7 +3,6 @@
 #include <array>
 #include <nlohmann/json.hpp>
 
-#include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
@@ -29,32 +28,46 @@ Json group_facts(const application::Group& group) {
   Json branches = Json::array();
   for (const application::Branch& branch : group.branches)
     branches.push_back(std::vector{branch.spots.value(), branch.per_spot, branch.least, branch.most});
+  const std::optional<application::Room>& room = group.room;
   return {{"count", group.count},
           {"fixed", runs_of(group.fixed)},
           {"branches", std::move(branches)},
-          {"restartsOn", number_or_none(group.restarts_on)}};
+          {"restartsOn", number_or_none(group.restarts_on)},
+          {"room", room ? Json(std::vector{room->open.value(), room->safe.value(), room->full, room->at_deploy ? 1 : 0})
+                        : Json(nullptr)},
+          {"attempts", group.attempts},
+          {"delay", group.delay_s},
+          {"servers", runs_of(group.servers)}};
 }
 
-/// The report's reason for the one cause that depends on the service. The script words the others from their numbers.
+/// The report's reason for the one cause that depends on the part. The script has the words for the others.
 std::string why_it_stays_down(const application::Part& part) {
+  if (!part.checked()) return part.not_checked;
   if (part.kind != application::Kind::service) return "";
   const bool movable = part.tie == application::Tie::none || part.tie == application::Tie::global;
   const application::Cause cause = part.tie == application::Tie::data ? application::Cause::data
                                    : movable                          ? application::Cause::pinned
                                                                       : application::Cause::too_few;
-  return report::why_it_stops({&part, {application::State::stops, cause}});
+  return application::why_it_stops({&part, {application::State::stops, cause}});
 }
 
 Json part_facts(const application::Part& part) {
+  constexpr const char* kGaps[] = {"", "absent", "idle", "place", "unknown"};
+  const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
   for (const application::Group& group : part.groups) groups.push_back(group_facts(group));
   return {{"id", part.id},
           {"kind", std::string(name_of(part.kind))},
+          {"gap", kGaps[static_cast<std::size_t>(part.gap)]},
           {"members", part.members},
           {"up", part.up},
           {"needs", part.needs},
-          {"unplaced", part.unplaced},
+          {"unseen", part.unseen},
           {"unsure", number_or_none(part.unsure)},
+          {"always", why(part.always)},
+          {"ifLost", why(part.if_lost)},
+          {"ifRestarted", why(part.if_restarted)},
+          {"nearData", part.tie == application::Tie::data && part.data.reach != stackfile::Reach::node},
           {"note", part.note},
           {"why", why_it_stays_down(part)},
           {"groups", std::move(groups)}};
@@ -101,14 +114,15 @@ Json suggestion_facts(const Suggestion& suggestion) {
   return {{"title", suggestion.title}, {"needs", suggestion.needs}, {"managers", std::move(managers)}};
 }
 
-/// In a running Swarm a manager without a label may be in a place that fails. By the level of that place.
-Json doubt_facts(const model::Cluster& cluster) {
+/// In a running Swarm a node without a label may be in a place that fails. By the level of that place.
+Json doubt_facts(const rules::Facts& facts) {
   Json doubts = Json::object();
-  for (const model::Level level : {model::Level::group, model::Level::region, model::Level::zone, model::Level::rack}) {
-    std::vector<int> spots;
-    for (const model::NodeIndex node : quorum::unplaced_managers(cluster, name_of(level)))
-      spots.push_back(node.value());
-    doubts[std::to_string(static_cast<int>(level))] = spots;
+  for (const model::PlaceIndex place : facts.application.maybe_in.indices()) {
+    Json& spots = doubts[std::to_string(static_cast<int>(facts.cluster.topology.places[place].level))];
+    if (!spots.is_null()) continue;
+    spots = Json::array();
+    for (const application::SpotRun& run : *facts.application.maybe_in[place])
+      for (const application::SpotIndex spot : {run.first, run.end}) spots.push_back(spot.value());
   }
   return doubts;
 }
@@ -122,11 +136,9 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
                {"newLeaderSeconds", application.restart_new_leader_s},
                {"failoverSeconds", application.failover_s.value_or(0)},
                {"decentralized", facts.cluster.control == model::Control::decentralized},
-               {"limited", facts.capacity && facts.capacity->limited},
-               {"crowded", facts.capacity && facts.capacity->now.fits != capacity::Fits::yes},
                {"spots", spot_facts(facts)},
                {"domains", domain_facts(facts)},
-               {"unplaced", doubt_facts(facts.cluster)}};
+               {"unplaced", doubt_facts(facts)}};
   for (const char* list : {"parents", "levels", "sets", "parts", "suggestions"}) json[list] = Json::array();
   for (const model::Place& place : facts.cluster.topology.places) {
     json["parents"].push_back(number_or_none(place.parent));
@@ -134,7 +146,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
   }
   for (const std::vector<application::SpotIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
   for (const application::Part& part : application.parts)
-    if (report::has_own_verdict(part)) json["parts"].push_back(part_facts(part));
+    if (part.required) json["parts"].push_back(part_facts(part));
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);
   return json_text(json, -1);

@@ -184,18 +184,11 @@ function showSuggestion(judged, layout) {
 }
 
 /** @type {(judged: Judged) => Row[]} */
-function rowsOf({ managers, outcomes, loss }) {
+function rowsOf({ managers, outcomes }) {
   const rows = partRows(embedded, outcomes);
   if (managers) return [managersRow(managers, "Managers without a label may be in a place that is down."), ...rows];
-  const hosts = allSpots.flatMap((spot, number) => (ROLES[spot.role] === "service" ? [{ ...spot, number }] : []));
-  const left = hosts.reduce((sum, host) => sum + (loss.spots[host.number] ? 0 : host.nodes), 0);
-  const works = embedded.decentralized && left > 0;
-  const detail = embedded.decentralized ? `${left} of ${hosts.reduce((sum, host) => sum + host.nodes, 0)} are up.` : "";
-  const row = { fate: works ? "works" : "stops", words: works ? "work" : "none", detail };
-  return [
-    embedded.decentralized ? { ...row, id: "hosts", name: "Service hosts" } : { ...row, id: "swarm", name: "Managers" },
-    ...rows,
-  ];
+  if (embedded.decentralized) return rows;
+  return [{ id: "swarm", name: "Managers", fate: "stops", words: "none", detail: "" }, ...rows];
 }
 
 /** @type {(judged: Judged, rows: Row[], failed: string[]) => void} */

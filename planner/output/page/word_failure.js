@@ -50,21 +50,25 @@ function managersRow({ kept, left, up, members, needs, doubt }, doubtWords) {
   return { ...row, fate: "works", words: "quorum kept", detail: `${row.detail} ${spare} may fail.` };
 }
 
+/** @type {Record<string, string>} As application/part_words.cpp. */
+const CAUSES = {
+  "no managers": "without a quorum of managers Swarm restarts no task",
+  server: "the server of the network storage is lost",
+  room: "the nodes that are left may have no room for a new task",
+  attempts: "max_attempts may be used up on nodes that Swarm has not yet found dead",
+  partition: "the network is partitioned, and the managers may not reach what is left",
+};
+
 /** @type {(facts: Facts, outcome: Outcome) => string} */
 function detailOf(facts, { part, state, cause, left, best, seconds }) {
-  if (state === "simulate") return "It depends on where Swarm puts the tasks. The command below tells.";
-  if (state === "unknown") return sentence(part.note || "it is not known where it runs");
-  if (state === "recovers") {
-    const restart = `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s`;
-    return facts.limited ? `${restart} if they find room. The command below tells.` : `${restart}.`;
-  }
+  if (part.gap) return state === "works" ? "No place is down." : sentence(cause);
+  if (state === "recovers") return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s.`;
+  const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
+  if (state === "unknown" || (CAUSES[cause] && !counts)) return sentence(CAUSES[cause] || cause);
   const task = facts.decentralized ? "service host" : "task";
   const noun = { entry: "load balancer", quorum: "member", service: task }[part.kind] || "region";
   const count = (left < best ? "At worst " : "") + leftWords(left, part.members, noun);
-  if (part.kind === "service" && state === "stops") {
-    if (cause === "already") return "No task is running.";
-    return sentence(cause === "no managers" ? "without a quorum of managers Swarm restarts no task" : part.why);
-  }
+  if (part.kind === "service" && state !== "works") return cause === "already" ? "No task is running." : sentence(part.why);
   if (part.kind === "entry" && state === "works" && seconds > 0) {
     return `${count}. DNS leaves out the others within ${Math.ceil(seconds)} s.`;
   }
@@ -76,17 +80,18 @@ function detailOf(facts, { part, state, cause, left, best, seconds }) {
 /** @type {(facts: Facts, outcomes: Outcome[]) => Row[]} */
 function partRows(facts, outcomes) {
   return outcomes.map((outcome) => {
-    const { part, state, byChoice } = outcome;
+    const { part, state } = outcome;
     const certain = state !== "recovers" || outcome.best < part.needs;
     const words = {
       works: part.kind === "quorum" ? "quorum kept" : "works",
-      recovers: (certain ? "recovers" : "works or recovers") + (facts.limited ? " if there is room" : ""),
-      stops: byChoice ? "may stop" : "stops",
+      recovers: certain ? "recovers" : "works or recovers",
+      may_stop: "may stop",
+      stops: "stops",
     }[state];
     return {
       id: `${part.kind}:${part.id}`,
       name: { entry: "Entry", database: "Database", storage: "Storage" }[part.kind] || part.id,
-      fate: byChoice ? "may-stop" : state.replace("simulate", "unknown"),
+      fate: state.replace("_", "-"),
       words: words || "not known",
       detail: detailOf(facts, outcome),
     };
@@ -113,5 +118,5 @@ function headlineOf(rows, {shares, edges}) {
     });
   if (fate === "works") return { fate, words: "Every checked part works." };
   const start = { stops: "This stops", "may-stop": "This may stop", recovers: "This may interrupt" }[fate];
-  return { fate, words: start ? `${start} ${listed(names)}.` : `This page cannot tell for ${listed(names)}.` };
+  return { fate, words: start ? `${start} ${listed(names)}.` : `The result is not known for ${listed(names)}.` };
 }

@@ -5,7 +5,7 @@
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
-#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/report/story.hpp"
 #include "planner/rules/sites.hpp"
@@ -21,12 +21,10 @@ bool has_schedulers_by_hand(const model::Cluster& cluster) {
          });
 }
 
-/// True for the worker of certificates, unless its folder is a path or a volume that several machines may share.
+/// True for the worker of certificates, unless all machines share its folder.
 bool keeps_certificates_to_itself(const stackfile::Stack& stack, const model::Service& service) {
   if (service.entrypoint.empty() || service.entrypoint.front() != "worker-certificates") return false;
-  return std::ranges::none_of(service.volumes, [&](const model::Mount& mount) {
-    return mount.target->starts_with("/storage") && !stackfile::is_local(stack, mount);
-  });
+  return stackfile::DataPlaces(stack).of(service).reach != stackfile::Reach::all;
 }
 
 /// Whether Appwrite's address of Redis is a service that is a Redis server itself.

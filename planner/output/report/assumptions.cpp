@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
@@ -13,7 +14,7 @@ namespace {
 
 /// True if the input does not describe the part at all.
 bool is_absent(const model::Cluster& cluster, const application::Part& part) {
-  return (part.kind == application::Kind::entry && !part.checked()) ||
+  return (part.kind == application::Kind::entry && part.gap == application::Gap::absent) ||
          (part.kind == application::Kind::database && !cluster.database && !cluster.written.database) ||
          (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
 }
@@ -24,15 +25,13 @@ struct Unchecked {
 };
 
 void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
-  if (facts.services_unknown)
-    list.why["their compose files have errors"].emplace_back("the services");
-  else if (std::ranges::all_of(facts.cluster.services, &model::Service::placeholder))
+  if (!facts.cluster.services_unread && std::ranges::all_of(facts.cluster.services, &model::Service::placeholder))
     list.absent.emplace_back("services");
   for (const application::Part& part : facts.application.parts) {
     if (is_absent(facts.cluster, part))
       list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers" : part.id);
-    else if (!part.checked() && !cannot_run(part))
-      list.why[part.not_checked].push_back(part.kind == application::Kind::service ? part.id : part_name(part));
+    else if (!part.checked() && part.gap != application::Gap::idle && (!part.required || part.stands_for_all))
+      list.why[part.not_checked].push_back(part_name(part));
   }
 }
 
@@ -59,9 +58,20 @@ void add_unchecked_topics(const Report& report, Unchecked& list) {
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
-  if (!part.assumed || !part.checked() || !part.quorum) return "";
+  if (!part.assumed || !part.checked() || !part.quorum || part.suspected) return "";
   return fmt::format("{} is a quorum that needs {} of its {}, going by {}.", part.id, part.needs,
                      text::counted(part.members, "member"), cluster.quorums[*part.quorum].evidence);
+}
+
+std::vector<std::string> assumed_storage(const application::Application& application) {
+  constexpr std::size_t kNamed = 4;
+  std::set<std::string> clauses;
+  for (const application::Part& part : application.parts) clauses.insert(part.data.assumed.begin(), part.data.assumed.end());
+  std::vector<std::string> sentences;
+  for (const std::string& clause : clauses)
+    if (sentences.size() < kNamed) sentences.push_back(text::upper(clause.substr(0, 1)) + clause.substr(1) + ".");
+  if (clauses.size() > kNamed) sentences.push_back(fmt::format("The same holds for {} more mounts.", clauses.size() - kNamed));
+  return sentences;
 }
 
 Section assumed_section(const rules::Facts& facts) {
@@ -76,9 +86,11 @@ Section assumed_section(const rules::Facts& facts) {
             facts.cluster.live ? "a" : "the"),
         "", "-", 0});
   for (const application::Part& part : facts.application.parts)
-    if (part.checked() && !part.note.empty() && !part.unsure && part.unplaced == 0)
+    if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
       section.blocks.emplace_back(
           Paragraph{text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".", "", "-", 0});
+  for (const std::string& words : assumed_storage(facts.application))
+    section.blocks.emplace_back(Paragraph{words, "", "-", 0});
   return section;
 }
 

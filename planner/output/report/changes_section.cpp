@@ -17,14 +17,9 @@ namespace {
 
 constexpr std::size_t kOwnFixesAtMost = 2;  // of services that stop for the same reason
 constexpr std::size_t kErrorsAtMost = 3;
+constexpr std::size_t kSettledAtMost = 8;
 
-std::string fix_of(const Survey& survey, const Weakness& weak) {
-  const rules::Facts& facts = survey.facts;
-  const application::Part& part = *weak.hit.part;
-  if (&part == survey.hosts.get()) return fmt::format("Add a service host outside {}.", weak.lost.front());
-  const application::Fix fix = weak.node ? application::fix_for(facts.cluster, facts.application, part, *weak.node)
-                                         : application::fix_for(facts.cluster, facts.application, part, *weak.domain);
-  const std::string words = rules::part_fix_words(facts, part, fix);
+std::string as_sentence(const std::string& words) {
   return words.empty() ? "" : text::upper(words.substr(0, 1)) + words.substr(1) + ".";
 }
 
@@ -37,6 +32,12 @@ std::string fix_of_many(application::Cause cause, const std::vector<std::string>
         names);
   if (cause == application::Cause::pinned)
     return fmt::format("Relax the constraints of {}, or add nodes elsewhere that meet them.", names);
+  if (cause == application::Cause::room) return fmt::format("Add nodes that may run {}, or lower the reservations.", names);
+  if (cause == application::Cause::attempts) return fmt::format("Remove max_attempts from the restart policy of {}.", names);
+  if (cause == application::Cause::server)
+    return fmt::format("Keep the data of {} on storage that does not depend on one node.", names);
+  if (cause == application::Cause::partition)
+    return fmt::format("Add a link, so that no loss cuts the nodes of {} off from the managers.", names);
   return fmt::format("Set the restart condition of {} to any.", names);
 }
 
@@ -52,47 +53,86 @@ std::string fix_of_managers(const rules::Facts& facts) {
 
 std::vector<std::string> fixes_of_parts(const Survey& survey) {
   std::map<application::Cause, std::vector<std::string>> services;
-  for (const Weakness& weak : survey.weaknesses)
+  for (const Weakness& weak : survey.verdict.weaknesses)
     if (weak.hit.outcome.stops() && weak.hit.part->kind == application::Kind::service)
       services[weak.hit.outcome.cause].push_back(weak.hit.part->id);
   const rules::Facts& facts = survey.facts;
   std::string managers = fix_of_managers(facts);
   std::vector<std::string> fixes;
-  for (const Weakness& weak : survey.weaknesses) {
+  for (const Weakness& weak : survey.verdict.weaknesses) {
     const application::Part& part = *weak.hit.part;
     if (!weak.hit.outcome.stops()) continue;
     const std::vector<std::string>& alike = services[weak.hit.outcome.cause];
     if (part.kind == application::Kind::swarm)
       fixes.push_back(std::exchange(managers, ""));
     else if (part.kind != application::Kind::service || alike.size() <= kOwnFixesAtMost)
-      fixes.push_back(fix_of(survey, weak));
+      fixes.push_back(as_sentence(rules::hit_fix_words(facts, weak.hit, weak.worst)));
     else if (part.id == alike.front())
       fixes.push_back(fix_of_many(weak.hit.outcome.cause, alike));
   }
   fixes.push_back(std::move(managers));
-  if (std::ranges::any_of(survey.whole,
+  if (std::ranges::any_of(survey.verdict.whole,
                           [&](auto each) { return facts.cluster.topology.domains[each].level == "zone"; }))
     fixes.emplace_back("To survive the loss of a zone, spread the nodes over three zones.");
   std::erase(fixes, "");
   return fixes;
 }
 
+struct Advice {
+  std::string words;
+  std::vector<std::string> lines = {};
+};
+
+/// What would settle each part whose state is not known, the first few.
+void add_settling(const Survey& survey, std::vector<Advice>& advice) {
+  const model::Cluster& cluster = survey.facts.cluster;
+  std::set<std::string> said;
+  const auto add = [&](const application::Part& part, application::Cause cause) {
+    std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
+    if (said.size() == kSettledAtMost || !said.insert(words).second) return;
+    std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
+    if (!lines.empty()) words += cluster.live ? " For example, run:" : " For example, add this to the spec:";
+    advice.push_back({std::move(words), std::move(lines)});
+  };
+  for (const Weakness& weak : survey.verdict.weaknesses)
+    if (!weak.hit.outcome.stops() && weak.hit.part->kind != application::Kind::swarm)
+      add(*weak.hit.part, weak.hit.outcome.cause);
+  for (const application::Part* part : survey.verdict.unchecked)
+    if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
+}
+
+/// A path may be network storage that its name does not show.
+std::string shared_hint(const Survey& survey) {
+  const auto on_path = [](const Weakness& weak) {
+    return weak.hit.outcome.cause == application::Cause::data && !weak.hit.part->data.path.empty();
+  };
+  const auto weak = std::ranges::find_if(survey.verdict.weaknesses, on_path);
+  if (weak == survey.verdict.weaknesses.end()) return "";
+  return fmt::format("If all nodes share {}, name it {}with --shared.", weak->hit.part->data.path,
+                     survey.facts.cluster.live ? "" : "in `shared` of [stack], or ");
+}
+
 }  // namespace
 
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings) {
-  std::vector<std::string> fixes = fixes_of_parts(survey);
+  std::vector<Advice> fixes;
+  for (std::string& words : fixes_of_parts(survey)) fixes.push_back({std::move(words)});
+  add_settling(survey, fixes);
   std::set<std::string> shown;
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
     if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) continue;
     if (shown.size() < kErrorsAtMost && shown.insert(finding.rule).second)
-      fixes.push_back(fmt::format("Error {}: {}.{}", finding.rule, finding.message,
-                                  finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help)));
+      fixes.push_back({fmt::format("Error {}: {}.{}", finding.rule, finding.message,
+                                   finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
   }
   Section section{"What to change", {}, Purpose::changes};
-  for (const std::string& fix : fixes)
-    section.blocks.emplace_back(
-        Paragraph{fix, "", fixes.size() == 1 ? "" : fmt::format("{}.", section.blocks.size() + 1), 0});
+  int number = 0;
+  for (const auto& [words, lines] : fixes) {
+    section.blocks.emplace_back(Paragraph{words, "", fixes.size() == 1 ? "" : fmt::format("{}.", ++number), 0});
+    for (const std::string& line : lines) section.blocks.emplace_back(Command{line, fixes.size() == 1 ? 0 : 1});
+  }
+  if (const std::string hint = shared_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
   return section;
 }
 

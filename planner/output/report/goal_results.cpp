@@ -14,6 +14,7 @@ struct GoalResult {
   std::string goal;    // "survive zone = 1"
   std::string missed;  // why, as a clause; empty if it is not
   bool proved = true;
+  std::string_view who = {};  // the subject of a goal that has none
 };
 
 std::string losing(const std::vector<std::string>& lost) {
@@ -33,15 +34,28 @@ GoalResult survival_result(const rules::Facts& facts, std::size_t index) {
           "{}, {}{}", losing(judged.witness), judged.parted ? "the network is partitioned: on the largest side " : "",
           left_and_needed(judged.left, facts.quorum->managers, facts.quorum->majority, "managers")));
   }
-  for (const application::MissedGoal& missed : facts.application.missed_goals) {
+  for (const application::MissedGoal& missed : facts.verdict.missed_survival) {
     if (missed.goal != index) continue;
-    proved = proved && missed.proved;
-    if (missed.proved)
-      reasons.push_back(fmt::format("{}, {} {}", losing(missed.lost), facts.application.parts[missed.part].id,
-                                    missed.by_choice ? "may stop" : "stops"));
+    const bool stops = missed.hit.outcome.stops() && missed.hit.part->checked();
+    proved = proved && stops;
+    if (stops)
+      reasons.push_back(fmt::format("{}, {} {}", losing(missed.lost), missed.hit.part->id,
+                                    missed.hit.outcome.by_choice() ? "may stop" : "stops"));
   }
+  const bool declared = std::ranges::any_of(facts.cluster.quorums, [](const auto& each) { return !each.assumed; });
   return {fmt::format("survive the loss of {}{}", text::join(losses, " and "), goal.together ? " together" : ""),
-          fmt::to_string(fmt::join(reasons, ". ")), proved};
+          fmt::to_string(fmt::join(reasons, ". ")), proved,
+          declared ? "the managers and the declared quorums " : "the managers "};
+}
+
+GoalResult application_result(const rules::Facts& facts, std::size_t index) {
+  const auto& [level, count] = facts.cluster.goals.application[index].losses.front();
+  std::vector<std::string> stopped, unknown, reasons;
+  for (const application::MissedGoal& missed : facts.verdict.missed_application)
+    if (missed.goal == index) (missed.hit.outcome.stops() ? stopped : unknown).push_back(part_name(*missed.hit.part));
+  if (!stopped.empty()) reasons.push_back("Such a loss can stop " + any_of_names(stopped, " and "));
+  if (!unknown.empty()) reasons.push_back("That is not known for " + any_of_names(unknown, " and "));
+  return {"the application survives the loss of " + text::counted(count, level), fmt::to_string(fmt::join(reasons, ". "))};
 }
 
 void add_limits(const failure::Limits& limits, std::vector<GoalResult>& results) {
@@ -82,6 +96,7 @@ std::vector<GoalResult> goal_results(const rules::Facts& facts) {
   for (std::size_t i = 0; i < facts.cluster.goals.survive.size(); ++i)
     if (GoalResult result = survival_result(facts, i); facts.quorum || !result.missed.empty())
       results.push_back(std::move(result));
+  for (std::size_t i = 0; i < facts.cluster.goals.application.size(); ++i) results.push_back(application_result(facts, i));
   add_limits(facts.limits, results);
   if (facts.capacity)
     for (const capacity::CapacityGoalJudged& judged : facts.capacity->goals)
@@ -104,14 +119,9 @@ std::vector<Paragraph> missed_goals(const rules::Facts& facts) {
 }
 
 Section other_goals_section(const rules::Facts& facts) {
-  const bool declared = std::ranges::any_of(facts.cluster.quorums, [](const auto& each) { return !each.assumed; });
   std::vector<std::string> met, open;
-  for (const GoalResult& result : goal_results(facts)) {
-    const std::string_view who = !result.goal.starts_with("survive") ? ""
-                                 : declared                          ? "the managers and the declared quorums "
-                                                                     : "the managers ";
-    if (result.missed.empty()) (result.proved ? met : open).push_back(fmt::format("{}{}", who, result.goal));
-  }
+  for (const GoalResult& result : goal_results(facts))
+    if (result.missed.empty()) (result.proved ? met : open).push_back(fmt::format("{}{}", result.who, result.goal));
   Section section;
   if (!met.empty()) section.blocks.emplace_back(plain(fmt::format("Goals met: {}.", fmt::join(met, "; "))));
   if (!open.empty())

@@ -13,13 +13,6 @@ namespace {
 
 constexpr std::size_t kServicesNamed = 4;
 
-bool has_cell(const Table& table, std::string_view words) {
-  return std::ranges::any_of(table.rows, [&](const std::vector<std::string>& cells) {
-    return std::any_of(cells.begin() + 1, cells.end(),
-                       [&](const std::string& cell) { return cell.find(words) != std::string::npos; });
-  });
-}
-
 /// "After the loss of one zone, no further manager may fail."
 std::string spare_note(const Outlook& outlook) {
   const quorum::Quorum& quorum = outlook.quorum;
@@ -41,25 +34,28 @@ std::string spare_note(const Outlook& outlook) {
 std::string restart_note(const Survey& survey) {
   if (!survey.managers) return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
-  std::set<const application::Part*> recover;
-  const auto collect = [&](const Hits& hits) {
-    for (const Hit& hit : hits)
-      if (hit.fate() == Fate::recovers) recover.insert(hit.part);
-  };
-  collect(survey.any_node);
-  for (const LevelLosses& level : survey.levels)
-    for (const auto& [domain, hits] : level.domains) collect(hits);
-  for (const application::Part* part : survey.parts) {
-    if (std::ranges::any_of(part->groups, [](const auto& group) { return group.restarts_on.has_value(); }))
-      restarted.push_back(part->id);
+  const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
+  std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise
+  double delay_s = 0;
+  for (const Hit& hit : survey.verdict.any_node)
+    if (!hit.outcome.promised()) in_doubt.insert(hit.part);
+  for (const application::Part* part : survey.verdict.parts) {
+    const auto restarts = [&](const application::Group& group) {
+      return group.restarts_on && survey.facts.application.sets[*group.restarts_on].size() > 1;
+    };
     if (recover.contains(part)) interrupted.push_back(part->id);
+    if (!recover.contains(part) &&
+        (in_doubt.contains(part) || part->if_restarted || part->if_lost || std::ranges::none_of(part->groups, restarts)))
+      continue;
+    restarted.push_back(part->id);
+    for (const application::Group& group : part->groups) delay_s = std::max(delay_s, group.delay_s);
   }
   if (restarted.empty()) return "";
   const application::Application& app = survey.facts.application;
   std::string note = fmt::format(
       "Swarm restarts the lost tasks of {} on other nodes within {:.0f} s, or {:.0f} s if the leader is lost too.",
       restarted.size() > kServicesNamed ? fmt::format("{} services", restarted.size()) : text::join(restarted, " and "),
-      std::ceil(app.restart_s), std::ceil(app.restart_new_leader_s));
+      std::ceil(app.restart_s + delay_s), std::ceil(app.restart_new_leader_s + delay_s));
   if (!interrupted.empty()) note += fmt::format(" Until then, {} may be down.", any_of_names(interrupted, " and "));
   return note;
 }
@@ -70,14 +66,17 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const rules::Facts& facts = survey.facts;
   std::vector<std::string> notes;
   std::vector<std::string_view> legend;
-  if (has_cell(table, " of ")) legend.emplace_back("The numbers say how many are left.");
-  if (std::ranges::count(survey.parts, application::Kind::entry, &application::Part::kind) > 0)
+  const auto has_numbers = [](const application::Part* part) { return part->kind < application::Kind::service || part->is_hosts(); };
+  const auto may_stop = [](const std::vector<State>& row) { return std::ranges::count(row, State::may_stop) > 0; };
+  if (table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
+    legend.emplace_back("The numbers say how many are left.");
+  if (std::ranges::count(survey.verdict.parts, application::Kind::entry, &application::Part::kind) > 0)
     legend.emplace_back("The entry is the load balancers.");
-  if (has_cell(table, "may stop"))
+  if (std::ranges::any_of(table.fates, may_stop))
     legend.emplace_back("\"May stop\" depends on which ones you lose, or on where Swarm has put the tasks.");
   notes.push_back(fmt::to_string(fmt::join(legend, " ")));
   std::vector<std::string> whole;
-  for (const model::DomainIndex index : survey.whole)
+  for (const model::DomainIndex index : survey.verdict.whole)
     if (const model::FailureDomain& domain = facts.cluster.topology.domains[index]; domain.level == "region")
       whole.push_back("the region " + domain.id);
     else if (is_declared(domain))

@@ -26,16 +26,16 @@ struct PartColumn {
 std::vector<PartColumn> part_columns(const Survey& survey) {
   std::size_t quorums = 0;
   bool short_names = true;
-  for (const application::Part* part : survey.parts)
+  for (const application::Part* part : survey.verdict.parts)
     if (part->kind == application::Kind::quorum) {
       ++quorums;
       short_names = short_names && text::width_of(part->id) <= kNamesInACell;
     }
   const bool own_columns = short_names && quorums <= kOwnColumnsAtMost;
   std::vector<PartColumn> columns;
-  for (const application::Part* part : survey.parts) {
+  for (const application::Part* part : survey.verdict.parts) {
     const bool quorum = part->kind == application::Kind::quorum;
-    if (quorum ? own_columns : part->kind != application::Kind::service || part == survey.hosts.get())
+    if (quorum ? own_columns : part->kind != application::Kind::service || part->is_hosts())
       columns.push_back({part->kind == application::Kind::swarm ? "managers" : part->id, part->kind, part});
     else if (columns.empty() || columns.back().kind != part->kind)
       columns.push_back({quorum ? "data quorums" : "services", part->kind});
@@ -53,15 +53,15 @@ std::string cell_of_one(const Hit& hit, bool numbers) {
   const application::Part& part = *hit.part;
   const application::Outcome& outcome = hit.outcome;
   numbers = numbers && part.kind != application::Kind::database && part.kind != application::Kind::storage;
-  switch (hit.fate()) {
-    case Fate::ok:
+  switch (hit.outcome.state) {
+    case State::works:
       if (!numbers) return "ok";
       return fmt::format("ok, {}{} of {}", outcome.left < outcome.left_at_best ? "at least " : "", outcome.left,
                          part.members);
-    case Fate::recovers: return "recovers";
-    case Fate::not_checked: return "not known";
-    case Fate::may_stop: return "may stop";
-    case Fate::stops: break;
+    case State::recovers: return "recovers";
+    case State::unknown: return "not known";
+    case State::may_stop: return "may stop";
+    case State::stops: break;
   }
   const std::string verb = stop_word(part);
   if (outcome.cause == application::Cause::partition) return verb + ", partitioned";
@@ -70,16 +70,16 @@ std::string cell_of_one(const Hit& hit, bool numbers) {
 }
 
 /// "redis STOPS, 4 services may stop"
-std::string cell_of_many(const std::map<Fate, std::vector<std::string>>& names, std::string_view noun) {
+std::string cell_of_many(const std::map<State, std::vector<std::string>>& names, std::string_view noun) {
   std::vector<std::string> clauses;
   for (const auto& [fate, ids] : names) {
-    if (fate == Fate::ok || (fate == Fate::recovers && names.rbegin()->first != fate)) continue;
+    if (fate == State::works || (fate == State::recovers && names.rbegin()->first != fate)) continue;
     const bool one = ids.size() == 1;
     std::string who = text::join(ids, " and ");
     if (text::width_of(who) > kNamesInACell) who = text::counted(static_cast<int>(ids.size()), noun);
-    const std::string_view verb = fate == Fate::stops      ? (one ? "STOPS" : "STOP")
-                                  : fate == Fate::may_stop ? "may stop"
-                                  : fate == Fate::recovers ? (one ? "recovers" : "recover")
+    const std::string_view verb = fate == State::stops      ? (one ? "STOPS" : "STOP")
+                                  : fate == State::may_stop ? "may stop"
+                                  : fate == State::recovers ? (one ? "recovers" : "recover")
                                                            : "not known";
     clauses.insert(clauses.begin(), fmt::format("{} {}", who, verb));
   }
@@ -88,17 +88,17 @@ std::string cell_of_many(const std::map<Fate, std::vector<std::string>>& names, 
 
 void add_row(std::string loss, const Hits& hits, const std::vector<PartColumn>& columns, bool numbers, Table& table) {
   std::vector<std::string>& cells = table.rows.emplace_back(1, std::move(loss));
-  std::vector<Fate>& fates = table.fates.emplace_back();
+  std::vector<State>& fates = table.fates.emplace_back();
   for (const PartColumn& column : columns) {
     if (column.part != nullptr) {
       const Hit& hit = *std::ranges::find(hits, column.part, &Hit::part);
       cells.push_back(cell_of_one(hit, numbers));
-      fates.push_back(hit.fate());
+      fates.push_back(hit.outcome.state);
       continue;
     }
-    std::map<Fate, std::vector<std::string>> names{{Fate::ok, {}}};
+    std::map<State, std::vector<std::string>> names{{State::works, {}}};
     for (const Hit& hit : hits)
-      if (hit.part->kind == column.kind) names[hit.fate()].push_back(hit.part->id);
+      if (hit.part->kind == column.kind) names[hit.outcome.state].push_back(hit.part->id);
     cells.push_back(cell_of_many(names, column.kind == application::Kind::quorum ? "quorum" : "service"));
     fates.push_back(names.rbegin()->first);
   }
@@ -112,10 +112,10 @@ struct EqualLosses {
 
 std::vector<EqualLosses> equal_losses(const model::Topology& topology, const LevelLosses& level, bool merge) {
   std::vector<EqualLosses> groups;
-  std::map<std::vector<std::tuple<const application::Part*, Fate, application::Cause>>, std::size_t> known;
+  std::map<std::vector<std::tuple<const application::Part*, State, application::Cause>>, std::size_t> known;
   for (const auto& [domain, hits] : level.domains) {
     decltype(known)::key_type effect;
-    for (const Hit& hit : hits) effect.emplace_back(hit.part, hit.fate(), hit.outcome.cause);
+    for (const Hit& hit : hits) effect.emplace_back(hit.part, hit.outcome.state, hit.outcome.cause);
     const std::size_t at = merge ? known.try_emplace(std::move(effect), groups.size()).first->second : groups.size();
     if (at == groups.size()) groups.push_back({{}, hits});
     groups[at].ids.push_back(topology.domains[domain].id);
@@ -131,7 +131,7 @@ std::vector<EqualLosses> equal_losses(const model::Topology& topology, const Lev
 /// The smallest places of a small layout have a row each.
 void add_single_losses(const Survey& survey, const LevelLosses& level, const std::vector<PartColumn>& columns,
                        Table& table) {
-  const bool own_rows = &level == &survey.levels.front() && level.domains.size() <= kOwnRowsAtMost;
+  const bool own_rows = &level == &survey.verdict.levels.front() && level.domains.size() <= kOwnRowsAtMost;
   const std::vector<EqualLosses> groups = equal_losses(survey.facts.cluster.topology, level, !own_rows);
   const EqualLosses& most = *std::ranges::max_element(groups, {}, [](const auto& each) { return each.ids.size(); });
   const bool rest = most.ids.size() > (groups.size() == 1 ? 2 : 3);
@@ -143,20 +143,21 @@ void add_single_losses(const Survey& survey, const LevelLosses& level, const std
 }
 
 /// The quorum analysis counts the fatal cases, and knows the partitions that several losses cause.
-void correct_managers(const quorum::LevelQuorum& level, const quorum::LossOfSome& loss, Table& table) {
+void correct_managers(const quorum::LevelQuorum& level, const quorum::LossOfSome& loss, bool limit, Table& table) {
   const bool partitioned = level.parted_from && loss.lost >= *level.parted_from;
   const bool all = loss.fatal.exact && loss.fatal.decimal == loss.total.decimal;
   std::string& cell = table.rows.back()[1];
-  Fate& fate = table.fates.back().front();
+  State& fate = table.fates.back().front();
   if (all || (loss.fatal.decimal == "0" && !partitioned)) {
-    if (fate != Fate::ok || level.survives >= loss.lost) return;
-    cell = "not known";
-    fate = Fate::not_checked;
+    const bool survives = level.survives >= loss.lost;
+    if (survives ? fate != State::unknown || !limit : fate != State::works) return;
+    cell = survives ? "ok" : "not known";
+    fate = survives ? State::works : State::unknown;
     return;
   }
   const bool counted = !partitioned && loss.fatal.exact && loss.total.decimal.size() <= kDigitsOfCases;
   cell = counted ? fmt::format("STOP in {} of {} cases", loss.fatal.decimal, loss.total.decimal) : "may stop";
-  fate = Fate::may_stop;
+  fate = State::may_stop;
 }
 
 /// The most domains that the managers always survive, and the fewest that can stop them.
@@ -167,19 +168,20 @@ void add_joint_losses(const Survey& survey, const LevelLosses& level, const std:
   const int survived = counted == nullptr ? 1 : counted->survives;
   for (const int count : {survived, survived + 1}) {
     if (count < 2 || count >= std::ssize(level.domains)) continue;
-    add_row(fmt::format("any {} {}", text::number_word(count), text::plural(level.level)),
-            hits_of_any(survey, level.level, count), columns, true, table);
+    const Hits hits =
+        application::hits_of_any(survey.facts.application, survey.facts.cluster.topology, level.level, count);
+    add_row(fmt::format("any {} {}", text::number_word(count), text::plural(level.level)), hits, columns, true, table);
     if (counted == nullptr) continue;
     if (const auto loss = std::ranges::find(counted->losses, count, &quorum::LossOfSome::lost);
         loss != counted->losses.end())
-      correct_managers(*counted, *loss, table);
+      correct_managers(*counted, *loss, hits.front().outcome.cause == application::Cause::limit, table);
   }
 }
 
 /// True if the levels differ only in name, as where every region has one zone.
 bool repeats(const LevelLosses& inner, const LevelLosses& outer, const model::Topology& topology) {
   const auto same = [](const Hit& a, const Hit& b) {
-    return a.part == b.part && a.fate() == b.fate() && a.outcome.left == b.outcome.left;
+    return a.part == b.part && a.outcome.state == b.outcome.state && a.outcome.left == b.outcome.left;
   };
   return std::ranges::equal(inner.domains, outer.domains, [&](const auto& a, const auto& b) {
     return topology.domains[a.first].place && topology.domains[b.first].place &&
@@ -189,11 +191,11 @@ bool repeats(const LevelLosses& inner, const LevelLosses& outer, const model::To
 
 /// In the row of nodes, "STOPS with db-1" says more than "may stop".
 void name_fatal_nodes(const Survey& survey, const std::vector<PartColumn>& columns, Table& table) {
-  for (const Weakness& weak : survey.weaknesses) {
+  for (const Weakness& weak : survey.verdict.weaknesses) {
     const auto column = std::ranges::find(columns, weak.hit.part, &PartColumn::part);
     const std::string nodes = text::join(weak.lost, " or ");
-    if (!weak.node || column == columns.end() || weak.lost.size() != weak.hit.part->fatal_nodes.size() ||
-        weak.hit.fate() != Fate::stops || text::width_of(nodes) > kNamesInACell)
+    if (weak.level != "node" || column == columns.end() || weak.lost.size() != weak.hit.part->fatal_nodes.size() ||
+        weak.hit.outcome.state != State::stops || text::width_of(nodes) > kNamesInACell)
       continue;
     table.rows.back()[static_cast<std::size_t>(column - columns.begin()) + 1] =
         fmt::format("{} with {}", stop_word(*weak.hit.part), nodes);
@@ -204,12 +206,12 @@ Table loss_table(const Survey& survey) {
   const std::vector<PartColumn> columns = part_columns(survey);
   Table table{{survey.facts.now ? "if you also lose" : "if you lose"}, {}};
   for (const PartColumn& column : columns) table.head.push_back(column.head);
-  add_row("any one node", survey.any_node, columns, false, table);
+  add_row("any one node", survey.verdict.any_node, columns, false, table);
   name_fatal_nodes(survey, columns, table);
-  for (std::size_t i = 0; i < survey.levels.size(); ++i) {
-    if (i > 0 && repeats(survey.levels[i - 1], survey.levels[i], survey.facts.cluster.topology)) continue;
-    add_single_losses(survey, survey.levels[i], columns, table);
-    add_joint_losses(survey, survey.levels[i], columns, table);
+  for (std::size_t i = 0; i < survey.verdict.levels.size(); ++i) {
+    if (i > 0 && repeats(survey.verdict.levels[i - 1], survey.verdict.levels[i], survey.facts.cluster.topology)) continue;
+    add_single_losses(survey, survey.verdict.levels[i], columns, table);
+    add_joint_losses(survey, survey.verdict.levels[i], columns, table);
   }
   return table;
 }
@@ -217,7 +219,7 @@ Table loss_table(const Survey& survey) {
 }  // namespace
 
 Section losses_section(const Survey& survey) {
-  if (survey.parts.empty() || model::count_roles(survey.facts.cluster.topology).total() == 1) return {};
+  if (survey.verdict.parts.empty() || model::count_roles(survey.facts.cluster.topology).total() == 1) return {};
   Table table = loss_table(survey);
   const std::vector<std::string> notes = loss_notes(survey, table);
   Section section{"", {std::move(table)}, Purpose::losses};

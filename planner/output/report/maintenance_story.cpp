@@ -13,7 +13,9 @@ namespace {
 constexpr std::size_t kStopNamesAtOnce = 3;
 constexpr std::size_t kStoppableNamed = 24;
 
-bool has_goals(const model::Goals& goals) { return !goals.survive.empty() || !goals.capacity.empty(); }
+bool has_goals(const model::Goals& goals) { 
+  return !goals.survive.empty() || !goals.capacity.empty() || !goals.application.empty();
+}
 
 const failure::LargestStop& best_of(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
@@ -39,7 +41,7 @@ std::string_view action_of(const failure::FailureQuestion& asked) {
 /// "at most 15 of 22 nodes may be stopped together"
 std::string answer_of(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
-  const std::string judged = most.with_services ? "" : ", counting managers only";
+  const std::string judged = most.services ? "" : most.with_services ? "; services not checked" : ", counting managers only";
   const std::string_view edges = simulated.edges.empty() ? "" : "; edges not checked";
   if (simulated.stop)
     return fmt::format(
@@ -67,7 +69,7 @@ std::string quorums_kept(const Simulated& simulated) {
 /// Of a stop that is allowed.
 std::string kept_words(const Simulated& simulated) {
   std::vector<std::string> kept{quorums_kept(simulated)};
-  if (simulated.maintenance->with_services)
+  if (simulated.maintenance->services)
     kept.insert(kept.end(), {"every task has a node", "every service with several replicas keeps running"});
   if (simulated.stop->uses_up_goals()) return fmt::format("Meanwhile {}.", text::enumerate(kept));
   return fmt::format("Meanwhile {}, and every goal that is met now stays met.", fmt::join(kept, ", "));
@@ -105,15 +107,19 @@ Section reasons_section(const Simulated& simulated) {
     add("THE QUORUM MAY BE LOST:", "it depends on where the managers without a place are.");
   for (const std::string& id : stop.needs.quorums)
     if (!has_stopped(simulated, id)) add(id + " MAY STOP:", "too many of its members may run on these nodes.");
+  for (const auto& [index, outcome] : stop.needs.parts)
+    if (const Hit hit{&simulated.application.parts[index], outcome}; outcome.state == State::unknown)
+      add(fmt::format("IT IS NOT KNOWN WHETHER {} KEEPS WORKING:", loud_name(*hit.part)), why_it_stops(hit) + ".");
   if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
-  if (!stop.needs.interrupted.empty())
-    add("INTERRUPTED:", fmt::format("these nodes may run all tasks of {}. Stop fewer nodes at a time.",
-                                    text::enumerate(stop.needs.interrupted)));
+  std::vector<std::string> interrupted = stop.needs.interrupted;
+  for (const failure::PartAtRisk& each : stop.needs.parts) std::erase(interrupted, simulated.application.parts[each.part].id);
+  if (!interrupted.empty())
+    add("INTERRUPTED:",
+        fmt::format("these nodes may run all tasks of {}. Stop fewer nodes at a time.", text::enumerate(interrupted)));
   if (!stop.networks.empty())
     add("NO ADDRESSES:",
         fmt::format("new tasks get none on {}. The tasks of a stopped node keep theirs: drain it first.",
                     text::enumerate(stop.networks)));
-  if (stop.needs.traffic && !has_stopped(simulated, "entry")) add("THE ENTRY STOPS:", "no load balancer is left.");
   for (const std::string& goal : stop.broken) add("GOAL BROKEN:", goal + ".");
   if (!stop.edges.empty()) add("EDGES:", text::enumerate(stop.edges) + ".");
   if (stop.allowed()) section.blocks.emplace_back(plain(kept_words(simulated)));
@@ -151,8 +157,10 @@ std::string parts_of(const model::Topology& topology, const failure::LargestStop
 }
 
 void add_unknown(const failure::Maintenance& most, Section& section) {
-  if (!most.with_services) {
-    section.blocks.emplace_back(plain("This answer counts only managers, because the spec has no services."));
+  if (!most.services) {
+    section.blocks.emplace_back(plain(most.with_services
+                                          ? "This answer does not protect services, because the input has none."
+                                          : "This answer counts only managers, because the spec has no services."));
     return;
   }
   if (!most.reserves)
@@ -169,9 +177,8 @@ std::string why_none(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
   if (without_goals(most).largest > 0) return "leave no reserve for a failure that your goals cover";
   if (most.quorum_only.largest > 0)
-    return simulated.simulation.quorums.empty()
-               ? "leave tasks without a node or interrupt a service with several replicas"
-               : "stop a data quorum, leave tasks without a node or interrupt a service with several replicas";
+    return "put a part of the application at risk, leave tasks without a node or interrupt a service with several "
+           "replicas";
   return "leave the managers without a quorum";
 }
 
@@ -208,9 +215,8 @@ Section largest_section(const Simulated& simulated) {
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
         simulated.stop && !simulated.stop->allowed() ? "NOT MET AFTERWARDS:" : "NOT MET EVEN NOW:", "", 0});
   std::vector<std::string> kept{quorums_kept(simulated)};
-  const bool room = std::ranges::find(most.missed, "room for all tasks") == most.missed.end();
-  if (most.with_services && room) kept.emplace_back("every task has a node");
-  if (most.with_services) kept.emplace_back("services with several replicas keep running");
+  if (most.services && most.room) kept.emplace_back("every task has a node");
+  if (most.services) kept.emplace_back("services with several replicas keep running");
   if (goals)
     kept.emplace_back(fmt::format("every {}goal{} stays met", most.missed.empty() ? "" : "other ",
                                   simulated.edges.empty() ? "" : " except those on edges"));

@@ -49,7 +49,7 @@ std::vector<NotJudged> list_not_judged(const Report& report) {
   add_given(Topic::storage, written.storage && !cluster.storage);
   add_given(Topic::database, written.database && !cluster.database);
   add_given(Topic::lint_settings, written.lint);
-  add_given(Topic::compose_services, facts.services_unknown);
+  add_given(Topic::compose_services, facts.cluster.services_unread);
   return list;
 }
 

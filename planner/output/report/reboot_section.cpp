@@ -2,8 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
-#include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -45,21 +45,23 @@ void add_batches(const model::Topology& topology, const application::Application
 }  // namespace
 
 std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch) {
-  std::vector<application::SpotIndex> spots;
-  for (const model::NodeIndex node : batch.nodes) spots.push_back(application::spot_of(node));
-  const application::Loss loss = application::loss_of(std::move(spots));
-  std::vector<std::string> stopped, interrupted = batch.needs.interrupted, effects;
-  for (const application::Part& part : application.parts)
-    if (part.kind == application::Kind::service && part.up > 0)
-      if (const Hit hit{&part, application::outcome_of(application, part, loss)};
-          hit.fate() == Fate::stops && hit.outcome.cause != application::Cause::no_managers) {
-        stopped.push_back(part.id);
-        std::erase(interrupted, part.id);
-      }
+  std::map<State, std::vector<std::string>> names;
+  std::vector<std::string> interrupted = batch.needs.interrupted, effects;
+  for (const auto& [index, outcome] : batch.needs.parts) {
+    const application::Part& part = application.parts[index];
+    std::erase(interrupted, part.id);
+    if (outcome.state == State::unknown || (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
+      names[outcome.state].push_back(part_name(part));
+  }
+  const std::vector<std::string>& stopped = names[State::stops];
   if (!batch.quorum) effects.emplace_back("leaves the managers without a quorum");
-  if (!batch.quorums.empty()) effects.push_back("can leave " + text::enumerate(batch.quorums) + " without a quorum");
+  if (!batch.needs.quorums.empty())
+    effects.push_back("can leave " + text::enumerate(batch.needs.quorums) + " without a quorum");
   if (!stopped.empty()) effects.push_back("stops " + text::enumerate(stopped));
+  if (!names[State::may_stop].empty()) effects.push_back("can stop " + text::enumerate(names[State::may_stop]));
   if (!interrupted.empty()) effects.push_back("can stop all replicas of " + text::enumerate(interrupted));
+  if (!names[State::unknown].empty())
+    effects.push_back("is not known to be safe for " + text::enumerate(names[State::unknown]));
   if (batch.needs.traffic) effects.emplace_back("stops the last load balancer");
   if (batch.needs.room && stopped.empty()) effects.emplace_back("leaves some tasks without a node");
   if (effects.empty() && !batch.goals) effects.emplace_back("leaves no reserve for a failure that your goals cover");
@@ -81,7 +83,7 @@ Section reboot_section(const model::Cluster& cluster, const application::Applica
             "manager, and `docker service ls` must show all replicas, such as 3/3."));
   std::vector<std::string> quorums;
   for (const application::Part& part : application.parts)
-    if (part.kind == application::Kind::quorum && has_own_verdict(part)) quorums.push_back(part.id);
+    if (part.kind == application::Kind::quorum && part.checked()) quorums.push_back(part.id);
   if (!quorums.empty())
     section.blocks.emplace_back(plain(fmt::format(
         "Also wait until every member of {} has caught up: Swarm does not see that.", text::enumerate(quorums))));

@@ -37,12 +37,25 @@ Json json_application(const rules::Facts& facts) {
     parts.push_back(json_part(facts.cluster.topology, part));
     if (part.is_member()) parts.back()["member_of"] = facts.cluster.quorums[*part.quorum].id;
   }
-  for (const application::MissedGoal& goal : all.missed_goals)
+  for (const application::MissedGoal& goal : facts.verdict.missed_survival)
     missed.push_back({{"goal", failure::name_of(facts.cluster.goals.survive[goal.goal])},
-                      {"quorum", all.parts[goal.part].id},
+                      {"quorum", goal.hit.part->id},
                       {"lost", goal.lost},
-                      {"proved", goal.proved}});
-  return {{"parts", std::move(parts)}, {"not_checked", std::move(not_checked)}, {"missed_goals", std::move(missed)}};
+                      {"proved", goal.hit.outcome.stops() && goal.hit.part->checked()}});
+  Json verdict = Json::object(), goals = Json::array();
+  for (const auto& [level, state] : facts.verdict.states) verdict[level] = std::string(name_of(state));
+  for (const model::SurvivalGoal& goal : facts.cluster.goals.application)
+    goals.push_back({{"goal", failure::application_goal_name(goal)}, {"met", true}, {"because", Json::array()}});
+  for (const application::MissedGoal& goal : facts.verdict.missed_application) {
+    goals[goal.goal]["met"] = false;
+    goals[goal.goal]["because"].push_back(goal.hit.part->id);
+  }
+  return {{"verdict", std::move(verdict)},
+          {"weakest", facts.verdict.weakest == nullptr ? Json(nullptr) : Json(facts.verdict.weakest->id)},
+          {"parts", std::move(parts)},
+          {"not_checked", std::move(not_checked)},
+          {"missed_goals", std::move(missed)},
+          {"goals", std::move(goals)}};
 }
 
 }  // namespace planner::report

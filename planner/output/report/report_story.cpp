@@ -62,7 +62,7 @@ std::vector<Section> no_managers_sections(const model::Cluster& cluster) {
 std::vector<Section> main_sections(const Report& report) {
   const rules::Facts& facts = report.facts;
   if (facts.cluster.control == model::Control::centralized && !facts.quorum) return no_managers_sections(facts.cluster);
-  const Survey survey = survey_losses(facts);
+  const Survey survey(facts);
   std::vector<Section> sections = facts.now ? damaged_sections(report) : std::vector<Section>(1);
   sections.front() = verdict_section(survey, std::move(sections.front().blocks));
   if (facts.now && facts.now->up < facts.now->majority) return sections;
@@ -135,6 +135,7 @@ Story report_story(const Report& report, bool details) {
     story.sections.push_back(places_section(facts));
     story.sections.push_back(not_shown_section(*facts.dump));
   }
+  story.sections.insert(story.sections.begin(), unread_section(facts));
   story.sections.push_back(not_checked_section(report));
   story.sections.push_back(pointers_section(report, details));
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });

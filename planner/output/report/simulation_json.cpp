@@ -52,12 +52,19 @@ Json json_max(const failure::Maintenance& most) {
   Json json = {{"level", most.level}, {"domains", most.domains}};
   json["with_goals"] = json_stop(most.with_goals);
   json["quorum_only"] = json_stop(most.quorum_only);
-  json["with_services"] = most.with_services ? json_stop(*most.with_services) : Json(nullptr);
+  json["with_services"] = most.services ? json_stop(*most.with_services) : Json(nullptr);
   json["missed"] = most.missed;
   return json;
 }
 
-Json json_stop_judged(const failure::StopJudged& stop) {
+Json json_stop_judged(const application::Application& application, const failure::StopJudged& stop) {
+  std::vector<std::string> gone;
+  Json parts = Json::array();
+  for (const auto& [index, outcome] : stop.needs.parts) {
+    const application::Part& part = application.parts[index];
+    if (part.kind == application::Kind::service && outcome.stops()) gone.push_back(part.id);
+    parts.push_back({{"id", part.id}, {"state", std::string(name_of(outcome.state))}});
+  }
   std::vector<std::string> goals = stop.goals;
   goals.insert(goals.end(), stop.needs.goals.begin(), stop.needs.goals.end());
   return {{"allowed", stop.allowed()},
@@ -69,7 +76,8 @@ Json json_stop_judged(const failure::StopJudged& stop) {
           {"goals", goals},
           {"covered_by", stop.covered_by.empty() ? Json(nullptr) : Json(stop.covered_by)},
           {"edges", stop.edges},
-          {"gone", stop.gone},
+          {"gone", gone},
+          {"parts", parts},
           {"networks", stop.networks}};
 }
 
@@ -80,7 +88,7 @@ Json json_order(const model::Topology& topology, const failure::RebootOrder& ord
     for (const model::NodeIndex node : batch.nodes) nodes.push_back(topology.nodes[node].id);
     json["batches"].push_back(
         {{"nodes", nodes}, {"quorum", batch.quorum}, {"services", batch.services}, {"goals", batch.goals}});
-    json["batches"].back()["quorums_lost"] = batch.quorums;
+    json["batches"].back()["quorums_lost"] = batch.needs.quorums;
   }
   for (const failure::ForceUpdate& update : order.spread_again)
     json["after_each"].push_back(failure::command_of(update));
@@ -146,14 +154,13 @@ Json json_data_quorums(const Simulated& simulated) {
                     {"needs", quorum.needs},
                     {"kept", quorum.kept},
                     {"left_at_best", outcome.left_at_best},
-                    {"certain", outcome.state != application::State::unknown && !outcome.by_choice},
+                    {"certain", outcome.state != application::State::unknown && !outcome.by_choice()},
                     {"assumed", simulated.application.parts[quorum.part].assumed}});
   }
   return json;
 }
 
 Json json_parts_after(const Simulated& simulated) {
-  constexpr const char* kStates[] = {"works", "recovers", "unknown", "stops"};
   Json json = Json::array();
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
@@ -161,7 +168,7 @@ Json json_parts_after(const Simulated& simulated) {
     if (part.checked())
       json.push_back({{"id", part.id},
                       {"kind", std::string(name_of(part.kind))},
-                      {"state", outcome.by_choice ? "may_stop" : kStates[static_cast<std::size_t>(outcome.state)]},
+                      {"state", std::string(name_of(outcome.state))},
                       {"left", outcome.left}});
   }
   return json;
@@ -190,6 +197,8 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   json["quorum"] = json_quorum_after(topology, simulation);
   json["quorums"] = json_data_quorums(simulated);
   json["parts"] = json_parts_after(simulated);
+  json["application"] = {{"state", std::string(name_of(simulation.application.state))}, {"because", Json::array()}};
+  for (const application::Part* part : simulation.application.because) json["application"]["because"].push_back(part->id);
   json["nodes"] = json_roles(simulation.nodes);
   json["drained_nodes"] = json_roles(simulation.drained);
   json["places"] = Json::array();
@@ -248,7 +257,7 @@ JsonText emit_simulation_json(const Simulated& simulated) {
     if (!goal.met) json["goals"].back()["why"] = goal.why;
   }
   if (simulated.maintenance) json["max"] = json_max(*simulated.maintenance);
-  if (simulated.stop) json["stop"] = json_stop_judged(*simulated.stop);
+  if (simulated.stop) json["stop"] = json_stop_judged(simulated.application, *simulated.stop);
   if (simulated.order) json["reboot"] = json_order(topology, *simulated.order);
   return json_text(json) + "\n";
 }

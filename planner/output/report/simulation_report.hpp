@@ -32,7 +32,7 @@ struct Simulated {
   std::vector<model::NodeIndex> in_doubt = {};            // managers that may be in a place that fails or is stopped
   application::Application application = {};              // the parts of `simulation.parts`, without their fatal losses
 
-  /// Returns whether `stop` is allowed; without one, whether the quorum, the goals and a replica of each service stay.
+  /// Returns whether `stop` is allowed; without one, whether the simulation holds.
   bool holds() const;
 };
 

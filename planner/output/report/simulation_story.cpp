@@ -145,17 +145,27 @@ Section goals_kept_section(const Simulated& simulated) {
 Section replacement_section(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
   if (!simulation.quorum || !simulation.quorum->kept || simulation.asked.fail.empty()) return {};
-  std::vector<std::string> names;
-  if (simulated.forecast) {
-    for (const failure::ServiceForecast& service : simulated.forecast->services)
-      if (service.lost.max > 0 && service.after.running.mean > service.before.running.mean - service.lost.mean + 1e-6)
-        names.push_back(service.name);
-    if (names.empty()) return {};
+  std::vector<std::string> names, without_data;
+  for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
+    const application::Part& part = simulated.application.parts[i];
+    if (part.kind != application::Kind::service) continue;
+    if (simulation.parts[i].seconds && part.groups.front().delay_s == 0) names.push_back(part.id);
+    if (part.leaves_data && part.tie == application::Tie::data && simulation.parts[i].left < part.up)
+      without_data.push_back(part.id);
   }
-  return {"",
-          {plain(fmt::format("Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
-                             names.empty() ? "replicated services" : any_of_names(names, " and "),
-                             replaced_after(simulated.cluster)))}};
+  Section section;
+  if (!names.empty() || !simulated.forecast)
+    section.blocks.emplace_back(
+        plain(fmt::format("Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
+                          names.empty() ? "replicated services" : any_of_names(names, " and "),
+                          replaced_after(simulated.cluster))));
+  if (!without_data.empty())
+    section.blocks.emplace_back(
+        Paragraph{fmt::format("Swarm may start lost tasks of {} on other nodes, without their data. The table below "
+                              "counts these as running.",
+                              any_of_names(without_data, " and ")),
+                  "CAREFUL:", "", 0});
+  return section;
 }
 
 Section limits_section(const Simulated& simulated) {
@@ -175,6 +185,8 @@ Section limits_section(const Simulated& simulated) {
   for (const application::Part& part : simulated.application.parts)
     if (const std::string words = assumed_words(simulated.cluster, part); !words.empty())
       section.blocks.emplace_back(Paragraph{words, "Assumed:", "", 0});
+  for (const std::string& words : assumed_storage(simulated.application))
+    section.blocks.emplace_back(Paragraph{words, "Assumed:", "", 0});
   if (!topics.empty()) section.blocks.emplace_back(Paragraph{text::enumerate(topics) + ".", "Not checked:", "", 0});
   return section;
 }
@@ -183,7 +195,7 @@ Section limits_section(const Simulated& simulated) {
 
 bool Simulated::holds() const {
   if (stop) return stop->allowed();
-  return simulation.holds() && (!forecast || failure::services_gone(cluster, *forecast).empty());
+  return simulation.holds();
 }
 
 Story simulation_story(const Simulated& simulated) {

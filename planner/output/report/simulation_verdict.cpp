@@ -81,13 +81,12 @@ void add_quorum_kept(const Simulated& simulated, std::vector<Block>& blocks) {
   if (!after.by_leader.empty()) blocks.emplace_back(plain(who_is_marked_down(simulated.cluster.topology, after)));
 }
 
-/// The checked parts other than the managers. A service that votes in a quorum is judged with it.
+/// The required parts other than the managers.
 Hits hits_after(const Simulated& simulated) {
   Hits hits;
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
-    if (has_own_verdict(part) && part.kind != application::Kind::swarm)
-      hits.push_back({&part, simulated.simulation.parts[i]});
+    if (part.required && part.kind != application::Kind::swarm) hits.push_back({&part, simulated.simulation.parts[i]});
   }
   return hits;
 }
@@ -100,11 +99,11 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   std::map<std::pair<bool, application::Cause>, Hits> groups;
   for (const Hit& hit : hits)
     if (hit.part->kind == application::Kind::service && hit.outcome.stops())
-      groups[{hit.outcome.by_choice, hit.outcome.cause}].push_back(hit);
+      groups[{hit.outcome.by_choice(), hit.outcome.cause}].push_back(hit);
   for (const auto& [key, group] : groups) {
     std::vector<std::string> names;
     for (const Hit& hit : group) names.push_back(hit.part->id);
-    if (group.front().part->tie == application::Tie::no_swarm)
+    if (group.front().part->is_hosts())
       tell(blocks, "THE APPLICATION STOPS:", why_it_stops(group.front()));
     else if (group.size() > kOwnSentencesAtMost || (group.size() > 1 && key.second == application::Cause::no_managers))
       tell(blocks, stop_lead(names, !key.first), why_services_stop(key.second));
@@ -113,19 +112,27 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   }
 }
 
-/// What only the runs of the scheduler show, and the members of quorums.
-void add_services_gone(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
-  if (!simulated.forecast) return;
-  std::set<std::string> named;
+/// A member that stops is named if it is not known whether the others are enough.
+void add_stopped_members(const Simulated& simulated, std::vector<Block>& blocks) {
+  std::set<std::size_t> in_doubt;
+  for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
+    const Hit hit{&simulated.application.parts[i], simulated.simulation.parts[i]};
+    if (hit.part->kind == application::Kind::quorum && hit.outcome.state == State::unknown)
+      in_doubt.insert(*hit.part->quorum);
+    if (hit.part->is_member() && hit.outcome.stops() && in_doubt.contains(*hit.part->quorum))
+      tell(blocks, stop_lead({hit.part->id}, !hit.outcome.by_choice()), why_it_stops(hit));
+  }
+}
+
+void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
+  std::map<std::string, std::vector<std::string>> by_reason;
   for (const Hit& hit : hits)
-    if (hit.outcome.stops()) named.insert(hit.part->id);
-  std::vector<std::string> always, sometimes;
-  for (const failure::ServiceForecast* service : failure::services_gone(simulated.cluster, *simulated.forecast))
-    if (!named.contains(service->name))
-      (std::max(service->after.running.max, service->after_staggered.running.max) == 0 ? always : sometimes)
-          .push_back(service->name);
-  if (!always.empty()) tell(blocks, stop_lead(always, true), "no replica is left");
-  if (!sometimes.empty()) tell(blocks, stop_lead(sometimes, false), "in some placements no replica is left");
+    if (hit.outcome.state == State::unknown) by_reason[why_it_stops(hit)].push_back(loud_name(*hit.part));
+  for (const auto& [why, names] : by_reason)
+    tell(blocks,
+         fmt::format("IT IS NOT KNOWN WHETHER {} {} WORKING:", any_of_names(names, " and "),
+                     names.size() == 1 ? "KEEPS" : "KEEP"),
+         why);
 }
 
 void add_interrupted(const Hits& hits, std::vector<Block>& blocks) {
@@ -133,10 +140,7 @@ void add_interrupted(const Hits& hits, std::vector<Block>& blocks) {
   double seconds = 0;
   bool certain = true;
   for (const Hit& hit : hits) {
-    if (hit.fate() == Fate::not_checked)
-      tell(blocks, stop_lead({loud_name(*hit.part)}, false),
-           hit.part->note.empty() ? "it is not known where it runs" : hit.part->note);
-    if (hit.fate() != Fate::recovers) continue;
+    if (hit.outcome.state != State::recovers) continue;
     names.push_back(hit.part->id);
     seconds = std::max(seconds, hit.outcome.seconds.value_or(0));
     certain = certain && hit.outcome.left_at_best < hit.part->needs;
@@ -152,7 +156,7 @@ void add_interrupted(const Hits& hits, std::vector<Block>& blocks) {
 
 void add_working(const Hits& hits, std::vector<Block>& blocks) {
   for (const Hit& hit : hits)
-    if (hit.part->kind == application::Kind::quorum && hit.fate() == Fate::ok)
+    if (hit.part->votes() && hit.outcome.state == State::works)
       tell(blocks, "",
            fmt::format("{} keeps its quorum: {}{}", hit.part->id,
                        hit.outcome.left < hit.outcome.left_at_best ? "at least " : "",
@@ -168,9 +172,9 @@ std::vector<Block> stopped_parts(const Simulated& simulated) {
   const Hits hits = hits_after(simulated);
   for (const Hit& hit : hits)
     if (hit.part->kind != application::Kind::service && hit.outcome.stops())
-      tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice), why_it_stops(hit));
+      tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
   add_stopped_services(hits, blocks);
-  add_services_gone(simulated, hits, blocks);
+  add_stopped_members(simulated, blocks);
   return blocks;
 }
 
@@ -188,10 +192,10 @@ Section simulation_verdict(const Simulated& simulated) {
   for (const failure::GoalAfter& goal : simulated.simulation.goals)
     if (!goal.met) tell(blocks, "GOAL BROKEN:", fmt::format("{}: {}", goal.goal, goal.why));
   const Hits hits = hits_after(simulated);
+  add_unknown(hits, blocks);
   add_interrupted(hits, blocks);
-  if (!managers && simulated.simulation.nodes.service == 0 && blocks.empty())
-    tell(blocks, "THE APPLICATION STOPS:",
-         simulated.cluster.control == model::Control::decentralized ? "no service host is left" : "it has no manager");
+  if (!managers && simulated.cluster.control == model::Control::centralized && blocks.empty())
+    tell(blocks, "THE APPLICATION STOPS:", "it has no manager");
   if (blocks.empty() && (!hits.empty() || !managers)) {
     std::vector<const application::Part*> parts;
     if (managers) parts.push_back(&simulated.application.parts.front());

@@ -1,10 +1,12 @@
 // Objects stay as docker prints them, without what no report reads and what may be a secret: values of configs, join
 // tokens, certificates of nodes, options of drivers (a volume may have a password there), old versions of services.
-// Commands and labels stay, because they show what a service is.
+// Commands and labels stay, because they show what a service is, and so does the place of a volume.
 #include "planner/output/report/snapshot_json.hpp"
 
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "planner/base/docker/docker_values.hpp"
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::report {
@@ -30,6 +32,16 @@ int empty_values(Json* object) {
   if (object == nullptr || !object->is_object()) return 0;
   for (auto& [key, option] : object->items()) option = "";
   return static_cast<int>(object->size());
+}
+
+/// True for the options of a volume that say where its data is, if they cannot hold a password.
+bool shows_only_a_place(const std::string& key, const std::string& value) {
+  constexpr std::string_view kHarmless = " addr bind rbind rw ro nfsvers vers soft hard nolock noatime async sync ";
+  if (key == "type") return true;
+  if (key == "device") return value.find_first_of("@=?") == std::string::npos;
+  return key == "o" && std::ranges::all_of(docker::split_options(value), [&](const std::string& option) {
+           return kHarmless.find(" " + option.substr(0, option.find('=')) + " ") != std::string_view::npos;
+         });
 }
 
 struct Trimmer {
@@ -58,7 +70,15 @@ struct Trimmer {
     empty(at_path(service, {"Spec", "TaskTemplate", "LogDriver", "Options"}));
     Json* mounts = at_path(service, {"Spec", "TaskTemplate", "ContainerSpec", "Mounts"});
     if (mounts == nullptr || !mounts->is_array()) return;
-    for (Json& mount : *mounts) empty(at_path(mount, {"VolumeOptions", "DriverConfig", "Options"}));
+    for (Json& mount : *mounts) {
+      Json* given = at_path(mount, {"VolumeOptions", "DriverConfig", "Options"});
+      if (options || given == nullptr || !given->is_object()) continue;
+      for (auto& [key, value] : given->items()) {
+        if (value.is_string() && shows_only_a_place(key, value.get<std::string>())) continue;
+        value = "";
+        ++left_out.options;
+      }
+    }
   }
   /// A task repeats the service's template.
   void task(Json& task) {

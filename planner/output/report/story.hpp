@@ -34,13 +34,11 @@ struct Names {
   int depth = 0;
 };
 
-/// What a loss does to a part of the application, from the best to the worst.
-enum class Fate { ok, recovers, not_checked, may_stop, stops };
-
 struct Table {
   std::vector<std::string> head;
   std::vector<std::vector<std::string>> rows;  // each has as many cells as the head
-  std::vector<std::vector<Fate>> fates = {};   // only in the table of losses: by row, for each cell after the first
+  /// Only in the table of losses: by row, for each cell after the first.
+  std::vector<std::vector<application::State>> fates = {};
 };
 
 /// Where to read on: a topic and its command on each line.
@@ -82,7 +80,11 @@ Section survival_section(const rules::Facts& facts);  // links, latency, probabi
 Section service_losses_section(const std::vector<failure::ServiceLoss>& losses);
 
 /// "any one region, or of any two zones"; empty if the managers survive no loss.
-std::string managers_survive(const Outlook& outlook);
+struct Survived {
+  std::string words;
+  int most = 0;  // domains at once, of the last level that is named
+};
+Survived managers_survive(const Outlook& outlook);
 
 /// Returns nullopt if nothing limits how many tasks fit on a node.
 std::optional<Paragraph> capacity_paragraph(const rules::Facts& facts);
@@ -124,11 +126,17 @@ std::vector<Section> decentralized_sections(const model::Cluster& cluster);
 /// What Appwrite cannot do on several machines; empty for other applications.
 Section appwrite_limits_section(const rules::Facts& facts);
 
+/// The errors because of which the services are not known. Empty if there are none.
+Section unread_section(const rules::Facts& facts);
+
 /// What the verdict takes for granted, and how to correct it.
 Section assumed_section(const rules::Facts& facts);
 
 /// "etcd is a quorum of 3 members …"; empty for a part that is not an assumed quorum.
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part);
+
+/// Sentences on the mounts that are taken for network storage.
+std::vector<std::string> assumed_storage(const application::Application& application);
 
 Section not_checked_section(const Report& report);
 

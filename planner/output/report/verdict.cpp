@@ -3,7 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
-#include <set>
+#include <map>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
@@ -25,11 +25,12 @@ void say(Section& section, const std::string& sentence) { section.blocks.emplace
 /// Parts that do not work even before a loss.
 void add_stopped(const rules::Facts& facts, Section& section) {
   std::vector<const application::Part*> idle;
-  for (const application::Part& part : facts.application.parts) {
-    if (cannot_run(part)) idle.push_back(&part);
-    if (part.kind != application::Kind::swarm && has_own_verdict(part) && part.up < part.needs)
-      say(section, loud_name(part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
-          why_it_stops({&part, {application::State::stops, application::Cause::already, part.up}}));
+  for (const application::Part* part : facts.verdict.stopped) {
+    if (!part->checked())
+      idle.push_back(part);
+    else if (part->kind != application::Kind::swarm)
+      say(section, loud_name(*part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
+          application::why_it_stops({part, {State::stops, application::Cause::already, part->up}}));
   }
   std::vector<std::string> names;
   for (const application::Part* part : idle) names.push_back(part->id);
@@ -76,21 +77,21 @@ bool share_a_headline(const Weakness& a, const Weakness& b) {
 void add_headline(const std::vector<const Weakness*>& group, Section& section) {
   const Weakness& first = *group.front();
   std::vector<std::string> names;
-  bool named = !first.hit.outcome.by_choice && (first.level != "node" || first.lost.size() <= kNodesNamed);
+  bool named = !first.hit.outcome.by_choice() && (first.level != "node" || first.lost.size() <= kNodesNamed);
   for (const Weakness* each : group) {
     names.push_back(loud_name(*each->hit.part));
-    named = named && each->lost == first.lost && !each->hit.outcome.by_choice;
+    named = named && each->lost == first.lost && !each->hit.outcome.by_choice();
   }
   const std::string loss =
       named ? any_of_names(first.lost, " OR ") + " STOPS" : fmt::format("ONE {} CAN STOP", text::upper(first.level));
   say(section, fmt::format("LOSING {} {}:", loss, any_of_names(names, named ? " and " : " or ")),
-      group.size() == 1 ? why_it_stops(first.hit, first.node ? "on the same node" : "in the same " + first.level)
+      group.size() == 1 ? why_it_stops(first.hit, first.level == "node" ? "on the same node" : "in the same " + first.level)
                         : why_services_stop(first.hit.outcome.cause));
 }
 
 void add_weaknesses(const Survey& survey, Section& section) {
   std::vector<std::vector<const Weakness*>> groups;
-  for (const Weakness& each : survey.weaknesses) {
+  for (const Weakness& each : survey.verdict.weaknesses) {
     if (!each.hit.outcome.stops()) continue;
     const auto group =
         std::ranges::find_if(groups, [&](const auto& of) { return share_a_headline(*of.front(), each); });
@@ -120,12 +121,36 @@ void add_fatal_links(const Survey& survey, Section& section) {
         fmt::format("neither side has {} of the {} managers", quorum.majority, quorum.managers));
 }
 
+/// Parts that are not promised to work, although no loss is known to stop them. Those with one reason share a sentence.
+void add_unknown_parts(const application::Verdict& verdict, Section& section) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;  // the reason, and the parts
+  std::map<std::string, std::size_t> known;
+  const auto add = [&](const application::Part& part, std::string why) {
+    const auto [found, fresh] = known.try_emplace(why, groups.size());
+    if (fresh) groups.emplace_back(std::move(why), std::vector<std::string>());
+    groups[found->second].second.push_back(loud_name(part));
+  };
+  for (const Weakness& each : verdict.weaknesses)
+    if (!each.hit.outcome.stops() && each.hit.part->kind != application::Kind::swarm)
+      add(*each.hit.part, why_it_stops(each.hit));
+  for (const application::Part* part : verdict.unchecked)
+    if (!part->stands_for_all || part->is_hosts()) add(*part, part->not_checked);
+  std::vector<std::string> others;
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    const auto& [why, names] = groups[i];
+    if (i < kHeadlinesAtMost)
+      say(section,
+          fmt::format("IT IS NOT KNOWN WHAT {} {}:", any_of_names(names, " and "), names.size() == 1 ? "SURVIVES" : "SURVIVE"),
+          why);
+    else
+      others.insert(others.end(), names.begin(), names.end());
+  }
+  if (!others.empty()) say(section, "This is also not known for " + any_of_names(others, " and "));
+}
+
 /// Returns whether it is in doubt what the managers survive.
 bool add_doubts(const Survey& survey, Section& section) {
-  for (const Weakness& each : survey.weaknesses)
-    if (!each.hit.outcome.stops() && each.hit.part->kind != application::Kind::swarm)
-      say(section, fmt::format("LOSING ONE {} MAY STOP {}:", text::upper(each.level), loud_name(*each.hit.part)),
-          each.hit.part->note.empty() ? "it is not known where it runs" : each.hit.part->note);
+  add_unknown_parts(survey.verdict, section);
   if (!survey.managers) return false;
   const quorum::Quorum& quorum = survey.managers->quorum;
   if (!quorum.parting_proved) say(section, "NOT KNOWN:", "there are too many places and links to try every partition");
@@ -141,7 +166,7 @@ bool add_doubts(const Survey& survey, Section& section) {
 /// "one region or provider": the largest places, and each kind of declared domain.
 std::string largest_losses(const Survey& survey) {
   std::vector<std::string> kinds{"node"};
-  for (const LevelLosses& level : survey.levels) {
+  for (const LevelLosses& level : survey.verdict.levels) {
     if (survey.facts.cluster.topology.domains[level.domains.front().first].place)
       kinds.front() = level.level;
     else
@@ -153,7 +178,7 @@ std::string largest_losses(const Survey& survey) {
 /// No single loss stops any part.
 void add_all_clear(const Survey& survey, bool first, Section& section) {
   const std::string loss = largest_losses(survey);
-  const bool only_managers = survey.parts.size() == 1 && survey.managers;
+  const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   if (!first)
     say(section,
         fmt::format("{} the loss of any {}",
@@ -163,30 +188,28 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
         "Only the managers were checked, not the application");
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
-        parts_in_short(survey.parts));
-  std::set<std::string> interrupted;
-  for (const Hit& hit : survey.any_node)
-    if (hit.fate() == Fate::recovers) interrupted.insert(hit.part->id);
-  for (const LevelLosses& level : survey.levels)
-    for (const auto& [domain, hits] : level.domains)
-      for (const Hit& hit : hits)
-        if (hit.fate() == Fate::recovers) interrupted.insert(hit.part->id);
+        parts_in_short(survey.verdict.parts));
+  std::vector<std::string> interrupted;
+  double seconds = 0;
+  for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
+    interrupted.push_back(part->id);
+    seconds = std::max(seconds, longest);
+  }
+  std::ranges::sort(interrupted);
   if (!interrupted.empty())
     say(section, fmt::format("After such a loss, {} may be down for up to {:.0f} s",
                              interrupted.size() > 2 ? fmt::format("{} services", interrupted.size())
-                                                    : text::join({interrupted.begin(), interrupted.end()}, " and "),
-                             std::ceil(survey.facts.application.restart_new_leader_s)));
-  const std::string survived = survey.managers ? managers_survive(*survey.managers) : "";
-  const std::size_t last = survived.rfind("any ");
-  if (last != std::string::npos && !survived.substr(last).starts_with("any one "))
-    say(section, "The managers survive the loss of " + survived);
+                                                    : text::join(interrupted, " and "),
+                             std::ceil(seconds)));
+  if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
+    say(section, "The managers survive the loss of " + survived.words);
 }
 
 void add_managers(const Survey& survey, Section& section) {
-  const std::string survived = managers_survive(*survey.managers);
+  const std::string survived = managers_survive(*survey.managers).words;
   const bool weak = std::ranges::any_of(
-      survey.weaknesses, [](const Weakness& each) { return each.hit.part->kind == application::Kind::swarm; });
-  if (survived.empty() || (weak && survey.weaknesses.size() > 1)) return;
+      survey.verdict.weaknesses, [](const Weakness& each) { return each.hit.part->kind == application::Kind::swarm; });
+  if (survived.empty() || (weak && survey.verdict.weaknesses.size() > 1)) return;
   say(section, fmt::format("{} survives the loss of {}", weak ? "The Swarm" : "The Swarm itself", survived));
 }
 
@@ -197,8 +220,8 @@ void add_lack_of_room(const rules::Facts& facts, Section& section) {
   for (const capacity::LevelCapacity& level : facts.capacity->levels)
     if (level.most_crowded) worst = &*level.most_crowded;
   if (worst != nullptr)
-    say(section, fmt::format("LOSING {} LEAVES TASKS PENDING:", text::enumerate(worst->lost)),
-        capacity::bottlenecks_words(*worst));
+    say(section, fmt::format("After the loss of {}, some tasks stay pending: {}", text::enumerate(worst->lost),
+                             capacity::bottlenecks_words(*worst)));
 }
 
 void add_losses(const Survey& survey, Section& section) {
@@ -207,23 +230,44 @@ void add_losses(const Survey& survey, Section& section) {
     return say(section, fmt::format("LOSING {} STOPS EVERYTHING:", topology.nodes.front().id), "it is the only node");
   add_weaknesses(survey, section);
   add_fatal_links(survey, section);
-  const auto zone = std::ranges::find(survey.whole, "zone", [&](model::DomainIndex each) -> const std::string& {
+  const auto zone = std::ranges::find(survey.verdict.whole, "zone", [&](model::DomainIndex each) -> const std::string& {
     return topology.domains[each].level;
   });
-  if (zone != survey.whole.end())
+  if (zone != survey.verdict.whole.end())
     say(section, fmt::format("LOSING {} STOPS EVERYTHING:", topology.domains[*zone].id), "all nodes are in this zone");
   const bool doubt = add_doubts(survey, section);
+  const bool promised = survey.verdict.weaknesses.empty() && survey.verdict.unchecked.empty();
+  if (!doubt && promised && !survey.verdict.parts.empty()) add_all_clear(survey, section.blocks.empty(), section);
+  if (!doubt && !promised && survey.managers) add_managers(survey, section);
   add_lack_of_room(survey.facts, section);
-  if (doubt || survey.parts.empty()) return;
-  if (survey.weaknesses.empty())
-    add_all_clear(survey, section.blocks.empty(), section);
-  else if (survey.managers)
-    add_managers(survey, section);
 }
 
 }  // namespace
 
-std::string managers_survive(const Outlook& outlook) {
+std::map<const application::Part*, double> interrupted_parts(const application::Verdict& verdict) {
+  std::map<const application::Part*, double> parts;
+  const auto collect = [&](const Hits& hits) {
+    for (const Hit& hit : hits)
+      if (hit.outcome.state == State::recovers) parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
+  };
+  collect(verdict.any_node);
+  for (const LevelLosses& level : verdict.levels)
+    for (const auto& [domain, hits] : level.domains) collect(hits);
+  return parts;
+}
+
+Section unread_section(const rules::Facts& facts) {
+  constexpr std::size_t kErrorsNamed = 3;
+  Section section;
+  for (const text::Finding& error : std::span(facts.compose_errors).first(std::min(kErrorsNamed, facts.compose_errors.size())))
+    say(section, section.blocks.empty() ? "THE SERVICES COULD NOT BE READ:" : "",
+        fmt::format("{}:{}: {}{}", error.file, error.where.line, error.message, error.help.empty() ? "" : ". Fix: " + error.help));
+  if (!section.blocks.empty()) say(section, "Until that is fixed, it is not known what the application survives");
+  return section;
+}
+
+Survived managers_survive(const Outlook& outlook) {
+  int most = 0;
   std::vector<std::string> losses;
   int outer = 0;  // an inner level is named only if more of it may be lost
   for (const quorum::LevelQuorum& level : outlook.quorum.levels) {
@@ -231,12 +275,13 @@ std::string managers_survive(const Outlook& outlook) {
         level.level == "group" || level.level == "region" || level.level == "zone" || level.level == "rack";
     if (level.level == "node" || level.domains < 2 || level.survives <= (place ? outer : 0)) continue;
     if (place) outer = level.survives;
+    most = level.survives;
     losses.push_back(fmt::format("any {} {}", text::number_word(level.survives),
                                  level.survives == 1 ? level.level : text::plural(level.level)));
   }
   if (const int nodes = outlook.quorum.tolerated; losses.empty() && nodes > 0)
-    return fmt::format("any {} {}", text::number_word(nodes), nodes == 1 ? "node" : "nodes");
-  return fmt::to_string(fmt::join(losses, ", or of "));
+    return {fmt::format("any {} {}", text::number_word(nodes), nodes == 1 ? "node" : "nodes"), nodes};
+  return {fmt::to_string(fmt::join(losses, ", or of ")), most};
 }
 
 Section verdict_section(const Survey& survey, std::vector<Block> down) {

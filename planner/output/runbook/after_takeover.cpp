@@ -7,7 +7,7 @@
 #include "planner/analysis/failure/capacity_after.hpp"
 #include "planner/base/docker/membership.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/runbook/runbook_headings.hpp"
@@ -56,10 +56,9 @@ Markdown services_without_node(const rules::Facts& facts, const report::Outlook&
 
 Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
   std::vector<std::string> local;
+  const stackfile::DataPlaces places(facts.stack);
   for (const model::Service& service : facts.stack.services)
-    if (std::ranges::any_of(service.volumes,
-                            [&](const auto& mount) { return stackfile::is_local(facts.stack, mount); }))
-      local.push_back(service.name);
+    if (places.of(service).reach == stackfile::Reach::node) local.push_back(service.name);
   RunbookSteps steps;
   steps.add("Do all replicas run?", " Each line must show as many as it wants, such as 3/3:",
             on_leader("docker stack services " + Shell::of(facts.cluster.name)));

@@ -7,9 +7,9 @@
 #include "planner/analysis/application/part_fix.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
 #include "planner/analysis/application/spots.hpp"
-#include "planner/analysis/failure/application_after.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/data_quorum_words.hpp"
+#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -63,7 +63,7 @@ text::Finding Judge::finding(std::string_view level, const std::vector<std::stri
   const model::DataQuorum& quorum = facts.cluster.quorums[*part.quorum];
   const application::Outcome outcome = application::outcome_of(facts.application, part, first);
   text::Finding result{.severity = severity_of(level),
-                       .message = data_quorum_lost(part, ids.front(), outcome.left, outcome.by_choice),
+                       .message = data_quorum_lost(part, ids.front(), outcome.left, outcome.by_choice()),
                        .file = quorum.file,
                        .where = quorum.where,
                        .place = ids.front(),
@@ -94,7 +94,7 @@ void check_quorum(const Judge& judge, std::vector<text::Finding>& findings) {
   if (part.fatal_nodes.empty() || topology.nodes.size() < 2 || judge.misses_goal("node")) return;
   std::vector<std::string> ids;
   for (const model::NodeIndex node : part.fatal_nodes) ids.push_back(topology.nodes[node].id);
-  findings.push_back(judge.finding("node", ids, application::loss_of(part.fatal_nodes.front())));
+  findings.push_back(judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal_nodes.front())));
 }
 
 text::Finding stopped_already(const Facts& facts, const application::Part& part) {
@@ -121,21 +121,9 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 /// A stack file that is given with a spec or a dump, as if it were deployed there.
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  if (in.judged == nullptr || in.stack.planned) return {};
-  std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
-  quorums.erase(quorums.begin(), quorums.begin() + std::ssize(in.layout.quorums));  // `check` judges the layout's own
-  if (quorums.empty()) return {};
-  Facts facts;
-  facts.cluster.topology = in.layout.topology;
-  facts.cluster.links = in.layout.links;
-  facts.cluster.quorums = std::move(quorums);
-  facts.stack = in.judged->stack;
-  for (std::size_t i = 0; i < in.stack.services.size(); ++i)  // with the constraints that are not known
-    facts.stack.services[i].constraints = in.stack.services[i].constraints;
-  if (const yaml::YamlValue* volumes = in.stack.root.get("volumes")) facts.stack.definitions.volumes = volumes->entries;
-  facts.cluster.services = facts.stack.services;
-  facts.application = failure::judge_application(facts.cluster, facts.stack);
-  return check(facts);
+  if (in.judged == nullptr || quorums_of(in.stack, in.layout.quorums).size() == in.layout.quorums.size()) return {};
+  const std::optional<Facts> facts = facts_of_file(in);
+  return facts ? check(*facts) : std::vector<text::Finding>();
 }
 
 }  // namespace

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/analysis/application/task_groups.hpp"
+#include "planner/analysis/application/crowding.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/systems/known_systems.hpp"

@@ -4,31 +4,12 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/base/catalogue/database_engines.hpp"
-#include "planner/base/docker/image_name.hpp"
-#include "planner/base/docker/template.hpp"
+#include "planner/input/stackfile/database_server.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 
 namespace planner::rules::database_run_twice {
 namespace {
-
-/// The product in the image; empty for other images and for databases whose servers share their data.
-std::string_view database_of(const model::Service& service) {
-  constexpr std::array<std::pair<std::string_view, std::string_view>, 5> derived{{{"percona", "MySQL"},
-                                                                                  {"pgvector", "PostgreSQL"},
-                                                                                  {"postgis", "PostgreSQL"},
-                                                                                  {"timescaledb", "PostgreSQL"},
-                                                                                  {"timescaledb-ha", "PostgreSQL"}}};
-  const std::optional<docker::ImageName> image =
-      docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
-  if (!image) return {};
-  const std::string_view name = std::string_view(image->path).substr(image->path.rfind('/') + 1);
-  const auto known = std::ranges::find(derived, name, &std::pair<std::string_view, std::string_view>::first);
-  if (known != derived.end()) return known->second;
-  const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
-  return engine == nullptr || engine->region_free ? std::string_view() : engine->product;
-}
 
 /// Settings of a group of servers: replication mode, replica set, Galera.
 bool replicates(const model::Service& service) {
@@ -36,18 +17,6 @@ bool replicates(const model::Service& service) {
   return std::ranges::any_of(words_of(service), [&](const std::string& word) {
     return std::ranges::any_of(signs, [&](std::string_view sign) { return word.find(sign) != std::string::npos; });
   });
-}
-
-/// Whether its program is a client, such as a dump every night.
-bool is_client(const model::Service& service) {
-  constexpr std::array<std::string_view, 8> clients{"pg_dump",   "pg_restore", "psql",     "mysqldump",
-                                                    "mongodump", "mongosh",    "mysql -h", "mariadb-dump"};
-  for (const auto* words : {&service.command, &service.entrypoint}) {
-    const std::string text = text::join(model::values_of(*words), " ");
-    if (std::ranges::any_of(clients, [&](std::string_view client) { return text.find(client) != std::string::npos; }))
-      return true;
-  }
-  return false;
 }
 
 bool keeps_data(const model::Service& service) {
@@ -58,8 +27,8 @@ bool keeps_data(const model::Service& service) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
-  const std::string_view database = database_of(service);
-  if (database.empty() || replicates(service) || is_client(service)) return {};
+  const std::string_view database = stackfile::database_served(service);
+  if (database.empty() || replicates(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
              .message = fmt::format("services.{} runs {} on every node: these are different databases behind one name",

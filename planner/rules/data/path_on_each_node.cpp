@@ -7,6 +7,7 @@
 
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/input/stackfile/key_shapes.hpp"
+#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_constraints.hpp"
@@ -56,19 +57,6 @@ bool is_everywhere(std::string_view path) {
          std::ranges::any_of(trees, [&](std::string_view tree) { return path.starts_with(tree); });
 }
 
-/// Where network storage is usually mounted.
-bool is_shared(std::string_view path) {
-  constexpr std::array<std::string_view, 6> trees{"/ceph", "/gluster", "/media/", "/mnt/", "/net/", "/nfs"};
-  return std::ranges::any_of(trees, [&](std::string_view tree) { return path.starts_with(tree); });
-}
-
-/// Whoever names a folder after a network file system has mounted it on the nodes.
-bool names_network_storage(std::string_view path) {
-  constexpr std::array<std::string_view, 5> names{"/ceph", "/gluster", "/nfs", "/efs/", "/nas/"};
-  return std::ranges::any_of(names,
-                             [&](std::string_view name) { return is_shared(path) && path.find(name) != path.npos; });
-}
-
 /// A volume of the local driver with o: bind is a mount of the folder that `device` names.
 model::Mount without_volume(const stackfile::StackFile& stack, model::Mount mount) {
   const auto volume = std::ranges::find(stack.volumes, *mount.source, &stackfile::StackObject::key);
@@ -90,13 +78,14 @@ model::Mount without_volume(const stackfile::StackFile& stack, model::Mount moun
 enum class Kind { relative_device, relative, relative_pinned, with_data, needed };
 
 /// A path that begins with a variable without a default may be anywhere, also where network storage is mounted.
-std::optional<Kind> kind_of(const model::Service& service, const model::Mount& mount, const std::string& source) {
+std::optional<Kind> kind_of(const model::Service& service, const model::Mount& mount, const std::string& source,
+                            stackfile::Reach reach) {
   const bool of_windows = source.find('\\') != std::string::npos || source.find(":/") == 1;
   if ((mount.type != "bind" && mount.type != "device") || source.empty() || of_windows) return std::nullopt;
   const bool anywhere = source.starts_with('$');
   if (!source.starts_with('/') && !anywhere) return mount.type == "bind" ? Kind::relative : Kind::relative_device;
-  if (is_everywhere(source) || names_network_storage(source)) return std::nullopt;
-  const bool stays = service.mode == "replicated" && !*mount.read_only && !is_shared(source) && !anywhere;
+  if (is_everywhere(source) || reach == stackfile::Reach::all) return std::nullopt;
+  const bool stays = service.mode == "replicated" && reach > stackfile::Reach::all && !anywhere;
   return stays ? Kind::with_data : Kind::needed;
 }
 
@@ -144,6 +133,7 @@ bool may_deploy_there(const model::Service& service, const model::Cluster& layou
 /// One finding for the paths of a service that have the same cure.
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
+  const stackfile::DataPlaces places = data_places(in);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
@@ -153,7 +143,11 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     for (const model::Mount& written : service.volumes) {
       const model::Mount mount = without_volume(in.stack, written);
       const std::string& source = *mount.source;
-      std::optional<Kind> kind = kind_of(service, mount, source);
+      model::Mount writable = written;  // a shared path is on every node, also if it is only read
+      writable.read_only = {};
+      const stackfile::Reach reach = places.of(service, writable).reach;
+      std::optional<Kind> kind = kind_of(service, mount, source, reach);
+      if (kind == Kind::with_data && (*mount.read_only || states_no_data_stays(in, service))) kind = Kind::needed;
       if (stays && kind == Kind::relative && !may_deploy_there(service, in.layout)) kind = Kind::relative_pinned;
       if (!kind || (stays && kind != Kind::relative_device && kind != Kind::relative_pinned)) continue;
       paths[*kind].push_back(text::shortened(source));

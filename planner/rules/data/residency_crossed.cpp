@@ -139,7 +139,7 @@ text::Finding finding_of(const Facts& facts, const Crossing& crossing) {
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const Crossing& crossing : facts.crossings)
-    if (crossing.holder != Crossing::Holder::nothing || !facts.services_unknown)
+    if (crossing.holder != Crossing::Holder::nothing || !facts.cluster.services_unread)
       findings.push_back(finding_of(facts, crossing));
   return findings;
 }

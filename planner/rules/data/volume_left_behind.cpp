@@ -5,7 +5,7 @@
 #include <string_view>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_constraints.hpp"
@@ -13,28 +13,49 @@
 namespace planner::rules::volume_left_behind {
 namespace {
 
-/// Volumes of the local driver, without network shares, by key.
-std::set<std::string_view> local_volumes(const stackfile::StackFile& stack) {
-  std::set<std::string_view> keys;
-  for (const stackfile::StackObject& volume : stack.volumes)
-    if (!volume.external && (volume.driver->empty() || volume.driver == "local") && volume.driver_opts.empty())
-      keys.insert(volume.key);
-  return keys;
+/// True if the nodes that may run the service are all in one zone or region, whichever reaches the volume.
+bool stays_near(const FileAndLayout& in, std::size_t service, stackfile::Reach reach) {
+  if (reach == stackfile::Reach::node) return false;
+  if (in.judged == nullptr || !in.judged->rooms[service].known) return true;  // only a layout tells
+  const model::Topology& topology = in.layout.topology;
+  std::set<std::optional<model::PlaceIndex>> places;
+  for (const capacity::RoomRun& run : in.judged->rooms[service].runs)
+    places.insert(model::ancestor(topology, topology.pools[run.pool].place,
+                                  reach == stackfile::Reach::zone ? model::Level::zone : model::Level::region));
+  return places.size() < 2;
 }
 
-void check_service(const model::Service& service, const model::Cluster& layout, const std::set<std::string_view>& local,
+/// Paths are left to path-on-each-node.
+void check_service(const FileAndLayout& in, std::size_t index, const stackfile::DataPlaces& places,
                    std::vector<text::Finding>& findings) {
+  const model::Service& service = in.stack.services[index];
+  const model::Cluster& layout = in.layout;
   // Managers are few, and often one.
   const bool on_managers = held_to_role(service, "manager") != nullptr;
   std::vector<std::string> volumes;
   text::SourceRange first;
+  stackfile::Reach reach = stackfile::Reach::none;
   for (const model::Mount& mount : service.volumes) {
-    if (mount.type != "volume" || !local.contains(*mount.source)) continue;
-    if (stackfile::is_replaced_by_bucket(service, mount)) continue;
+    const stackfile::MountData data = places.of(service, mount);
+    if (data.reach <= stackfile::Reach::unknown || !data.path.empty() || mount.source->empty()) continue;
+    const stackfile::Reach own = stackfile::stated_reach(service).value_or(data.reach);
+    if (stays_near(in, index, own)) continue;
     if (volumes.empty()) first = mount.where;
     volumes.push_back(*mount.source);
+    reach = std::max(reach, own);
   }
   if (volumes.empty()) return;
+  if (reach != stackfile::Reach::node) {
+    const std::string_view level = reach == stackfile::Reach::zone ? "zone" : "region";
+    return findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = fmt::format("services.{0} keeps {1} in one {2} and may run in several: a task in another {2} does not "
+                                "reach its data",
+                                service.name, text::enumerate(volumes), level),
+         .where = first,
+         .place = service.name,
+         .help = fmt::format("add a constraint on the {0} that has the data (node.labels.{0} == NAME)", level)});
+  }
   const bool one = volumes.size() == 1;
   findings.push_back({.severity = on_managers ? text::Severity::info : text::Severity::warning,
                       .message = fmt::format("services.{} keeps {} in {} of one node and may run on several: "
@@ -50,12 +71,13 @@ void check_service(const model::Service& service, const model::Cluster& layout, 
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
-  const std::set<std::string_view> local = local_volumes(in.stack);
+  const stackfile::DataPlaces places = data_places(in);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
-    if (service.mode == "replicated" && !stays) check_service(service, in.layout, local, findings);
+    if (service.mode == "replicated" && !stays && !states_no_data_stays(in, service))
+      check_service(in, i, places, findings);
   }
   return findings;
 }

@@ -16,7 +16,7 @@ bool may_answer(const model::Service& service, int checked) {
 
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
-  if (!cluster.dns || !cluster.dns->check.port || facts.services_unknown || cluster.services.empty()) return {};
+  if (!cluster.dns || !cluster.dns->check.port || facts.cluster.services_unread || cluster.services.empty()) return {};
   const int port = *cluster.dns->check.port;
   // A managed load balancer has ports of its own.
   if (std::ranges::any_of(cluster.topology.places, [](const model::Place& place) { return !place.endpoint.empty(); }) ||

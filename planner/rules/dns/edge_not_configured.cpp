@@ -12,7 +12,7 @@ namespace {
 
 std::vector<text::Finding> check(const Facts& facts) {
   constexpr std::size_t kNamed = 4;
-  if (!facts.dns || facts.services_unknown) return {};
+  if (!facts.dns || facts.cluster.services_unread) return {};
   const model::Topology& topology = facts.cluster.topology;
   // edge-home-without-loadbalancer reports these.
   if (std::ranges::any_of(facts.edges.edges, [&](const edges::EdgeReach& reach) {

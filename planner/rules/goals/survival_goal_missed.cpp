@@ -1,6 +1,7 @@
 // A loss that [goals] promises to survive, but that stops the managers or a declared data quorum.
 #include <fmt/format.h>
 
+#include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/data_quorum_words.hpp"
 #include "planner/rules/placement_fix.hpp"
@@ -17,14 +18,12 @@ std::string losses_words(const model::SurvivalGoal& goal) {
 
 text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& missed) {
   const model::SurvivalGoal& goal = facts.cluster.goals.survive[missed.goal];
-  const application::Part& part = facts.application.parts[missed.part];
+  const application::Part& part = *missed.hit.part;
+  const application::Outcome& outcome = missed.hit.outcome;
   const std::string promise = fmt::format("the goal to survive the loss of {}", losses_words(goal));
-  if (!missed.proved)
+  if (!outcome.stops() || !part.checked())
     return {.severity = text::Severity::warning,
-            .message = fmt::format("{} could not be checked for {}: {}", promise, part.id,
-                                   !part.checked()      ? part.not_checked
-                                   : !part.note.empty() ? part.note
-                                                        : "there are too many such losses to try them all"),
+            .message = fmt::format("{} could not be checked for {}: {}", promise, part.id, application::why_it_stops(missed.hit)),
             .where = goal.where,
             .place = part.id,
             .help = "constrain each member to one node by its host name or a label of the spec"};
@@ -35,7 +34,7 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
         "goal",
         part.members - part.needs, text::counted(part.members, "member"), part.id);
   return {.message = fmt::format("{} is missed: {}", promise,
-                                 data_quorum_lost(part, text::enumerate(missed.lost), missed.left, missed.by_choice)),
+                                 data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())),
           .where = goal.where,
           .place = missed.lost.size() == 1 ? missed.lost.front() : "",
           .help = std::move(fix)};
@@ -43,7 +42,7 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
 
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
-  for (const application::MissedGoal& missed : facts.application.missed_goals)
+  for (const application::MissedGoal& missed : facts.verdict.missed_survival)
     findings.push_back(of_data_quorum(facts, missed));
   if (!facts.quorum) return findings;
   const quorum::Quorum& quorum = *facts.quorum;

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/docker/constraint.hpp"
-#include "planner/input/stackfile/data_held.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::edge_service_bound {
@@ -24,14 +24,15 @@ std::string holding_constraint(const model::Service& service) {
 
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
+  const stackfile::DataPlaces places(facts.cluster.objects.volumes, facts.cluster.shared);
   for (const model::Service& service : facts.cluster.services) {
     if (!service.edge) continue;
     text::Finding finding{.where = service.where, .place = service.name};
-    if (const std::string data = stackfile::data_held(service); !data.empty()) {
+    if (const stackfile::KeptData data = places.of(service); data.may_stay_behind() && !data.what.empty()) {
       finding.message = fmt::format(
           "services.{} runs at the edges and holds data: {}. What is written at an edge stays "
           "there: no region and no other edge ever sees it",
-          service.name, data);
+          service.name, data.what);
       finding.help = "keep the data in a region, and let the service at the edge ask for it; tmpfs holds a cache";
     } else if (const std::string held = holding_constraint(service); !held.empty()) {
       finding.message = fmt::format("services.{} runs at the edges, but {} holds it in one place", service.name, held);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
+#include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::replicas_do_not_fit_after_loss {
@@ -31,10 +32,14 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
   if (judged.capacity.now.fits != capacity::Fits::yes) return {};
   const auto zones = std::ranges::find(levels, level, &capacity::LevelCapacity::level);
   if (zones == levels.end() || !zones->most_crowded) return {};
+  const auto is_member = [&](const capacity::Bottleneck& bottleneck) {
+    const auto service = std::ranges::find(judged.stack.services, bottleneck.services.front(), &model::Service::name);
+    return !judged.of_spec && bottleneck.kind == capacity::Shortage::Kind::alone && may_be_member(*service, judged.layout);
+  };
   std::vector<text::Finding> findings;
   for (const capacity::Bottleneck& bottleneck : zones->most_crowded->bottlenecks)
     // Else constraints tie it to the zone, or network-too-small reports it: not a lack of room.
-    if (bottleneck.may_use > 0 && bottleneck.kind != capacity::Shortage::Kind::addresses)
+    if (bottleneck.may_use > 0 && bottleneck.kind != capacity::Shortage::Kind::addresses && !is_member(bottleneck))
       findings.push_back(finding_of(*zones, bottleneck, judged.stack));
   return findings;
 }

@@ -1,0 +1,66 @@
+#pragma once
+// How much of the room that a service needs the tasks of other services may take.
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/application/application.hpp"
+#include "planner/base/model/service.hpp"
+
+namespace planner::application {
+
+/// What a task takes from its node, by name: "cpus", "memory", generic resources, and 1 of each host port.
+using Needs = std::map<std::string, std::int64_t>;
+
+Needs needs_of(const model::Service& service);
+
+/// "2379/tcp": a port of the node that the service takes, so that no other task with it runs there. Empty if none.
+std::string host_port_of(const model::Service& service);
+
+/// How many tasks with these needs fit on an empty node of the pool; at most `most`.
+int room_for(const Needs& needs, const model::Pool& pool, int most);
+
+/// The tasks of a service that needs something.
+struct Demand {
+  SetIndex spots{};  // that may run it
+  Needs needs;
+  bool global = false;
+  int tasks = 0;
+  int limit = 0;  // on one node, by its own settings
+  int even = 0;   // on one node, as long as every task finds room where Swarm wants it
+
+  friend auto operator<=>(const Demand&, const Demand&) = default;
+};
+
+class Crowding {
+ public:
+  /// Keeps both references, and adds sets to `application`.
+  Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands);
+
+  /// `demand` is one of those. Nullopt if all tasks that may come to its nodes fit on each of them at once.
+  std::optional<Room> room_of(const Demand& demand);
+
+ private:
+  /// Spots of one size that the same services may use.
+  struct Alike {
+    const model::Pool* pool = nullptr;
+    std::vector<SpotIndex> spots = {};
+    std::vector<const std::pair<const Demand, int>*> demands = {};
+    bool fits_all = false;  // wherever Swarm puts the tasks
+  };
+  struct Pressure;
+
+  static bool fits(const Alike& alike, int Demand::*tasks);
+  static Pressure pressure_on(const Alike& alike, const Demand& own);
+
+  Application& application_;
+  std::map<Demand, int> demands_;  // with the number of services that have it
+  std::vector<Alike> alike_;
+  std::map<SetIndex, std::vector<std::size_t>> alike_in_;
+  std::map<Demand, std::optional<Room>> known_;
+  bool all_even_ = true;  // no task is ever turned away at a deploy
+};
+
+}  // namespace planner::application

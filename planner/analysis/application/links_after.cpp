@@ -1,0 +1,42 @@
+// The leader marks a node down that it does not reach, and Swarm replaces its tasks. Which manager leads is chance.
+#include "planner/analysis/application/links_after.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/application/spots.hpp"
+
+namespace planner::application {
+
+std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition) {
+  const Part* swarm = find_part(application, Kind::swarm);
+  const auto class_of = [&](SpotIndex spot) { return partition.class_of_place[application.spots[spot].place]; };
+  std::map<int, int> managers;  // by class
+  if (swarm != nullptr && swarm->up > 0)
+    for (const SpotIndex spot : swarm->groups.front().fixed)
+      if (!contains(loss.down, spot) && class_of(spot) >= 0) ++managers[class_of(spot)];
+  std::set<std::vector<bool>> views;
+  for (const auto& [from, own] : managers) {
+    int votes = 0;
+    for (const auto& [to, count] : managers) votes += partition.reaches[at(from)][at(to)] ? count : 0;
+    if (votes >= swarm->needs) views.insert(partition.reaches[at(from)]);
+  }
+  for (const std::vector<bool>& reached : views) {
+    SpotRuns& unreached = partition.unreached.emplace_back();
+    for (const SpotIndex spot : application.spots.indices())
+      if (class_of(spot) < 0 || !reached[at(class_of(spot))]) append(unreached, spot);
+  }
+  return std::make_shared<const Partition>(std::move(partition));
+}
+
+Loss with_links(const Application& application, Loss loss) {
+  if (!application.links || (loss.places.empty() && count_in(application.links->relays, loss.down) == 0)) return loss;
+  const auto [found, fresh] = application.links->known.try_emplace({loss.down, loss.places});
+  if (std::optional<Partition> partition = fresh ? application.links->find(application, loss) : std::nullopt)
+    found->second = seen_by_leaders(application, loss, std::move(*partition));
+  loss.partition = found->second;
+  return loss;
+}
+
+}  // namespace planner::application

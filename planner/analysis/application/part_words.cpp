@@ -1,0 +1,133 @@
+#include "planner/analysis/application/part_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/wording.hpp"
+
+namespace planner::application {
+namespace {
+
+std::string_view is_or_are(int count) { return count == 1 ? "is" : "are"; }
+
+std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
+  const Part& part = *hit.part;
+  const Outcome& outcome = hit.outcome;
+  const bool managers = part.kind == Kind::swarm;
+  if (part.members == 1) return managers ? "it has only one manager" : "it has only one member";
+  const std::string needed = fmt::format("{} {} needed", part.needs, is_or_are(part.needs));
+  const std::string all =
+      fmt::format("{}{} {}", managers ? "" : "its ", part.members, managers ? "managers" : "members");
+  if (outcome.cause == Cause::already)
+    return fmt::format("{} of {} {} up, and {}", part.up, all, is_or_are(part.up), needed);
+  if (outcome.cause == Cause::partition)
+    return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all, needed);
+  if (outcome.by_choice() && outcome.left == 0)
+    return fmt::format("all {} may be {}, and {} must stay up", all, where, part.needs);
+  if (outcome.by_choice())
+    return fmt::format("{} of {} may be {}, and {} must stay up", part.up - outcome.left, all, where, part.needs);
+  return fmt::format("{} of {} {} left, and {}", outcome.left, all, is_or_are(outcome.left), needed);
+}
+
+std::string why_a_service_stops(const Hit& hit) {
+  const Part& part = *hit.part;
+  if (part.tie == Tie::no_swarm && hit.outcome.cause != Cause::server) return "no service host is left";
+  switch (hit.outcome.cause) {
+    case Cause::data: return stackfile::left_behind_words(part.data);
+    case Cause::pinned: return "no other node meets its constraints";
+    case Cause::too_few: return "its restart condition is none, so Swarm does not replace its tasks";
+    default: return why_services_stop(hit.outcome.cause);
+  }
+}
+
+std::string why_it_is_unknown(const Hit& hit) {
+  const Part& part = *hit.part;
+  const Cause cause = hit.outcome.cause;
+  for (const std::optional<Doubt>* doubt : {&part.always, &part.if_lost, &part.if_restarted})
+    if (*doubt && (*doubt)->cause == cause) return (*doubt)->why;
+  switch (cause) {
+    case Cause::not_checked: return part.not_checked;
+    case Cause::limit: return "there are too many such losses to try them all";
+    case Cause::room: return "other tasks may have taken the room that its tasks need";
+    case Cause::partition: return "the network is partitioned, and its members may be on another side than the managers";
+    default: return part.unsure || part.unseen > 0 ? part.note : "no label says where some of its nodes are";
+  }
+}
+
+}  // namespace
+
+std::string part_name(const Part& part) {
+  if (part.kind == Kind::swarm) return "the Swarm";
+  if (part.is_hosts()) return "the application";
+  return part.kind == Kind::quorum || (part.kind == Kind::service && !part.stands_for_all) ? part.id : "the " + part.id;
+}
+
+std::string loud_name(const Part& part) {
+  if (part.kind == Kind::swarm) return "THIS SWARM";
+  const std::string name = part_name(part);
+  return name == part.id ? name : text::upper(name);
+}
+
+std::string parts_in_short(const std::vector<const Part*>& parts) {
+  std::vector<std::string> names, services;
+  for (const Part* part : parts) {
+    if (part->kind == Kind::swarm)
+      names.emplace_back("the managers");
+    else if (part->is_hosts())
+      names.emplace_back("the service hosts");
+    else
+      (part->kind == Kind::service ? services : names).push_back(part_name(*part));
+  }
+  if (services.size() > 2) services = {fmt::format("{} services", services.size())};
+  names.insert(names.end(), services.begin(), services.end());
+  return text::enumerate(names);
+}
+
+std::string why_services_stop(Cause cause) {
+  switch (cause) {
+    case Cause::already: return "no replica is running";
+    case Cause::no_managers: return "without a quorum of managers Swarm restarts no task";
+    case Cause::data: return "their data stays where they ran";
+    case Cause::server: return "the server of the network storage is lost";
+    case Cause::partition: return "the managers no longer reach the nodes that are left";
+    case Cause::room: return "the nodes that are left may have no room for a new task";
+    case Cause::attempts: return "max_attempts may be used up on nodes that Swarm has not yet found dead";
+    case Cause::pinned: return "no other node meets their constraints";
+    default: return "their restart condition is none, so Swarm does not replace their tasks";
+  }
+}
+
+std::string why_it_stops(const Hit& hit, std::string_view where) {
+  const Part& part = *hit.part;
+  const Cause cause = hit.outcome.cause;
+  if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
+  if (!part.checked()) return part.not_checked;
+  if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);
+  switch (part.kind) {
+    case Kind::swarm:
+    case Kind::quorum: return why_a_quorum_stops(hit, where);
+    case Kind::service: return why_a_service_stops(hit);
+    case Kind::entry: return "no load balancer is left for the clients";
+    default:
+      return part.members == 1 ? "it is only there"
+                               : left_and_needed(hit.outcome.left, part.members, part.needs, "regions");
+  }
+}
+
+std::string left_and_needed(int left, int members, int needs, std::string_view noun) {
+  return fmt::format("{} of {} {} {} left, and {} {} needed", left, members, noun, is_or_are(left), needs,
+                     is_or_are(needs));
+}
+
+std::string any_of_names(std::vector<std::string> names, std::string_view last) {
+  constexpr std::size_t kNamed = 4;
+  if (names.size() > kNamed + 1) {
+    const std::size_t others = names.size() - kNamed;
+    names.resize(kNamed);
+    names.push_back(fmt::format("{}{} others", last == " and " ? "" : "one of ", others));
+  }
+  return text::join(names, last);
+}
+
+}  // namespace planner::application

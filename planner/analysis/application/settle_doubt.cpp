@@ -1,0 +1,77 @@
+// What a user writes down so that a part whose state is not known gets a verdict.
+#include <fmt/format.h>
+
+#include "planner/analysis/application/part_fix.hpp"
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/text/shell_word.hpp"
+
+namespace planner::application {
+namespace {
+
+std::string toml_key(const std::string& name) {
+  return name.find('.') == std::string::npos ? name : fmt::format("\"{}\"", name);
+}
+
+std::string label_command(const std::string& service, const std::vector<std::string>& labels) {
+  std::vector<std::string> words{"docker", "service", "update", "--detach"};
+  for (const std::string& label : labels) words.insert(words.end(), {"--label-add", label});
+  words.push_back(service);
+  return text::shell_command(words);
+}
+
+std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part& part) {
+  const model::DataQuorum& suspected = cluster.quorums[*part.suspected];
+  const int needs = quorum::majority_of(part.members);
+  if (!cluster.live)
+    return {fmt::format("[quorums.{}]", toml_key(suspected.id)),
+            fmt::format("services = [\"{}\"]", fmt::join(suspected.services, "\", \"")), fmt::format("needs = {}", needs)};
+  std::vector<std::string> lines;
+  lines.reserve(suspected.services.size());
+  for (const std::string& service : suspected.services)
+    lines.push_back(label_command(service, {fmt::format("{}={}", model::kQuorumLabel, suspected.id),
+                                            fmt::format("{}={}", model::kNeedsLabel, needs)}));
+  return lines;
+}
+
+std::string outside_words(const Part& part) {
+  if (part.kind == Kind::entry) return "give an autoscaled pool of load balancers a minimum of at least 1";
+  if (part.kind == Kind::storage) return "name places of the spec in the regions of [storage]";
+  return "declare the servers of the database with their places in [quorums.NAME], in place of [database]";
+}
+
+}  // namespace
+
+std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
+  if (cause == Cause::limit) return "ask for fewer domains at once";
+  if (part.kind == Kind::entry || part.kind == Kind::database || part.kind == Kind::storage)
+    return cause == Cause::place && !part.unsure ? "label every node with its zone" : outside_words(part);
+  if (part.stands_for_all) return part.is_hosts() ? "add a service host" : "fix the errors in the compose files";
+  switch (cause) {
+    case Cause::cluster:
+      return fmt::format("declare how many of the {} members of {} must stay up, with 1 if any one is enough",
+                         part.members, part.id);
+    case Cause::storage:
+      return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
+    case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
+    case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
+    case Cause::partition: return "add a link, so that the members and the managers stay on the same side";
+    case Cause::place:
+      return part.unseen > 0 ? fmt::format("declare all members of {} with their places in [quorums.NAME]", part.id)
+                             : "label every node with its zone";
+    default:
+      return cluster.live ? "use the output of swarmplan snapshot, which shows constraints and volumes"
+                          : fmt::format("constrain {} by a label or a host name that the spec gives to its nodes, and "
+                                        "give autoscaled pools a minimum of at least 1",
+                                        part.id);
+  }
+}
+
+std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
+  if (cause == Cause::cluster) return quorum_lines(cluster, part);
+  if (cause != Cause::storage || part.kind != Kind::service) return {};
+  if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};
+  return {fmt::format("[services.{}]", toml_key(part.id)), "data = \"all\""};
+}
+
+}  // namespace planner::application

@@ -1,0 +1,236 @@
+// Asks the judge about each single loss and each goal, and orders the parts from the weakest.
+#include "planner/analysis/application/verdict.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "planner/analysis/application/loss_choices.hpp"
+#include "planner/analysis/application/spots.hpp"
+
+namespace planner::application {
+namespace {
+
+constexpr std::size_t kFatalNodesTried = 100;  // beyond a few, the verdict does not name them
+
+/// From the smallest loss to the largest. Declared domains, such as providers, come between regions and groups.
+int size_of_level(std::string_view level) {
+  int size = 0;
+  for (const std::string_view known : {"node", "rack", "zone", "region"}) {
+    if (level == known) return size;
+    ++size;
+  }
+  return level == "group" ? size + 1 : size;
+}
+
+bool works_now(const Part& part) { return part.required && part.checked() && part.up >= part.needs; }
+
+void add_hit(const Part& part, const Outcome& outcome, Hits& hits) {
+  if (works_now(part) && (part.kind != Kind::service || part.is_hosts() || outcome.state != State::works))
+    hits.push_back({&part, outcome});
+}
+
+Hits hits_of(const Application& application, const std::vector<AnyOutcome>& outcomes) {
+  Hits hits;
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    Outcome outcome = outcomes[i].worst;
+    if (outcome.stops() && outcomes[i].stops == Often::sometimes) outcome.state = State::may_stop;
+    outcome.left_at_best = std::max(outcome.left_at_best, outcomes[i].most_left);
+    add_hit(application.parts[i], outcome, hits);
+  }
+  return hits;
+}
+
+class Surveyor {
+ public:
+  Surveyor(const model::Cluster& cluster, Application& application)
+      : cluster_(cluster), topology_(cluster.topology), application_(application) {}
+
+  Verdict survey();
+
+ private:
+  void note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost);
+  void survey_nodes();
+  void survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
+  void survey_domains();
+  std::vector<MissedGoal> missed(const std::vector<model::SurvivalGoal>& goals, bool (*covers)(const Part&)) const;
+  void order();
+
+  const model::Cluster& cluster_;
+  const model::Topology& topology_;
+  Application& application_;
+  Verdict verdict_;
+  std::map<const Part*, Weakness> weaknesses_;
+};
+
+/// Keeps the losses that are worst for the part, and of those that stop it the smallest. One that stops it only because
+/// the managers stop is theirs. The levels must come from small to large.
+void Surveyor::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
+  if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers) return;
+  Weakness loss{{&part, outcome}, level, {id_of(application_, topology_, lost)}, lost};
+  const auto [found, fresh] = weaknesses_.try_emplace(&part, loss);
+  Weakness& known = found->second;
+  if (fresh || (known.level != level && known.hit.outcome.stops()) || outcome.state < known.hit.outcome.state) return;
+  if (outcome.state > known.hit.outcome.state) {
+    known = std::move(loss);
+  } else if (known.level == level) {
+    known.lost.push_back(loss.lost.front());
+    if (outcome.left >= known.hit.outcome.left) return;
+    loss.lost = std::move(known.lost);
+    known = std::move(loss);
+  }
+}
+
+void Surveyor::survey_nodes() {
+  const std::string level(model::name_of(model::Level::node));
+  const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}});
+  State worst = State::works;
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    Part& part = application_.parts[i];
+    const AnyOutcome& any = outcomes[i];
+    if (part.required) worst = std::max(worst, any.worst.state);
+    if (!part.checked() || any.worst.promised()) continue;
+    if (!any.worst.stops()) {
+      note(part, any.worst, level, any.witness.empty() ? Losable() : any.witness.front());
+      continue;
+    }
+    std::vector<Losable> machines;
+    const int count = any.stops == Often::always ? static_cast<int>(application_.spots.size()) : 1;
+    for (Choice& choice : list_choices(application_, topology_, part, {{level, count}})) machines = std::move(choice.among);
+    std::ranges::sort(machines, {}, &Losable::spot);
+    for (const Losable& machine : machines) {
+      const Outcome outcome = outcome_of(application_, part, loss_of(application_, machine));
+      if (!outcome.stops()) continue;
+      if (part.required) worst = std::max(worst, outcome.state);
+      if (part.fatal_nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
+      if (const auto node = application_.spots[machine.spot].node) part.fatal_nodes.push_back(*node);
+    }
+  }
+  verdict_.any_node = hits_of(application_, outcomes);
+  verdict_.states.emplace_back(level, worst);
+}
+
+/// `machines` is -1 for a domain without any spot.
+void Surveyor::survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all) {
+  LevelLosses losses{level, {}};
+  State worst = State::works;
+  int domains = 0;
+  for (const model::DomainIndex index : topology_.domains.indices()) {
+    const model::FailureDomain& domain = topology_.domains[index];
+    if (domain.level != level) continue;
+    const Loss loss = loss_of(application_, index);
+    const bool counts = !(domain.place && topology_.places[*domain.place].edge) && (machines[index] >= 0 || loss.partition);
+    const bool whole = counts && machines[index] == all;
+    domains += counts ? 1 : 0;
+    if (whole) verdict_.whole.push_back(index);
+    if (counts && !whole) losses.domains.emplace_back(index, Hits());
+    for (Part& part : application_.parts) {
+      const Outcome outcome = outcome_of(application_, part, loss);
+      if (part.checked() && outcome.stops()) part.fatal.push_back(index);
+      if (counts && part.required) worst = std::max(worst, outcome.state);
+      if (!counts || whole) continue;
+      add_hit(part, outcome, losses.domains.back().second);
+      note(part, outcome, level, {index});
+    }
+  }
+  if (domains > 1) verdict_.states.emplace_back(level, worst);
+  if (!losses.domains.empty()) verdict_.levels.push_back(std::move(losses));
+}
+
+void Surveyor::survey_domains() {
+  IndexedVector<model::DomainIndex, int> machines(topology_.domains.size(), -1);
+  int all = 0;
+  for (const SpotIndex spot : application_.spots.indices()) {
+    if (topology_.places[application_.spots[spot].place].edge) continue;
+    const int machine = application_.spots[spot].pool ? 1 : 0;
+    all += machine;
+    for (const model::DomainIndex domain : application_.domains_of[spot])
+      machines[domain] = std::max(machines[domain], 0) + machine;
+  }
+  std::vector<std::string> levels = topology_.levels;
+  std::ranges::stable_sort(levels, {}, size_of_level);
+  for (const std::string& level : levels) survey_level(level, machines, all);
+  std::ranges::sort(verdict_.whole);
+  for (Part& part : application_.parts) std::ranges::sort(part.fatal);
+}
+
+/// The loss that a goal names, and with links each single domain of it, whose loss may do more than a larger one.
+std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>& goals,
+                                         bool (*covers)(const Part&)) const {
+  std::vector<MissedGoal> result;
+  for (std::size_t goal = 0; goal < goals.size() && std::ranges::any_of(application_.parts, covers); ++goal) {
+    std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, goals[goal].losses);
+    for (const auto& [level, count] : application_.links ? goals[goal].losses : AnyLoss()) {
+      std::vector<AnyOutcome> single = outcomes_of_any(application_, topology_, {{level, 1}});
+      for (std::size_t i = 0; i < single.size(); ++i)
+        if (!outcomes[i].worst.stops() && single[i].worst.state > outcomes[i].worst.state) outcomes[i] = single[i];
+    }
+    for (std::size_t i = 0; i < outcomes.size(); ++i) {
+      AnyOutcome& any = outcomes[i];
+      if (!covers(application_.parts[i]) || any.worst.promised()) continue;
+      if (any.worst.cause == Cause::already) any.witness.clear();
+      MissedGoal& one = result.emplace_back(MissedGoal{goal, {&application_.parts[i], any.worst}, any.witness, {}});
+      for (const Losable& lost : any.witness) one.lost.push_back(id_of(application_, topology_, lost));
+      std::ranges::sort(one.lost);
+    }
+  }
+  return result;
+}
+
+void Surveyor::order() {
+  for (const Part& part : application_.parts) {
+    if (!part.required) continue;
+    const bool stopped = part.gap == Gap::idle || (part.checked() && part.up < part.needs);
+    (stopped ? verdict_.stopped : part.checked() ? verdict_.parts : verdict_.unchecked).push_back(&part);
+  }
+  for (auto& [part, weakness] : weaknesses_) verdict_.weaknesses.push_back(std::move(weakness));
+  std::ranges::stable_sort(verdict_.weaknesses, {}, [](const Weakness& each) {
+    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), each.hit.part->kind == Kind::service,
+                      each.hit.outcome.by_choice());
+  });
+  const auto promised = [](const auto& each) { return each.second <= State::recovers; };
+  if (!verdict_.stopped.empty())
+    verdict_.weakest = verdict_.stopped.front();
+  else if (!verdict_.weaknesses.empty())
+    verdict_.weakest = verdict_.weaknesses.front().hit.part;
+  else if (!std::ranges::all_of(verdict_.states, promised))  // else a domain that holds all nodes has others beside it
+    verdict_.weakest = verdict_.unchecked.empty() ? verdict_.parts.front() : verdict_.unchecked.front();
+}
+
+Verdict Surveyor::survey() {
+  survey_nodes();
+  survey_domains();
+  order();
+  verdict_.missed_survival =
+      missed(cluster_.goals.survive, [](const Part& part) { return part.kind == Kind::quorum && !part.assumed; });
+  verdict_.missed_application = missed(cluster_.goals.application, [](const Part& part) { return part.required; });
+  return std::move(verdict_);
+}
+
+}  // namespace
+
+Verdict find_verdict(const model::Cluster& cluster, Application& application) {
+  return Surveyor(cluster, application).survey();
+}
+
+Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count) {
+  return hits_of(application, outcomes_of_any(application, topology, {{level, count}}));
+}
+
+ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes) {
+  ApplicationAfter after;
+  std::set<std::size_t> holding;  // quorums come before their members
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    const Part& part = application.parts[i];
+    const Outcome& outcome = outcomes[i];
+    if (part.kind == Kind::quorum && outcome.promised()) holding.insert(*part.quorum);
+    if (outcome.stops() && (part.required || (part.is_member() && !holding.contains(*part.quorum)))) after.holds = false;
+    if (!part.required || outcome.state < after.state || outcome.state == State::works) continue;
+    if (std::exchange(after.state, outcome.state) != outcome.state) after.because.clear();
+    after.because.push_back(&part);
+  }
+  return after;
+}
+
+}  // namespace planner::application

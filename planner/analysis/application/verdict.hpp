@@ -1,0 +1,84 @@
+#pragma once
+// What all single losses do to the application: its state for each level, its weakest parts, and the goals it misses.
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/analysis/application/part_outcome.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::application {
+
+/// What a loss, or the worst of several, does to one part.
+struct Hit {
+  const Part* part = nullptr;
+  Outcome outcome;
+};
+
+/// Has every part of Verdict::parts, except the services that keep working.
+using Hits = std::vector<Hit>;
+
+struct LevelLosses {
+  std::string level;
+  std::vector<std::pair<model::DomainIndex, Hits>> domains;  // without edges, and without those that hold all nodes
+};
+
+/// A part with the smallest losses that stop it. If none does, those for which it is not known.
+struct Weakness {
+  Hit hit;                        // the worst of these losses
+  std::string level;              // "node", "zone"
+  std::vector<std::string> lost;  // ids
+  Losable worst;                  // the loss of `hit`
+};
+
+/// A part that a loss named by a goal stops, or for which that is not known.
+struct MissedGoal {
+  std::size_t goal = 0;           // index in Goals::survive or Goals::application
+  Hit hit;                        // of the worst such loss
+  std::vector<Losable> witness;   // that loss; empty if the part is stopped already
+  std::vector<std::string> lost;  // its ids, sorted
+};
+
+/// It points into the parts of its application, so the two may move together, but not be copied.
+struct Verdict {
+  Verdict() = default;
+  Verdict(Verdict&&) = default;
+  Verdict& operator=(Verdict&&) = default;
+
+  /// The worst state of any required part after one loss: of a node, and of each level that has several domains.
+  std::vector<std::pair<std::string, State>> states;
+  const Part* weakest = nullptr;  // null if nothing is worse than State::recovers
+
+  // Each required part is in one of these.
+  std::vector<const Part*> stopped;    // even before a loss
+  std::vector<const Part*> unchecked;  // nothing is known
+  std::vector<const Part*> parts;      // those that the rest is about
+
+  Hits any_node;
+  std::vector<LevelLosses> levels;        // from small to large
+  std::vector<model::DomainIndex> whole;  // the domains that hold all nodes
+  std::vector<Weakness> weaknesses;       // the weakest first
+
+  std::vector<MissedGoal> missed_survival;     // by declared quorums
+  std::vector<MissedGoal> missed_application;  // by required parts
+};
+
+/// Also fills in Part::fatal and Part::fatal_nodes.
+Verdict find_verdict(const model::Cluster& cluster, Application& application);
+
+/// The worst loss of any `count` domains of the level. A part that only some of them stop has State::may_stop.
+Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count);
+
+/// What one loss does to the whole application.
+struct ApplicationAfter {
+  State state = State::works;        // the worst of the required parts
+  std::vector<const Part*> because;  // those in that state; empty if it is State::works
+  /// False if a required part stops or may stop, or a member does whose quorum is not known to hold.
+  bool holds = true;
+};
+
+/// `outcomes` are those of all parts, in their order.
+ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes);
+
+}  // namespace planner::application

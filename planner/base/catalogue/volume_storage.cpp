@@ -1,0 +1,123 @@
+// Every list errs on the side of data that stays on its node: a name that is missing here makes a verdict worse, never
+// better. Source of the drivers: https://docs.docker.com/engine/extend/legacy_plugins/#volume-plugins
+#include "planner/base/catalogue/volume_storage.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::catalogue {
+namespace {
+
+// Words, with a space on both sides of each.
+constexpr std::string_view kFileSystems =
+    " nfs cifs smb smbfs ceph cephfs gluster glusterfs efs juicefs seaweedfs moosefs lizardfs lustre beegfs ";
+constexpr std::string_view kNetworkDrivers = " rbd azurefile filestore netshare sshfs rclone gcsfuse ";
+constexpr std::string_view kBlockDrivers = " ebs gce gcepd cinder dobs azureud azuredisk hetzner hcloud linode scaleway ";
+constexpr std::string_view kNodeDrivers = " local lvm zfs btrfs loopback hostpath ";
+
+constexpr std::string_view kSystemTrees =
+    " /proc /sys /boot /lib/modules /usr/share/zoneinfo /usr/bin /usr/local/bin /usr/lib /etc/ssl/certs "
+    "/var/lib/docker/containers /var/lib/containerd ";
+constexpr std::string_view kSystemPaths =
+    " / /etc /usr /tmp /var/tmp /var/lib/docker /var/lib/docker/volumes /etc/localtime /etc/timezone /etc/hostname "
+    "/etc/hosts /etc/machine-id /etc/os-release /etc/passwd /etc/group ";
+constexpr std::string_view kDisks = " sd vd xvd nvme disk mapper md loop ";
+constexpr std::string_view kFileEndings =
+    " conf cnf cfg config ini toml yml yaml xml properties env hcl template tmpl sh py js lua php html sql vcl rules "
+    "pem crt cer key pub sock socket log ";
+
+bool is_listed(std::string_view word, std::string_view list) {
+  return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
+}
+
+/// The runs of letters, in lower case.
+std::vector<std::string> letter_runs(std::string_view name) {
+  std::vector<std::string> words(1);
+  for (const char c : text::lower_case(name)) {
+    if (c >= 'a' && c <= 'z')
+      words.back() += c;
+    else if (!words.back().empty())
+      words.emplace_back();
+  }
+  return words;
+}
+
+bool has_word_of(std::string_view name, std::string_view list) {
+  return std::ranges::any_of(letter_runs(name), [&](const std::string& word) { return is_listed(word, list); });
+}
+
+std::string_view without_last_slash(std::string_view path) {
+  while (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
+  return path;
+}
+
+std::string_view last_name(std::string_view path) { return path.substr(path.rfind('/') + 1); }
+
+bool is_runtime_path(std::string_view path) {
+  return (lies_under(path, "/run") || lies_under(path, "/var/run")) && !has_word_of(path, " media mnt mount ");
+}
+
+bool is_system_path(std::string_view path) {
+  if (lies_under(path, "/dev")) return !has_word_of(path, kDisks) && !last_name(path).starts_with("sd") &&
+                                       !last_name(path).starts_with("vd") && !last_name(path).starts_with("xvd");
+  for (std::string_view tree = path; tree.starts_with('/'); tree = tree.substr(0, tree.rfind('/')))
+    if (is_listed(tree, kSystemTrees)) return true;
+  return is_listed(path, kSystemPaths) || is_runtime_path(path);
+}
+
+/// A JSON file is often a store, as Traefik's acme.json is.
+bool is_plain_file(std::string_view path) {
+  const std::string name = text::lower_case(last_name(path));
+  const std::size_t dot = name.rfind('.');
+  const std::string ending = dot == std::string::npos ? "" : name.substr(dot + 1);
+  if (ending == "json") return has_word_of(name, " config conf settings appsettings daemon definitions ");
+  return (is_listed(ending, kFileEndings) && name != ".config") || is_listed(name, " caddyfile corefile .htpasswd ");
+}
+
+/// Kafka, ZooKeeper and databases call their own data a log.
+bool holds_logs(std::string_view target) {
+  return lies_under(target, "/var/log") ||
+         (is_listed(last_name(target), " log logs ") && !lies_under(target, "/var/lib") &&
+          !has_word_of(target, " kafka kraft zookeeper raft data "));
+}
+
+}  // namespace
+
+bool lies_under(std::string_view path, std::string_view root) {
+  root = without_last_slash(root);
+  return path.starts_with(root) && path.find("/../") == std::string_view::npos &&
+         (path.size() == root.size() || root == "/" || path[root.size()] == '/');
+}
+
+Reach reach_of_driver(std::string_view driver) {
+  if (driver.find('$') != std::string_view::npos) return Reach::unknown;
+  if (has_word_of(driver, kFileSystems) || has_word_of(driver, kNetworkDrivers) ||
+      driver.find("s3fs") != std::string_view::npos)
+    return Reach::all;
+  if (has_word_of(driver, kBlockDrivers)) return Reach::zone;
+  return driver.empty() || has_word_of(driver, kNodeDrivers) ? Reach::node : Reach::unknown;
+}
+
+bool is_network_file_system(std::string_view type) {
+  return type.find('$') == std::string_view::npos && has_word_of(type, kFileSystems);
+}
+
+/// The servers of Ceph and GlusterFS keep their own disks under such names too.
+bool names_network_storage(std::string_view path) {
+  return (has_word_of(path, kFileSystems) || has_word_of(path, " nas ")) && !path.starts_with('.') &&
+         !lies_under(path, "/var/lib") && !lies_under(path, "/etc") && !has_word_of(path, " brick bricks osd local ");
+}
+
+bool holds_no_data(std::string_view source, std::string_view target) {
+  source = without_last_slash(source);
+  target = without_last_slash(target);
+  if (holds_logs(target) || is_runtime_path(target)) return true;
+  if (source.empty()) return false;
+  return is_system_path(source) || lies_under(source, "/var/log") || is_plain_file(target) ||
+         source.ends_with(".sock");
+}
+
+}  // namespace planner::catalogue

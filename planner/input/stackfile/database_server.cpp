@@ -1,0 +1,88 @@
+// An image of a database starts the server, unless the command starts only other programs.
+#include "planner/input/stackfile/database_server.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+std::string_view product_of(const model::Service& service) {
+  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {
+      {"percona", "MySQL"},          {"percona-server", "MySQL"},      {"mysql-server", "MySQL"},
+      {"pgvector", "PostgreSQL"},    {"postgis", "PostgreSQL"},        {"timescaledb", "PostgreSQL"},
+      {"timescaledb-ha", "PostgreSQL"}};
+  const std::optional<docker::ImageName> image =
+      docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
+  if (!image) return {};
+  const std::string_view name = std::string_view(image->path).substr(image->path.rfind('/') + 1);
+  for (const auto& [derived, product] : kDerived)
+    if (name == derived) return product;
+  const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
+  return engine == nullptr ? std::string_view() : engine->product;
+}
+
+bool is_one_of(std::string_view word, std::string_view list) {
+  return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
+}
+
+/// The first word of each command of the entrypoint and the command, without its directory.
+std::vector<std::string> programs_of(const model::Service& service) {
+  constexpr std::string_view kBefore = " sh bash ash -c -ec -xc -exc -lc exec do then else if until while ! env gosu ";
+  std::string line;
+  for (const auto* words : {&service.entrypoint, &service.command})
+    for (const model::Text& word : *words) line += text::lower_case(*word) + " ";
+  std::vector<std::string> programs;
+  bool first = true;
+  for (std::size_t begin = 0, end = 0; begin < line.size(); begin = end + 1) {
+    end = std::min(line.find_first_of(" \t\n;&|(\"'", begin), line.size());
+    std::string word = line.substr(begin, end - begin);
+    const bool assigns = word.find('=') != std::string::npos && !word.starts_with('-');
+    word.erase(0, word.rfind('/') + 1);
+    if (first && !word.empty() && !assigns && !is_one_of(word, kBefore)) {
+      programs.push_back(std::move(word));
+      first = false;
+    }
+    first = first || std::string_view("\n;&|(").find(line[end]) != std::string_view::npos;
+  }
+  return programs;
+}
+
+/// "db-init", "restore.sh"
+bool names_a_chore(std::string_view name) {
+  return std::ranges::any_of(std::array{"init", "setup", "seed", "backup", "restore", "dump", "migrat", "client"},
+                             [&](const char* word) { return name.find(word) != std::string_view::npos; });
+}
+
+bool is_client(const model::Service& service) {
+  constexpr std::string_view kServers =
+      " postgres pg_ctl patroni mysqld mysqld_safe mariadbd mongod docker-entrypoint.sh entrypoint.sh run.sh ";
+  constexpr std::string_view kClients =
+      " psql pg_dump pg_dumpall pg_restore pg_isready pgbench mysql mariadb mysqldump mariadb-dump mysqladmin mongo "
+      "mongos mongosh mongodump mongorestore mongoimport sleep tail cron crond ";
+  const std::vector<std::string> programs = programs_of(service);
+  if (programs.empty() || programs.front().starts_with('-')) return false;  // options for the server
+  const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };
+  if (runs([&](const std::string& each) { return is_one_of(each, kServers); })) return false;
+  if (runs([](const std::string& each) { return each.starts_with("cockroach"); }) || is_one_of(programs[0], " sql "))
+    return std::ranges::none_of(service.command, [](const model::Text& word) { return word->find("start") != word->npos; });
+  const bool scripted = runs([](const std::string& each) { return each.ends_with(".sh") && !names_a_chore(each); });
+  return names_a_chore(text::lower_case(service.name)) || programs.front() == "init" ||
+         (!scripted && runs([&](const std::string& each) { return is_one_of(each, kClients); }));
+}
+
+}  // namespace
+
+std::string_view database_served(const model::Service& service) {
+  const std::string_view product = product_of(service);
+  return product.empty() || is_client(service) ? std::string_view() : product;
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,170 @@
+// A writable mount keeps its data on its node, unless its path, its driver, its options or the user say more.
+#include "planner/input/stackfile/kept_data.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+const model::Text* option_of(const StackObject& volume, std::string_view name) {
+  const auto found =
+      std::ranges::find_if(volume.driver_opts, [&](const model::Pair& each) { return each.name == name; });
+  return found == volume.driver_opts.end() ? nullptr : &found->value;
+}
+
+std::string option_text(const StackObject& volume, std::string_view name) {
+  const model::Text* value = option_of(volume, name);
+  return value == nullptr ? "" : **value;
+}
+
+/// The host in "addr=HOST", "HOST:/export" or "//HOST/share".
+std::string storage_server(const StackObject& volume) {
+  for (const std::string& option : docker::split_options(option_text(volume, "o")))
+    if (option.starts_with("addr=")) return option.substr(option.find('=') + 1);
+  const std::string device = option_text(volume, "device") + option_text(volume, "share");
+  if (device.starts_with("//")) return device.substr(2, device.find('/', 2) - 2);
+  return device.substr(0, device.find_first_of(":/"));
+}
+
+/// The narrowest level among the keys of the segments that a cluster volume requires.
+Reach reach_of_topology(const yaml::YamlValue& value) {
+  Reach reach = Reach::none;
+  for (const yaml::YamlValue& item : value.items) reach = std::max(reach, reach_of_topology(item));
+  for (const yaml::YamlField& entry : value.entries) {
+    const std::string key = text::lower_case(entry.key);
+    const Reach own = key.ends_with("node") || key.ends_with("hostname")   ? Reach::node
+                      : key.ends_with("zone") || key.ends_with("location") ? Reach::zone
+                      : key.ends_with("region")                            ? Reach::region
+                                                                           : reach_of_topology(entry.value);
+    if (key != "preferred") reach = std::max(reach, own);
+  }
+  return reach;
+}
+
+/// Such a mount shows nothing about where a database keeps its own files.
+bool is_beside_database(const model::Mount& mount) {
+  const std::string target = text::lower_case(*mount.target);
+  return target.starts_with("/etc/") ||
+         std::ranges::any_of(std::array{"backup", "dump", "initdb", "archive", "script", "/conf"},
+                             [&](const char* word) { return target.find(word) != std::string::npos; });
+}
+
+}  // namespace
+
+std::optional<Reach> stated_reach(const model::Service& service) {
+  constexpr Reach kStated[] = {Reach::node, Reach::zone, Reach::region, Reach::all, Reach::none};
+  const std::string value = text::lower_case(service.label(model::kDataLabel));
+  if (value.empty()) return std::nullopt;
+  const auto* const found = std::ranges::find(model::kDataValues, value);
+  return found == std::end(model::kDataValues) ? Reach::unknown : kStated[found - std::begin(model::kDataValues)];
+}
+
+std::string left_behind_words(const KeptData& data) {
+  if (data.reach == Reach::unknown) return data.doubt;
+  return fmt::format("{}, and its data stays {} where it ran", data.what,
+                     data.reach == Reach::node   ? "on the node"
+                     : data.reach == Reach::zone ? "in the zone"
+                                                 : "in the region");
+}
+
+DataPlaces::DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared)
+    : shared_(shared) {
+  for (const yaml::YamlField& volume : volumes) volumes_.emplace(volume.key, &volume);
+}
+
+MountData DataPlaces::of_path(const std::string& path) const {
+  MountData data{Reach::node, "the path " + text::shortened(path), path};
+  if (std::ranges::any_of(shared_, [&](const std::string& root) { return catalogue::lies_under(path, root); })) {
+    data.reach = Reach::all;
+  } else if (catalogue::names_network_storage(path)) {
+    data.reach = Reach::all;
+    data.basis = "its name";
+  }
+  return data;
+}
+
+MountData DataPlaces::of_volume(const model::Mount& mount) const {
+  if (mount.source->empty()) return {Reach::node, "a volume"};
+  const std::string name = "the volume " + text::shortened(*mount.source);
+  const auto found = volumes_.find(*mount.source);
+  const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
+  const yaml::YamlValue* cluster = found == volumes_.end() ? nullptr : found->second->value.get("x-cluster-spec");
+  if (const Reach reach = cluster == nullptr ? Reach::none : reach_of_topology(*cluster); reach != Reach::none)
+    return {reach, name};
+  const std::string driver = text::shortened(*volume.driver), type = text::lower_case(option_text(volume, "type"));
+  if (driver.empty() && mount.type == "cluster")
+    return {Reach::unknown, name, "", fmt::format("the input does not show which nodes reach {}", name)};
+  if (catalogue::is_network_file_system(type))
+    return {Reach::all, name, "", "its type " + type, storage_server(volume)};
+  if (const Reach reach = catalogue::reach_of_driver(*volume.driver); reach == Reach::unknown)
+    return {reach, name, "", fmt::format("swarmplan does not know the driver {} of {}", driver, name)};
+  else if (reach != Reach::node)
+    return {reach, name, "", reach == Reach::all ? "its driver " + driver : "", storage_server(volume)};
+  if (type == "tmpfs") return {};
+  const std::string device = option_text(volume, "device") + option_text(volume, "mountpoint");
+  const bool has_type = option_of(volume, "type") != nullptr;
+  if (has_type && (type.empty() ? device.empty() : !*option_of(volume, "type")))
+    return {Reach::unknown, name, "", fmt::format("the input does not show the type of {}", name)};
+  const std::vector<std::string> options = docker::split_options(option_text(volume, "o"));
+  const bool binds = std::ranges::count(options, "bind") + std::ranges::count(options, "rbind") > 0;
+  MountData data = binds || !option_text(volume, "mountpoint").empty() ? of_path(device) : MountData{Reach::node};
+  data.name = name;
+  return data;
+}
+
+MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
+  if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
+  const bool bind = mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
+  MountData data = bind ? of_path(*mount.source) : of_volume(mount);
+  if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
+  return data;
+}
+
+KeptData DataPlaces::shown_by(const model::Service& service) const {
+  KeptData kept;
+  if (service.listed) return {Reach::unknown, "", "a table of tasks does not show volumes and constraints"};
+  bool has_place = false;  // for the files of a database
+  for (const model::Mount& mount : service.volumes) {
+    MountData data = of(service, mount);
+    const bool in_memory = mount.type == "tmpfs" || (data.name.empty() && mount.type == "volume");
+    has_place = has_place || (in_memory ? !mount.target->starts_with("/dev") && !mount.target->starts_with("/tmp") &&
+                                              !catalogue::holds_no_data("", *mount.target)
+                                        : data.reach != Reach::none && !is_beside_database(mount));
+    if (!data.server.empty()) kept.servers.push_back(std::move(data.server));
+    if (data.reach == Reach::unknown && kept.doubt.empty()) kept.doubt = data.basis;
+    if (data.reach == Reach::all && !data.basis.empty())
+      kept.assumed.push_back(fmt::format("all nodes reach {}, going by {}", data.name, data.basis));
+    if (data.reach <= kept.reach) continue;
+    kept.reach = data.reach;
+    kept.path = text::shortened(data.path);
+    kept.what = (mount.type == "bind" ? "it writes to " : "it has ") + data.name;
+  }
+  if (const std::string_view database = has_place || kept.reach == Reach::node ? "" : database_served(service);
+      !database.empty()) {
+    kept.reach = Reach::node;
+    kept.what = fmt::format("its image is the database {}", database);
+  }
+  return kept;
+}
+
+KeptData DataPlaces::of(const model::Service& service) const {
+  const std::optional<Reach> stated = stated_reach(service);
+  if (!stated) return shown_by(service);
+  if (*stated == Reach::unknown)
+    return {*stated, "",
+            fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
+                        text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
+  const std::string what = shown_by(service).what;
+  return {*stated, what.empty() ? "it is declared to keep data" : what};
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,64 @@
+#pragma once
+// Says which nodes reach the data that a service writes. The verdict, the scripts and the rules all ask here.
+#include <map>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/input/stackfile/stack.hpp"
+
+namespace planner::stackfile {
+
+using catalogue::Reach;
+
+struct MountData {
+  Reach reach = Reach::none;
+  std::string name = {};    // "the volume db", "the path /srv/db"
+  std::string path = {};    // on the node: of a bind mount, or of a volume that binds a directory
+  std::string basis = {};   // with Reach::unknown, why, as a clause; with Reach::all, what it is assumed from
+  std::string server = {};  // of network storage, if the volume names it; also of a read-only mount
+};
+
+struct KeptData {
+  Reach reach = Reach::none;              // the narrowest of all mounts
+  std::string what = {};                  // of that mount, a clause: "it has the volume db"
+  std::string doubt = {};                 // why the reach of some mount is not known, a clause; may be empty
+  std::vector<std::string> assumed = {};  // clauses: "all nodes reach the volume db, going by its type nfs"
+  std::vector<std::string> servers = {};  // host names and addresses of network storage
+  std::string path = {};                  // on the node, if the mount of `what` has one
+
+  /// True if a task that moves to another node may find its data missing.
+  bool may_stay_behind() const { return reach > Reach::all; }
+};
+
+/// "it has the volume db, and its data stays on the node where it ran". The data must be able to stay behind.
+std::string left_behind_words(const KeptData& data);
+
+class DataPlaces {
+ public:
+  /// `volumes` are the definitions of a stack. Keeps references into both.
+  DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared);
+  explicit DataPlaces(const Stack& stack) : DataPlaces(stack.definitions.volumes, stack.shared) {}
+
+  /// By the mount alone, whatever the service's label swarmplan.data says.
+  MountData of(const model::Service& service, const model::Mount& mount) const;
+
+  /// By the mounts and the image alone.
+  KeptData shown_by(const model::Service& service) const;
+
+  KeptData of(const model::Service& service) const;
+
+ private:
+  MountData of_path(const std::string& path) const;
+  MountData of_volume(const model::Mount& mount) const;
+
+  std::map<std::string_view, const yaml::YamlField*> volumes_;
+  std::span<const std::string> shared_;
+};
+
+/// What the label swarmplan.data says; Reach::none for "disposable". Nullopt without the label.
+std::optional<Reach> stated_reach(const model::Service& service);
+
+}  // namespace planner::stackfile

@@ -1,0 +1,163 @@
+// Copies of a web server work alone, and any one of them is enough. Copies that keep data or name each other may vote,
+// shard or merely diverge, and nothing in the file says how many must stay up.
+#include "planner/input/systems/suspect_clusters.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+
+namespace planner::systems {
+namespace {
+
+using Siblings = std::vector<const NamedService*>;
+
+/// These keep data in the container or in memory if they have no volume.
+bool is_store(const model::Service& service) {
+  constexpr std::string_view kStores =
+      " redis valkey keydb dragonfly redis-cluster redis-stack-server elasticsearch elasticsearch-oss opensearch minio "
+      "garage cassandra scylla spilo patroni stolon postgresql-repmgr clickhouse-server clickhouse kafka cp-kafka "
+      "redpanda rabbitmq couchdb couchbase neo4j arangodb rethinkdb yugabyte tikv influxdb solr qdrant hazelcast emqx "
+      "vernemq rqlite crate mariadb-galera ";
+  return !stackfile::database_served(service).empty() ||
+         (kStores.find(" " + image_word(service) + " ") != std::string_view::npos &&
+          !settings_of(service).runs({"redis-cli", "valkey-cli", "cqlsh", "gateway"}));
+}
+
+bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
+  if (service.listed) return false;  // the judge doubts these in any case
+  if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
+    return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
+  const auto is_of_slot = [&](const model::Mount& mount) {
+    return contains_any(*mount.source, {"{{"}) && places.of(service, mount).reach != stackfile::Reach::none;
+  };
+  return places.of(service).may_stay_behind() || std::ranges::any_of(service.volumes, is_of_slot) || is_store(service);
+}
+
+/// The names by which the other tasks of a stack reach this service.
+std::vector<std::string> own_names(const NamedService& named) {
+  std::vector<std::string> names{text::lower_case(named.service->name), short_name(named)};
+  if (!named.hostname.empty()) names.push_back(named.hostname);
+  for (const model::Attachment& network : named.service->networks)
+    for (const model::Text& alias : network.aliases) names.push_back(plain_text(alias));
+  return names;
+}
+
+std::vector<std::string> host_words(std::string_view text) {
+  std::vector<std::string> words = split_at(text, " \t\r\n,;:=/@\"'[]()");
+  for (std::string& word : words)
+    if (!word.starts_with("tasks.")) word.erase(std::min(word.find('.'), word.size()));
+  return words;
+}
+
+/// A service often has its own name in its settings, so only settings that list peers count.
+bool tasks_name_each_other(const NamedService& named) {
+  const ProgramSettings settings = settings_of(*named.service);
+  if (settings.text.empty()) return false;
+  const std::vector<std::string> names = own_names(named);
+  const auto is_own = [&](const std::string& word) {
+    return std::ranges::any_of(names, [&](const std::string& name) {
+      return word == name || word.ends_with("_" + name) ||
+             (contains_any(name, {"{{"}) && name.front() != '{' && word.starts_with(name.substr(0, name.find('{'))));
+    });
+  };
+  for (const std::string& word : host_words(settings.text))
+    if (word.starts_with("tasks.") && is_own(word.substr(word.find('.') + 1))) return true;
+  return std::ranges::any_of(settings.settings, [&](const Setting& setting) {
+    return contains_any(setting.key, {"seed", "peer", "join", "cluster", "discovery", "member", "raft", "gossip"}) &&
+           !setting.key.ends_with("name") && std::ranges::any_of(host_words(setting.value), is_own);
+  });
+}
+
+bool siblings_name_each_other(const Siblings& siblings) {
+  std::map<std::string, const NamedService*> owners;
+  for (const NamedService* named : siblings)
+    for (std::string& name : own_names(*named)) owners.emplace(std::move(name), named);
+  return std::ranges::any_of(siblings, [&](const NamedService* named) {
+    return std::ranges::any_of(host_words(settings_of(*named->service).text), [&](const std::string& word) {
+      const auto owner = owners.find(word.starts_with("tasks.") ? word.substr(word.find('.') + 1) : word);
+      return owner != owners.end() && owner->second != named;
+    });
+  });
+}
+
+class Suspects {
+ public:
+  Suspects(const stackfile::DataPlaces& data, std::vector<model::DataQuorum>& quorums)
+      : data_(data), quorums_(quorums) {
+    for (const model::DataQuorum& quorum : quorums) {
+      members_.insert(quorum.services.begin(), quorum.services.end());
+      ids_.insert(quorum.id);
+    }
+  }
+
+  bool is_free(const model::Service& service) const {
+    return !service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0) &&
+           !members_.contains(service.name);
+  }
+
+  void look_at(const Siblings& siblings) {
+    const bool named = siblings_name_each_other(siblings);
+    // Whoever says of a service that its data is on its node says that no sibling stands in for it.
+    const auto shares = [&](const NamedService* each) {
+      return keeps_own_data(*each->service, data_) && stackfile::stated_reach(*each->service) != stackfile::Reach::node;
+    };
+    if (!named && std::ranges::count_if(siblings, shares) < 2) return;
+    std::vector<std::string> names;
+    for (const NamedService* each : siblings) names.push_back(each->service->name);
+    std::string id = stem_of(names.front());
+    while (id.empty() || !ids_.insert(id).second) id += id.empty() ? "cluster" : "-cluster";
+    add(*siblings.front()->service, std::move(id), names,
+        fmt::format("{} have the same image and {}", text::enumerate(names), named ? "name each other" : "keep data"));
+  }
+
+  void look_at(const NamedService& named) {
+    const model::Service& service = *named.service;
+    if (keeps_own_data(service, data_))
+      add(service, service.name, {service.name}, "each of its tasks keeps data");
+    else if (tasks_name_each_other(named))
+      add(service, service.name, {service.name}, "its tasks name each other");
+  }
+
+ private:
+  void add(const model::Service& first, std::string id, std::vector<std::string> services, std::string evidence) {
+    members_.insert(services.begin(), services.end());
+    model::DataQuorum& quorum = quorums_.emplace_back();
+    quorum.id = std::move(id);
+    quorum.services = std::move(services);
+    quorum.needs = 1;
+    quorum.assumed = quorum.suspected = true;
+    quorum.evidence = std::move(evidence);
+    quorum.where = first.where;
+  }
+
+  const stackfile::DataPlaces& data_;
+  std::vector<model::DataQuorum>& quorums_;
+  std::set<std::string> members_, ids_;
+};
+
+}  // namespace
+
+void suspect_clusters(std::span<const NamedService> services, const stackfile::DataPlaces& data, bool on_each_host,
+                      std::vector<model::DataQuorum>& quorums) {
+  Suspects suspects(data, quorums);
+  std::map<std::string, Siblings> numbered;
+  for (const NamedService& named : services)
+    if (suspects.is_free(*named.service) && !on_each_host)
+      numbered[fmt::format("{} {} {}", named.stack, image_word(*named.service), stem_of(short_name(named)))].push_back(
+          &named);
+  for (const auto& [key, siblings] : numbered)
+    if (siblings.size() > 1) suspects.look_at(siblings);
+  for (const NamedService& named : services) {
+    const model::Service& service = *named.service;
+    const bool several = on_each_host || service.is_global() || service.per_zone || service.count() > 1;
+    if (several && suspects.is_free(service)) suspects.look_at(named);
+  }
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,47 @@
+#include "planner/rules/file_on_layout.hpp"
+
+#include <algorithm>
+
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/input/systems/recognise_quorums.hpp"
+#include "planner/input/systems/suspect_clusters.hpp"
+#include "planner/rules/quorum_members.hpp"
+
+namespace planner::rules {
+
+stackfile::DataPlaces data_places(const FileAndLayout& in) {
+  const yaml::YamlValue* volumes = in.stack.root.get("volumes");
+  return {volumes == nullptr ? std::span<const yaml::YamlField>() : volumes->entries, in.layout.shared};
+}
+
+bool states_no_data_stays(const FileAndLayout& in, const model::Service& service) {
+  std::optional<stackfile::Reach> stated = stackfile::stated_reach(service);
+  if (!stated && in.layout.live) {  // the stack that is made of a dump has no labels
+    const auto dumped = std::ranges::find(in.layout.services, service.name, &model::Service::name);
+    if (dumped != in.layout.services.end()) stated = stackfile::stated_reach(*dumped);
+  }
+  return stated && *stated <= stackfile::Reach::all;
+}
+
+std::optional<Facts> facts_of_file(const FileAndLayout& in) {
+  if (in.judged == nullptr || in.stack.planned || in.judged->stack.services.empty()) return std::nullopt;
+  Facts facts;
+  model::Cluster& cluster = facts.cluster;
+  cluster.topology = in.layout.topology;
+  cluster.links = in.layout.links;
+  cluster.network = in.layout.network;
+  cluster.goals.application = in.layout.goals.application;
+  cluster.quorums = quorums_of(in.stack, in.layout.quorums);
+  std::vector<systems::NamedService> named;
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i)
+    named.push_back(systems::with_hostname(in.stack.services[i], stackfile::written_services(in.stack)[i].value));
+  systems::suspect_clusters(named, data_places(in), false, cluster.quorums);
+  cluster.quorums.erase(cluster.quorums.begin(), cluster.quorums.begin() + std::ssize(in.layout.quorums));
+  facts.stack = in.judged->stack;
+  cluster.services = in.stack.services;
+  facts.application = failure::find_application(cluster, facts.stack);
+  facts.verdict = application::find_verdict(cluster, facts.application);
+  return facts;
+}
+
+}  // namespace planner::rules

@@ -1,0 +1,52 @@
+// A loss after which [goals] promises that the application works, but a part stops or is not known to work.
+#include <fmt/format.h>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/part_findings.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::application_goal_missed {
+namespace {
+
+/// A finding for a stack file stands on the part, because the goal is in another file.
+std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
+  std::vector<text::Finding> findings;
+  const PartFindings parts(facts);
+  for (const application::MissedGoal& missed : facts.verdict.missed_application) {
+    const application::Kind kind = missed.hit.part->kind;
+    if (of_file && kind != application::Kind::service && kind != application::Kind::quorum) continue;
+    const model::SurvivalGoal& goal = facts.cluster.goals.application[missed.goal];
+    const application::Losable worst = missed.witness.empty() ? application::Losable() : missed.witness.front();
+    text::Finding& finding = findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(missed.lost)));
+    finding.message = fmt::format("the goal that the application survives the loss of {} is missed: {}",
+                                  text::counted(goal.losses.front().second, goal.losses.front().first), finding.message);
+    if (finding.help.empty()) finding.help = "spread it over more failure domains, or lower the goal";
+    if (of_file) continue;
+    finding.file.clear();
+    finding.where = goal.where;
+  }
+  return findings;
+}
+
+std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts, false); }
+
+std::vector<text::Finding> check_file(const FileAndLayout& in) {
+  const std::optional<Facts> facts = in.layout.goals.application.empty() ? std::nullopt : facts_of_file(in);
+  return facts ? findings_of(*facts, true) : std::vector<text::Finding>();
+}
+
+}  // namespace
+
+extern const RulePage page;  // application_goal_missed.md
+
+extern const Rule rule{
+    .name = "application-goal-missed",
+    .severity = text::Severity::error,
+    .in_story = true,
+    .page = page,
+    .check = check,
+    .also = check_file,
+};
+
+}  // namespace planner::rules::application_goal_missed

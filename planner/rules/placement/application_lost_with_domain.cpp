@@ -1,0 +1,79 @@
+// A part of the application that the loss of one node or failure domain stops.
+#include <algorithm>
+#include <array>
+#include <set>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/part_findings.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::application_lost_with_domain {
+namespace {
+
+using application::Cause;
+using application::Kind;
+
+/// The rules that may have said the same about the part.
+std::span<const std::string_view> same_rules(const application::Hit& hit) {
+  using Names = std::vector<std::string_view>;
+  static const Names kEntry{"all-loadbalancers-in-one-domain"};
+  static const Names kDatabase{"database-not-region-free", "database-on-one-host"};
+  static const Names kStorage{"storage-not-region-free"};
+  static const Names kData{"volume-left-behind", "path-on-each-node", "stack-unplaceable"};
+  static const Names kPinned{"stack-unplaceable", "hostname-pinned"};
+  static const Names kRestart{"replica-not-replaced"};
+  static const Names kRoom{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
+  if (hit.part->kind == Kind::entry) return kEntry;
+  if (hit.part->kind == Kind::database) return kDatabase;
+  if (hit.part->kind == Kind::storage) return kStorage;
+  switch (hit.outcome.cause) {
+    case Cause::data: return kData;
+    case Cause::pinned: return kPinned;
+    case Cause::room: return kRoom;
+    case Cause::too_few:
+    case Cause::attempts: return kRestart;
+    default: return {};
+  }
+}
+
+/// Other rules report the managers, quorums whose members vote, and the parts that miss a goal.
+std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
+  std::vector<text::Finding> findings;
+  if (model::count_roles(facts.cluster.topology).total() < 2) return findings;
+  std::set<const application::Part*> missed;
+  for (const application::MissedGoal& goal : facts.verdict.missed_application) missed.insert(goal.hit.part);
+  const PartFindings parts(facts);
+  for (const application::Weakness& weak : facts.verdict.weaknesses) {
+    const application::Part& part = *weak.hit.part;
+    if (!weak.hit.outcome.stops() || part.votes() || missed.contains(&part)) continue;
+    if (only_tasks && part.kind != Kind::service && part.kind != Kind::quorum) continue;
+    text::Finding& finding =
+        findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
+    finding.severity = text::Severity::warning;
+    finding.same_as = same_rules(weak.hit);
+  }
+  return findings;
+}
+
+std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts, false); }
+
+std::vector<text::Finding> check_file(const FileAndLayout& in) {
+  const std::optional<Facts> facts = facts_of_file(in);
+  return facts ? findings_of(*facts, true) : std::vector<text::Finding>();
+}
+
+}  // namespace
+
+extern const RulePage page;  // application_lost_with_domain.md
+
+extern const Rule rule{
+    .name = "application-lost-with-domain",
+    .severity = text::Severity::warning,
+    .in_story = true,
+    .page = page,
+    .check = check,
+    .also = check_file,
+};
+
+}  // namespace planner::rules::application_lost_with_domain
