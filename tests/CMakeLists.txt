@@ -194,9 +194,11 @@ add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/r
 # Diagrams before an XML parser, a real font's metrics, and Graphviz.
 add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/diagram/diagrams_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-# The HTML report in Chromium, against simulate.
 add_oracle_test(NAME appwrite_redis_in_namespaces ENGINE
   COMMAND ${SWARM}/appwrite_redis_in_namespaces ${CMAKE_SOURCE_DIR}/examples/appwrite/start-redis.sh)
+# The HTML report against simulate: its script under Node.js, and the whole page in Chromium.
+add_oracle_test(NAME page_under_node
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_under_node.py $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME page_in_browser SLOW
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_in_browser.py $<TARGET_FILE:swarmplan>)
 add_planner_program(print_yaml tests/deployment/print_yaml.cpp)

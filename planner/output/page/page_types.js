@@ -96,6 +96,11 @@
  * @property {Partition | null} partition
  * @property {number[]} leaders The regions of the managers that may lead after a partition.
  *
+ * @typedef {object} Undecided The members of a group whose nodes Swarm chooses.
+ * @property {number} all
+ * @property {number} count Those that find no room on lost spots.
+ * @property {number[]} room By region.
+ *
  * @typedef {object} Count What a loss takes from a part, as in application/part_outcome.cpp.
  * @property {number[]} lost At worst and at best, as the next.
  * @property {number[]} movable

@@ -1,5 +1,5 @@
 // Keeps what is down in the address of the page, and shows its result. Names enter the page only as text.
-/* global spotsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, partRows, headlineOf, shareWords, listed,
+/* global spotsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
    countWords, simulateCommand */
 
 /** @type {(selector: string) => HTMLElement[]} */
@@ -183,14 +183,6 @@ function showSuggestion(judged, layout) {
   return [element("ul", { id: "suggested" }, rowElement({ ...row, id: "suggested", name: suggestion.title }))];
 }
 
-/** @type {(judged: Judged) => Row[]} */
-function rowsOf({ managers, outcomes }) {
-  const rows = partRows(embedded, outcomes);
-  if (managers) return [managersRow(managers, "Managers without a label may be in a place that is down."), ...rows];
-  if (embedded.decentralized) return rows;
-  return [{ id: "swarm", name: "Managers", fate: "stops", words: "none", detail: "" }, ...rows];
-}
-
 /** @type {(judged: Judged, rows: Row[], failed: string[]) => void} */
 function showVerdict(judged, rows, failed) {
   const {managers, split} = judged;
@@ -217,7 +209,7 @@ function show() {
           allSpots,
           named.flatMap((name) => targetOf(name) || []),
         );
-  const rows = rowsOf(judged);
+  const rows = rowsOf(embedded, judged);
   showVerdict(judged, rows, named);
   const strangers = failed.filter((name) => !named.includes(name));
   if (strangers.length > 0) {

@@ -1,5 +1,5 @@
 // Words the result of a failure: a row for each part of the application, and a headline for all.
-/* exported managersRow, partRows, headlineOf, shareWords, listed, countWords, simulateCommand */
+/* exported managersRow, rowsOf, headlineOf, shareWords, listed, countWords, simulateCommand */
 
 /** From the worst to the best. */
 const FATES = ["stops", "may-stop", "unknown", "recovers", "works"];
@@ -45,7 +45,7 @@ function managersRow({ kept, left, up, members, needs, doubt }, doubtWords) {
   const count = left < up ? `The largest side has ${left} of ${members} managers` : leftWords(left, members, "manager");
   const row = { id: "swarm", name: "Managers", detail: `${count}, and ${needs} ${isOrAre(needs)} needed.` };
   if (!kept) return { ...row, fate: "stops", words: "quorum lost" };
-  if (doubt) return { ...row, fate: "may-stop", words: "quorum may be lost", detail: `${row.detail} ${doubtWords}` };
+  if (doubt) return { ...row, fate: "unknown", words: "not known", detail: `${row.detail} ${doubtWords}` };
   const spare = left === needs ? "No further one" : `${left - needs} more`;
   return { ...row, fate: "works", words: "quorum kept", detail: `${row.detail} ${spare} may fail.` };
 }
@@ -57,18 +57,21 @@ const CAUSES = {
   room: "the nodes that are left may have no room for a new task",
   attempts: "max_attempts may be used up on nodes that Swarm has not yet found dead",
   partition: "the network is partitioned, and the managers may not reach what is left",
+  unplaced: "no label says where some of its nodes are",
 };
 
 /** @type {(facts: Facts, outcome: Outcome) => string} */
 function detailOf(facts, { part, state, cause, left, best, seconds }) {
   if (part.gap) return state === "works" ? "No place is down." : sentence(cause);
   if (state === "recovers") return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s.`;
+  if (state === "unknown" && cause === "room") return "Other tasks may have taken the room that its tasks need.";
   const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
   if (state === "unknown" || (CAUSES[cause] && !counts)) return sentence(CAUSES[cause] || cause);
   const task = facts.decentralized ? "service host" : "task";
   const noun = { entry: "load balancer", quorum: "member", service: task }[part.kind] || "region";
   const count = (left < best ? "At worst " : "") + leftWords(left, part.members, noun);
-  if (part.kind === "service" && state !== "works") return cause === "already" ? "No task is running." : sentence(part.why);
+  if (part.kind === "service" && cause === "already") return "No task is running.";
+  if (part.kind === "service" && state !== "works") return sentence(part.why);
   if (part.kind === "entry" && state === "works" && seconds > 0) {
     return `${count}. DNS leaves out the others within ${Math.ceil(seconds)} s.`;
   }
@@ -96,6 +99,14 @@ function partRows(facts, outcomes) {
       detail: detailOf(facts, outcome),
     };
   });
+}
+
+/** @type {(facts: Facts, judged: Judged) => Row[]} The managers come first. */
+function rowsOf(facts, { managers, outcomes }) {
+  const rows = partRows(facts, outcomes);
+  if (managers) return [managersRow(managers, "Managers without a label may be in a place that is down."), ...rows];
+  if (facts.decentralized) return rows;
+  return [{ id: "swarm", name: "Managers", fate: "stops", words: "none", detail: "" }, ...rows];
 }
 
 /**

@@ -1,0 +1,169 @@
+"""The script of the HTML report under Node.js: after each failure it says of every part what `simulate` says.
+
+Usage: page_under_node.py SWARMPLAN [SEED]
+SWARMPLAN_CASES multiplies the number of random layouts. Exits with 77 where Node.js is missing."""
+import collections
+import html
+import json
+import os
+import pathlib
+import random
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+
+from random_layouts import random_dump, random_spec
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+SOURCES = TOP / "planner/output/page"
+# All but show_failure.js, which needs a browser.
+SCRIPTS = [*sorted(SOURCES.glob("judge_*.js")), SOURCES / "word_failure.js"]
+LAYOUTS = [*sorted((TOP / "tests/page").glob("*.toml")), TOP / "tests/network/tunnels.toml",
+           TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
+SPECS, DUMPS = 60, 8
+SINGLE, JOINT = 10, 8  # failures of each random layout; the others have three times as many
+STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
+
+# The test fails unless the cases reach all of these. A cause counts if the page's words for it are in a row.
+CAUSES = ["no other node meets its constraints", "its data stays on the node", "its data stays in the zone",
+          "its restart condition is none", "Swarm restarts no task", "server of the network storage",
+          "may have no room", "may have taken the room", "max_attempts", "network is partitioned", "largest side",
+          "does not know the driver", "may be a cluster", "no label says where", "in which zones it runs",
+          "may have no machine", "no service host is left", "no address left", "member is not known"]
+EXPECTED = {*CAUSES, *(f"{kind} {state}" for kind in ("application", "service", "quorum") for state in STATES),
+            *(f"{kind} {state}" for kind in ("swarm", "entry", "database", "storage") for state in ("works", "stops")),
+            "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge"}
+
+
+def swarmplan(*words):
+    done = subprocess.run([sys.argv[1], *map(str, words)], capture_output=True, text=True, check=False)
+    assert done.returncode in (0, 1), (words, done.stderr)
+    return done.stdout
+
+
+def targets_of(page):
+    """By reference, what the button with that reference fails."""
+    targets = {}
+    for kind, number, ref in re.findall(r'data-(place|domain)="(\d+)"><button class="place" data-ref="(.*?)"', page):
+        targets[ref] = {"places": [], "domains": [], "spots": [], f"{kind}s": [int(number)]}
+    for ref, number in re.findall(r'<button data-ref="([^"]*)" data-spot="(\d+)"', page):
+        targets[ref] = {"places": [], "domains": [], "spots": [int(number)]}
+    return targets
+
+
+def failures_of(chance, targets, times):
+    """No failure, single ones and joint ones. Most take a place or a domain, because these partition the network."""
+    nodes = [ref for ref, target in targets.items() if target["spots"]]
+    places = [ref for ref in targets if ref not in nodes]
+    single = chance.sample(places, k=min(len(places), times * SINGLE * 2 // 3))
+    single += chance.sample(nodes, k=min(len(nodes), times * SINGLE - len(single)))
+    single += [ref for ref in nodes if ref.startswith("relay-") and ref not in single]
+    joint = [chance.choices(places, k=chance.randint(0, 2)) + chance.choices(nodes, k=chance.randint(1, 3))
+             for _ in range(times * JOINT)]
+    return [[], *([ref] for ref in single), *(sorted(set(refs)) for refs in joint)]
+
+
+def under_node(pages):
+    """`pages`: the facts of each page and its failures. One process judges all."""
+    texts = [path.read_text(encoding="utf-8") for path in (*SCRIPTS, TOP / "tests/page/judge_cases.js")]
+    call = f"console.log(JSON.stringify({json.dumps(pages)}.map((page) => judgeCases(...page))));"
+    done = subprocess.run(["node", "-"], input="\n".join(['"use strict";', *texts, call]), stdout=subprocess.PIPE,
+                          encoding="utf-8", check=True)
+    return json.loads(done.stdout)
+
+
+def compare_managers(shown, told, seen):
+    managers, quorum = shown["managers"], told["quorum"]
+    assert (managers is None) == (quorum is None)
+    if quorum:
+        assert ([managers[key] for key in ("kept", "left", "up", "members", "needs")]
+                == [quorum[key] for key in ("kept", "left", "up", "managers", "majority")]), (managers, quorum)
+        numbers = [int(number) for number in re.findall(r"\d+", shown["rows"][0]["detail"])]
+        assert numbers[:3] == [quorum["left"], quorum["managers"], quorum["majority"]], shown["rows"][0]
+        assert shown["split"] == ("sides" in quorum), quorum
+    if shown["parted"] and told["failed"]:
+        seen["lost relay" if all(ref.startswith("relay-") for ref in told["failed"]) else "partition"] += 1
+
+
+def compare_parts(shown, told, seen):
+    """The page leaves out the members of a quorum, and `simulate` the parts that are not checked."""
+    parts = {"swarm" if part["kind"] == "swarm" else f"{part['kind']}:{part['id']}": part for part in told["parts"]}
+    states = {row["id"]: row["fate"].replace("-", "_") for row in shown["rows"]}
+    for outcome in shown["outcomes"]:
+        if part := parts.get(outcome["part"]):
+            assert (outcome["state"], outcome["left"]) == (part["state"], part["left"]), (outcome, part)
+    for row in shown["rows"]:
+        assert not re.search(r"undefined|NaN|^\.$", row["detail"]), row
+        seen.update(cause for cause in CAUSES if cause.lower() in row["detail"].lower())
+        if part := parts.get(row["id"]):
+            assert states[row["id"]] == part["state"], (row, part)
+            seen[f"{part['kind']} {part['state']}"] += 1
+            if row["id"] != "swarm" and (number := re.search(r"(\d+) of \d+", row["detail"])):
+                assert int(number[1]) == part["left"], (row, part)
+    for quorum in told["quorums"]:
+        [outcome] = [each for each in shown["outcomes"] if each["part"] == f"quorum:{quorum['id']}"]
+        assert outcome["best"] == quorum["left_at_best"], (outcome, quorum)
+    worst = max(states.values(), key=STATES.index)
+    because = [name.split(":")[-1] for name, state in states.items() if state == worst != "works"]
+    assert {"state": worst, "because": because} == told["application"], (states, told["application"])
+    if not shown["edges"] and shown["users"] is None:  # otherwise users without an answer come first
+        assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
+    seen[f"application {worst}"] += 1
+
+
+def compare_users(shown, told, names, seen):
+    users = {names[place]: share for place, share in shown["users"] or []}
+    shares = {region["region"]: region["users"] for region in told.get("load", {}).get("regions", [])}
+    for region in users.keys() | shares.keys():
+        assert abs(users.get(region, 0) - shares.get(region, 0)) < 1e-6, (region, users, shares)
+        seen["users"] += 1
+    edges = {names[edge["place"]]: (edge["up"], names.get(edge["home"])) for edge in shown["edges"]}
+    assert edges == {edge["id"]: (edge["up"], edge["serves"]) for edge in told.get("edges", [])}, edges
+    seen.update("served edge" if home else "dark edge" for up, home in edges.values() if up)
+
+
+def compare(layout, targets, refs, shown, seen):
+    words = ["simulate", layout, "--format", "json", "--seeds", 1, *(f"--fail={ref}" for ref in refs)]
+    told = json.loads(swarmplan(*words))
+    try:
+        compare_managers(shown, told, seen)
+        compare_parts(shown, told, seen)
+        compare_users(shown, told, {place: ref for ref in targets for place in targets[ref]["places"]}, seen)
+    except AssertionError:
+        for path in sorted(layout.parent.glob(f"{layout.stem}.*")):
+            print(f"{path.name}:", path.read_text(encoding="utf-8"), sep="\n")
+        print("The page contradicts: swarmplan", *words)
+        raise
+
+
+def main():
+    if not shutil.which("node"):
+        print("SKIPPED: Node.js is not installed, the script of the HTML report was NOT checked")
+        sys.exit(77)
+    chance, seen = random.Random(int(sys.argv[2]) if len(sys.argv) > 2 else 1), collections.Counter()
+    times = int(os.environ.get("SWARMPLAN_CASES", 1))
+    with tempfile.TemporaryDirectory() as name:
+        folder = pathlib.Path(name)
+        layouts = [*LAYOUTS, *(random_spec(chance, folder / f"spec-{i}.toml") for i in range(times * SPECS)),
+                   *(random_dump(chance, folder / f"dump-{i}.json") for i in range(times * DUMPS))]
+        cases, pages = [], []
+        for layout in layouts:
+            page = swarmplan("report", layout, "--format", "html")
+            targets = targets_of(page)
+            failures = failures_of(chance, targets, 3 if layout in LAYOUTS else 1)
+            facts = json.loads(html.unescape(re.search(r'<script data-facts="([^"]*)"', page)[1]))
+            cases.append((layout, targets, failures))
+            pages.append((facts, [[targets[ref] for ref in refs] for refs in failures]))
+        for (layout, targets, failures), answers in zip(cases, under_node(pages), strict=True):
+            for refs, shown in zip(failures, answers, strict=True):
+                compare(layout, targets, refs, shown, seen)
+    print(f"{sum(len(case[2]) for case in cases)} failures of {len(layouts)} layouts agree with simulate: {dict(seen)}")
+    assert EXPECTED <= seen.keys(), f"No case has: {sorted(EXPECTED - seen.keys())}"
+    for path in SCRIPTS:
+        assert path.read_text(encoding="utf-8") in page, f"The page does not have the text of {path.name}: see page.cpp"
+
+
+if __name__ == "__main__":
+    main()
