@@ -28,7 +28,7 @@ constexpr std::string_view kInputs =
 constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},
     {ExitCode::check_failed,
-     "a finding at or above --fail-on; simulate: quorum lost, goal broken, or a service left without a replica; "
+     "a finding at or above --fail-on; simulate: quorum lost, goal broken, or a part of the application that may stop; "
      "rehearse: a prediction was wrong; migrate: a step had to be left out"},
     {ExitCode::bad_input, "wrong arguments, or a spec that is missing or invalid"},
     {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},

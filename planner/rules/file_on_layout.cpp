@@ -38,6 +38,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   systems::suspect_clusters(named, data_places(in), false, cluster.quorums);
   cluster.quorums.erase(cluster.quorums.begin(), cluster.quorums.begin() + std::ssize(in.layout.quorums));
   facts.stack = in.judged->stack;
+  facts.capacity = in.judged->capacity;
   cluster.services = in.stack.services;
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/analysis/application/part_fix.hpp"
+#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "tests/application/random_application.hpp"
@@ -35,7 +36,9 @@ struct Judged {
   application::Application parts;
 
   explicit Judged(const std::string& text)
-      : cluster(open_application(text)), parts(failure::judge_application(cluster, stackfile::make_stack(cluster))) {}
+      : cluster(open_application(text)), parts(failure::find_application(cluster, stackfile::make_stack(cluster))) {
+    application::find_verdict(cluster, parts);
+  }
 
   const application::Part& part(std::string_view id) const {
     const auto found = std::ranges::find(parts.parts, id, &application::Part::id);
@@ -106,15 +109,15 @@ TEST_CASE("a declared quorum falls under the survival goals, and an assumed one 
 TEST_CASE("a spread does not keep members apart, and no fix gathers them") {
   const Judged loose(kZones + kQuorum + "replicas = 3\n");
   const application::Part& part = loose.part("etcd");
-  CHECK(loose.after("etcd", "eu.b").by_choice);
+  CHECK(loose.after("etcd", "eu.b").by_choice());
   REQUIRE(part.fatal_nodes.size() == 5);
-  CHECK(application::fix_for(loose.cluster, loose.parts, part, part.fatal_nodes.front()).change ==
+  CHECK(application::fix_for(loose.cluster, loose.parts, part, {{}, application::spot_of(part.fatal_nodes.front())}).change ==
         application::Change::one_per_node);
   const Judged apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
   CHECK(apart.part("etcd").fatal_nodes.empty());
   CHECK(apart.after("etcd", "eu.b").state == State::works);
   const application::Fix fix =
-      application::fix_for(apart.cluster, apart.parts, apart.part("etcd"), apart.part("etcd").fatal.back());
+      application::fix_for(apart.cluster, apart.parts, apart.part("etcd"), {apart.part("etcd").fatal.back()});
   CHECK(fix.change == application::Change::spread);
   CHECK(Judged(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.size() == 1);  // the region
 }
@@ -175,7 +178,7 @@ TEST_CASE("in a dump members are where they are, and what is down is down") {
   CHECK(together.after("db", "m1").stops());
   CHECK(together.after("db", "m2").state == State::works);
   const application::Part& part = together.part("db");
-  CHECK(application::fix_for(together.cluster, together.parts, part, part.fatal_nodes.at(0)).change ==
+  CHECK(application::fix_for(together.cluster, together.parts, part, {{}, application::spot_of(part.fatal_nodes.at(0))}).change ==
         application::Change::one_per_node);
   const Judged damaged(galera_dump({"m1", "m2", "w"}, "w"));
   CHECK(damaged.part("db").up == 2);

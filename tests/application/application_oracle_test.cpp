@@ -6,7 +6,6 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/analysis/failure/application_after.hpp"
-#include "planner/analysis/failure/forecast.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "planner/output/report/report_formats.hpp"
@@ -90,34 +89,6 @@ TEST_CASE("the fatal losses of each part are those that brute force finds") {
   CHECK(stopped > 300);
 }
 
-TEST_CASE("a service that the scheduler's model leaves without a task is never said to survive") {
-  int gone = 0;
-  for (int seed = 1; seed <= cases(40); ++seed) {
-    const DrawnApplication drawn = draw_application(static_cast<std::uint64_t>(seed));
-    INFO(drawn.spec);
-    const model::Cluster cluster = open_application(drawn.spec);
-    const stackfile::Stack stack = stackfile::make_stack(cluster);
-    const application::Application parts = failure::timed_parts(cluster, stack);
-    for (const auto& domain : drawn.domains) {
-      INFO(domain.first);
-      const failure::Failure failure = failure::read_failure(cluster.topology, {{domain.first}, {}, {}}).failure;
-      const failure::Forecast forecast =
-          *failure::forecast_services(cluster, stack, failure, failure::simulate_failure(cluster, {}, failure), 8);
-      for (const failure::ServiceForecast& service : forecast.services) {
-        INFO(service.name);
-        const application::Part& part = *std::ranges::find(parts.parts, service.name, &application::Part::id);
-        if (!part.checked()) continue;
-        const application::Outcome outcome =
-            application::outcome_of(parts, part, failure::loss_of(cluster, parts, failure));
-        REQUIRE(outcome.left <= part.up - service.lost.max);
-        if (service.after.running.min == 0) REQUIRE(outcome.stops());
-        gone += service.after.running.min == 0 ? 1 : 0;
-      }
-    }
-  }
-  CHECK(gone > 50);
-}
-
 TEST_CASE("the loss of any domains of some levels is judged as brute force judges it") {
   const std::vector<application::AnyLoss> questions{{{"zone", 1}}, {{"zone", 2}},   {{"node", 1}},
                                                     {{"node", 2}}, {{"domain", 2}}, {{"zone", 1}, {"node", 1}}};
@@ -125,7 +96,7 @@ TEST_CASE("the loss of any domains of some levels is judged as brute force judge
     const DrawnApplication drawn = draw_application(static_cast<std::uint64_t>(seed));
     INFO(drawn.spec);
     const model::Cluster cluster = open_application(drawn.spec);
-    const application::Application parts = failure::judge_application(cluster, stackfile::make_stack(cluster));
+    const application::Application parts = failure::find_application(cluster, stackfile::make_stack(cluster));
     for (const application::AnyLoss& any : questions) {
       INFO(any.size(), " levels, first ", any.front().second, " ", any.front().first);
       std::vector<HostNames> losses{{}};

@@ -23,10 +23,7 @@ failure::RebootOrder order_of(int replicas) {
   REQUIRE(reading.cluster.has_value());
   const model::Cluster& cluster = *reading.cluster;
   const stackfile::Stack stack = stackfile::make_stack(cluster);
-  const std::optional<capacity::CapacityModel> model = capacity::model_capacity(cluster, stack);
-  REQUIRE(model.has_value());
-  failure::ServiceNeeds needs(cluster, *model,
-                              failure::without_tasks(failure::read_failure(cluster.topology, {}).failure));
+  failure::ServiceNeeds needs(cluster, stack, failure::read_failure(cluster.topology, {}).failure);
   failure::RebootOrder order = failure::reboot_order(cluster, stack, &needs);
   std::set<int> nodes;
   for (const failure::RebootBatch& batch : order.batches)

@@ -21,15 +21,12 @@ namespace {
 struct Judged {
   model::Cluster cluster;
   stackfile::Stack stack;
-  std::optional<capacity::CapacityModel> model;
 
   explicit Judged(const std::string& text) {
     layout::Reading reading = layout::read_cluster(text, "spec.toml");
     REQUIRE(reading.cluster.has_value());
     cluster = std::move(*reading.cluster);
     stack = stackfile::make_stack(cluster);
-    model = capacity::model_capacity(cluster, stack);
-    REQUIRE(model.has_value());
   }
   failure::Failure fail(const std::vector<std::string>& names) const {
     failure::FailureReading reading = failure::read_failure(cluster.topology, {names, {}, {}});
@@ -38,11 +35,11 @@ struct Judged {
   }
   failure::Maintenance most(const std::string& level, const std::vector<std::string>& failed = {}) const {
     const failure::Failure failure = fail(failed);
-    failure::ServiceNeeds needs(cluster, *model, failure::without_tasks(failure));
+    failure::ServiceNeeds needs(cluster, stack, failure);
     return failure::largest_stop(cluster, failure, level, failure::kMaintenanceSteps, &needs);
   }
   failure::StopJudged judge(const std::vector<std::string>& names) const {
-    failure::ServiceNeeds needs(cluster, *model, failure::without_tasks(fail({})));
+    failure::ServiceNeeds needs(cluster, stack, fail({}));
     return failure::judge_stop(cluster, fail(names), &needs);
   }
 };
@@ -64,13 +61,13 @@ TEST_CASE("a set that may be stopped leaves a task running wherever the schedule
     const failure::Failure none = judged.fail({});
     const failure::Simulation simulation = failure::simulate_failure(judged.cluster, {}, none);
     const failure::SwarmLayout swarm = failure::swarm_layout(judged.cluster, judged.stack, none, simulation);
-    failure::ServiceNeeds needs(judged.cluster, *judged.model, failure::without_tasks(none));
+    failure::ServiceNeeds needs(judged.cluster, judged.stack, none);
     for (int round = 0; round < test::cases(40); ++round) {
-      capacity::Stopped stopped = failure::without_tasks(none);
+      failure::Failure stopped = none;
       std::map<std::string, bool> is_stopped;
-      for (const model::NodeIndex node : stopped.nodes.indices()) {
-        stopped.nodes[node] = random() % 3 != 0;
-        is_stopped[judged.cluster.topology.nodes[node].id] = stopped.nodes[node];
+      for (const model::NodeIndex node : stopped.down.indices()) {
+        stopped.down[node] = random() % 3 != 0;
+        is_stopped[judged.cluster.topology.nodes[node].id] = stopped.down[node];
       }
       bool some_dark = false;
       for (std::uint64_t seed = 1; seed <= 60; ++seed) {
@@ -104,7 +101,7 @@ TEST_CASE("the largest stop with services equals every subset of the nodes") {
       const Judged judged(goals + kZones + service);
       const auto nodes = judged.cluster.topology.nodes.size();
       const failure::Failure none = judged.fail({});
-      failure::ServiceNeeds needs(judged.cluster, *judged.model, failure::without_tasks(none));
+      failure::ServiceNeeds needs(judged.cluster, judged.stack, none);
       int most = 0;
       for (unsigned set = 0; set < 1u << nodes; ++set) {
         capacity::Stopped stopped = failure::without_tasks(none);

@@ -19,7 +19,8 @@ inline report::Report report_of(model::Cluster cluster, std::string file = "clus
   report.facts.cluster = std::move(cluster);
   pipeline::judge_quorum(report.facts);
   rules::Facts& facts = report.facts;
-  facts.application = failure::judge_application(facts.cluster, facts.stack, facts.quorum ? &*facts.quorum : nullptr);
+  facts.application = failure::find_application(facts.cluster, facts.stack);
+  facts.verdict = application::find_verdict(facts.cluster, facts.application);
   return report;
 }
 

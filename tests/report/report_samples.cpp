@@ -99,7 +99,7 @@ report::Report decentralized() {
 }  // namespace
 
 int main() {
-  const std::vector<report::Report> reports = {
+  const report::Report reports[] = {
       with_everything(),
       decentralized(),
       test::report_of(test::documents_layout()),
@@ -110,7 +110,7 @@ int main() {
       with_edges(),
       with_figures(),
   };
-  for (std::size_t i = 0; i < reports.size(); ++i)
+  for (std::size_t i = 0; i < std::size(reports); ++i)
     std::cout << (i == 0 ? "[" : ",") << report::emit_report_json(reports[i]).text();
   std::cout << "]\n";
 }

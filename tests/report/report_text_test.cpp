@@ -69,9 +69,9 @@ TEST_CASE("the table of losses has a fate for each cell") {
   REQUIRE(section != story.sections.end());
   const auto& table = std::get<report::Table>(section->blocks.front());
   REQUIRE(table.fates.size() == table.rows.size());
-  CHECK(table.fates.front() == std::vector{report::Fate::ok, report::Fate::ok});
-  CHECK(table.fates[3] == std::vector{report::Fate::may_stop, report::Fate::ok});
-  CHECK(table.fates.back() == std::vector{report::Fate::stops, report::Fate::ok});
+  CHECK(table.fates.front() == std::vector{application::State::works, application::State::works});
+  CHECK(table.fates[3] == std::vector{application::State::may_stop, application::State::works});
+  CHECK(table.fates.back() == std::vector{application::State::stops, application::State::works});
 }
 
 TEST_CASE("the documents' layout in detail: the figures, and what to do, with host names") {

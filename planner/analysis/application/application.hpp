@@ -168,7 +168,7 @@ struct Part {
 struct Links;  // links_after.hpp
 
 struct Application {
-  /// In the order of Kind. The Swarm is missing in a decentralized plan and without managers; the entry, the database
+  /// In the order of Kind. The Swarm is missing in a decentralized plan; the entry, the database
   /// and the storage are always there, checked or not. Jobs, stand-ins and services with 0 replicas are left out.
   std::vector<Part> parts;
 

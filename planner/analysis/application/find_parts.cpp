@@ -100,15 +100,18 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
                             Part& part) const {
   const std::string undecided =
       fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
-  if (const auto risk = addresses_.find(&service); risk != addresses_.end())
-    (risk->second.now && !tasks_.seen() ? part.always : part.if_restarted) = {
-        Cause::addresses, fmt::format("the network {} may have no address left for a new task", risk->second.network)};
+  if (const auto risk = addresses_.find(&service); risk != addresses_.end()) {
+    part.if_restarted = {Cause::addresses,
+                         fmt::format("the network {} may have no address left for a new task", risk->second.network)};
+    if (risk->second.now && !tasks_.seen()) part.always = part.if_restarted;
+  }
   if (!data.doubt.empty()) part.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
   if (service.placement_unknown && !service.listed)
     part.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
   if (service.listed && part.kind == Kind::service) part.if_lost = part.if_restarted;
   if (!tasks.unknown.empty()) part.if_restarted = {Cause::placement, undecided};
-  if (tasks_.seen() || (tasks.unknown.empty() && !service.placement_unknown)) return;
+  const bool placed = tasks_.seen() && application_.parts.front().checked();  // and the managers are known
+  if (placed || (tasks.unknown.empty() && !service.placement_unknown)) return;
   part.gap = Gap::unknown;
   part.not_checked = part.if_restarted->why;
 }
@@ -246,9 +249,7 @@ std::string_view name_of(Kind kind) {
 Application find_parts(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed) {
   Application application;
   add_machines(cluster.topology, application);
-  if (Part swarm = swarm_part(cluster.topology, application);
-      cluster.control == model::Control::centralized && swarm.members > 0)
-    application.parts.push_back(std::move(swarm));
+  if (cluster.control == model::Control::centralized) application.parts.push_back(swarm_part(cluster, application));
   application.parts.push_back(entry_part(cluster, application));
   PartFinder finder(cluster, stack, placed, application);
   for (std::size_t quorum = 0; quorum < cluster.quorums.size(); ++quorum) finder.add_quorum(quorum);

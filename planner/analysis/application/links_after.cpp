@@ -31,7 +31,9 @@ std::shared_ptr<const Partition> seen_by_leaders(const Application& application,
 }
 
 Loss with_links(const Application& application, Loss loss) {
-  if (!application.links || (loss.places.empty() && count_in(application.links->relays, loss.down) == 0)) return loss;
+  if (!application.links) return loss;
+  if (!application.links->parted && loss.places.empty() && count_in(application.links->relays, loss.down) == 0)
+    return loss;
   const auto [found, fresh] = application.links->known.try_emplace({loss.down, loss.places});
   if (std::optional<Partition> partition = fresh ? application.links->find(application, loss) : std::nullopt)
     found->second = seen_by_leaders(application, loss, std::move(*partition));

@@ -36,6 +36,7 @@ enum class Parting { never, sometimes, too_many_to_try };
 struct Links {
   std::function<std::optional<Partition>(const Application&, const Loss&)> find;
   std::vector<SpotIndex> relays;  // nodes that pass on the packets of tunnels between other regions; sorted
+  bool parted = false;            // some places do not reach each other even before a loss
   std::size_t cost = 1;           // of one answer: spots and links
   std::map<std::pair<SpotRuns, std::vector<model::PlaceIndex>>, std::shared_ptr<const Partition>> known = {};
   std::map<AnyLoss, Parting> parting = {};

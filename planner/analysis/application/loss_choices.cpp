@@ -119,6 +119,7 @@ Parting parting_of(const Application& application, const model::Topology& topolo
                    const Loss& before) {
   if (!application.links) return Parting::never;
   Links& links = *application.links;
+  if (links.parted) return Parting::sometimes;
   const bool plain = before.places.empty() && count_in(links.relays, before.down) == 0;
   if (const auto known = links.parting.find(any); plain && known != links.parting.end()) return known->second;
   std::vector<Choice> choices = list_choices(application, topology, {}, any);

@@ -76,10 +76,12 @@ void add_fixed(const Application& application, std::vector<SpotIndex> spots, Par
   part.groups.push_back({{}, count, std::move(spots), {}});
 }
 
-Part swarm_part(const model::Topology& topology, const Application& application) {
+Part swarm_part(const model::Cluster& cluster, const Application& application) {
   Part part = new_part("swarm", Kind::swarm);
   std::vector<SpotIndex> spots;
-  for (const model::NodeIndex manager : model::managers_of(topology)) spots.push_back(spot_of(manager));
+  for (const model::NodeIndex manager : model::managers_of(cluster.topology)) spots.push_back(spot_of(manager));
+  if (spots.empty() && cluster.live) return unchecked(std::move(part), Gap::unknown, "the input does not show the managers");
+  if (spots.empty()) return unchecked(std::move(part), Gap::idle, "it has no manager");
   add_fixed(application, std::move(spots), part);
   part.needs = quorum::majority_of(part.members);
   return part;

@@ -17,7 +17,7 @@ Part hosts_part(const model::Topology& topology, const Application& application)
 Part unread_part();
 
 // These add the spots that they need to `application`.
-Part swarm_part(const model::Topology& topology, const Application& application);
+Part swarm_part(const model::Cluster& cluster, const Application& application);
 Part entry_part(const model::Cluster& cluster, Application& application);
 Part database_part(const model::Cluster& cluster, Application& application);
 Part storage_part(const model::Cluster& cluster, Application& application);

@@ -46,6 +46,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
   if (cause == Cause::limit) return "ask for fewer domains at once";
   if (part.kind == Kind::entry || part.kind == Kind::database || part.kind == Kind::storage)
     return cause == Cause::place && !part.unsure ? "label every node with its zone" : outside_words(part);
+  if (part.kind == Kind::swarm) return "add the whole output of docker node ls";
   if (part.stands_for_all) return part.is_hosts() ? "add a service host" : "fix the errors in the compose files";
   switch (cause) {
     case Cause::cluster:

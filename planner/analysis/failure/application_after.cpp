@@ -46,10 +46,14 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
     Failure failure = none;
     failure.places = loss.places;
     for (const application::SpotRun& run : loss.down)
-      for (application::SpotIndex each = run.first; each < run.end; ++each)
-        if (const std::optional<model::NodeIndex> node = all.spots[each].node) failure.down[*node] = true;
+      for (application::SpotIndex each = run.first; each < run.end; ++each) {
+        const application::Spot& spot = all.spots[each];
+        if (spot.node) failure.down[*spot.node] = true;
+        if (!spot.node && spot.pool && is_lost(layout->topology, failure, spot.place)) failure.down_pools[*spot.pool] = true;
+      }
     return partition_after(*layout, map, all, failure);
   };
+  links->parted = links->find(parts, {}).has_value();
   if (!links::has_tunnels(cluster)) return links;
   const links::TunnelWays ways = links::tunnel_ways(cluster);
   std::set<int> passed;

@@ -23,12 +23,6 @@ void add_once(std::vector<std::string>& names, const std::string& name) {
   if (std::ranges::find(names, name) == names.end()) names.push_back(name);
 }
 
-/// Of what lies outside the Swarm, only that which is checked. Nothing is known about the tasks of a service that is
-/// not, so they may be on any node.
-bool is_needed(const Part& part) {
-  return part.required && part.kind != Kind::swarm && (part.checked() || part.kind == Kind::service || part.quorum);
-}
-
 /// The stop is planned, so the managers get their quorum back.
 State state_of(const application::Outcome& outcome) {
   return outcome.cause == application::Cause::no_managers ? State::recovers : outcome.state;
@@ -84,10 +78,10 @@ void ServiceNeeds::add_view(application::Placed placed) {
   std::map<std::pair<std::size_t, bool>, std::size_t> known;
   for (std::size_t index = 0; index < alike.size(); ++index) {
     const Part& part = view.parts.parts[index];
+    if (!part.required || part.kind == Kind::swarm) continue;
     // A task that Swarm cannot restart matters where it runs now.
-    if (!is_needed(part) || (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))))
-      continue;
-    const State now = part.gap == application::Gap::unknown ? State::works
+    if (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))) continue;
+    const State now = part.gap == application::Gap::unknown ? State::works  // but it may be on any node
                                                             : state_of(outcome_of(view.parts, part, before));
     const State wanted = part.kind == Kind::service && part.members == 1 ? State::recovers : State::works;
     if (now > wanted && first)
@@ -136,7 +130,7 @@ void ServiceNeeds::index_needs(View& view) {
       for (const application::SpotIndex spot : *spots) mark(all.spots[spot], next_trait_);
       ++next_trait_;
     }
-    if (part.checked()) continue;
+    if (part.gap != application::Gap::unknown) continue;
     concerned_.nodes.assign(concerned_.nodes.size(), true);
     concerned_.pools.assign(concerned_.pools.size(), true);
   }
@@ -151,7 +145,7 @@ bool ServiceNeeds::concern(model::PlaceIndex place) const {
   };
   return !views_.front().needs.empty() &&
          (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
-          std::ranges::any_of(all.parts, [](const Part& part) { return part.unseen > 0; }));
+          std::ranges::any_of(all.parts, [](const Part& part) { return part.unseen > 0 || (part.required && !part.checked()); }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,

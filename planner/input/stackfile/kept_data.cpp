@@ -163,8 +163,8 @@ KeptData DataPlaces::of(const model::Service& service) const {
     return {*stated, "",
             fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
                         text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
-  const std::string what = shown_by(service).what;
-  return {*stated, what.empty() ? "it is declared to keep data" : what};
+  KeptData shown = shown_by(service);
+  return {*stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
 }
 
 }  // namespace planner::stackfile

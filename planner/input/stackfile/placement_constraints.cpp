@@ -98,21 +98,18 @@ std::vector<model::Text> constraints_of(const model::Service& service, const Swa
   return constraints;
 }
 
-bool is_eligible(const model::Topology& topology, model::PoolIndex index, const model::Service& service,
-                 const SwarmNodes& nodes) {
-  const model::Pool& pool = topology.pools[index];
-  if (!is_populated(pool) || pool.availability != model::Availability::active) return false;
-  if (!contains(service.on, pool.role)) return false;
-  const auto fits = [&](const std::string& arch) {
-    return docker::reported_arch(arch) == docker::reported_arch(pool.arch);
-  };
-  if (!service.arch.empty() && !pool.arch.empty() && std::none_of(service.arch.begin(), service.arch.end(), fits))
-    return false;
-  if (pool.os == "linux" && service.constraints.empty()) return true;
-  std::vector<NodeRun> runs;
-  add_eligible(topology, {index, pool.first_node, pool.node_count}, pool_attributes(topology, index, nodes.levels),
-               docker::read_placement(service.constraints).constraints, runs);
-  return !runs.empty();
+std::vector<model::PoolIndex> eligible_pools(const model::Topology& topology, const model::Service& service,
+                                             const SwarmNodes& nodes) {
+  if (!nodes.eligible) nodes.eligible = std::make_shared<EligibleNodes>(topology);
+  model::Service deployed;
+  deployed.constraints = constraints_of(service, nodes);
+  std::vector<model::PoolIndex> pools;
+  for (const NodeRun& run : nodes.eligible->of(deployed).runs)
+    if (const model::Pool& pool = topology.pools[run.pool];
+        pool.availability == model::Availability::active && contains(service.on, pool.role))
+      pools.push_back(run.pool);
+  sort_unique(pools);
+  return pools;
 }
 
 }  // namespace planner::stackfile

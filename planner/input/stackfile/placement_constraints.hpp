@@ -1,5 +1,6 @@
 #pragma once
 // The constraints that place a service as the spec says, and the nodes that satisfy them.
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -15,6 +16,7 @@ struct SwarmNodes {
   std::vector<std::string> archs;  // declared by at least one node, in the engine's spelling; sorted
   std::vector<std::string> levels;
   bool role_labels = true;  // nodes have the label role; else Swarm's own roles are all that services can ask for
+  mutable std::shared_ptr<EligibleNodes> eligible = {};  // made by the first call of eligible_pools
 };
 
 SwarmNodes swarm_nodes(const model::Topology& topology);
@@ -22,10 +24,9 @@ SwarmNodes swarm_nodes(const model::Topology& topology);
 /// Returns constraints for the role, the user's own, then the architecture.
 std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes);
 
-/// Can a task of the service run on some node of the pool? Checks role, availability, architecture and the user's
-/// constraints, but not resources and ports. Attributes that the spec cannot know (node.id, engine.labels …) count as
-/// satisfied.
-bool is_eligible(const model::Topology& topology, model::PoolIndex pool, const model::Service& service,
-                 const SwarmNodes& nodes);
+/// The active pools with a node that may run a service as the spec has it; sorted. Resources and ports do not count.
+/// `nodes` must be those of `topology`.
+std::vector<model::PoolIndex> eligible_pools(const model::Topology& topology, const model::Service& service,
+                                             const SwarmNodes& nodes);
 
 }  // namespace planner::stackfile

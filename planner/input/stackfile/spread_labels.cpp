@@ -63,15 +63,22 @@ std::vector<std::string> Labeller::nearest_open(const std::vector<bool>& may) co
   return values;
 }
 
+bool is_taken(const model::Topology& topology, const std::string& key) {
+  return std::ranges::any_of(topology.pools,
+                             [&](const model::Pool& pool) { return !docker::label_of(pool.labels, key).empty(); });
+}
+
 /// Returns false if the service spreads evenly without it.
 bool Labeller::label(const model::Service& service, const std::string& over, const std::string& key) {
+  const std::vector<model::PoolIndex> eligible = eligible_pools(topology, service, nodes);
+  if (eligible.size() < 2) return false;
   own.clear();
   std::vector<bool> may;
   for (const model::PoolIndex pool : pools) {
     own.emplace_back(docker::label_of(model::labels_of_pool(topology, pool, nodes.levels), over));
-    may.push_back(is_eligible(topology, pool, service, nodes));
+    may.push_back(std::ranges::binary_search(eligible, pool));
   }
-  if (!has_closed_value(may)) return false;
+  if (!has_closed_value(may) || is_taken(topology, key)) return false;
   const std::vector<std::string> values = nearest_open(may);
   for (std::size_t i = 0; i < pools.size(); ++i) {
     model::Labels& labels = topology.pools[pools[i]].labels;
@@ -79,11 +86,6 @@ bool Labeller::label(const model::Service& service, const std::string& over, con
     std::ranges::sort(labels);
   }
   return true;
-}
-
-bool is_taken(const model::Topology& topology, const std::string& key) {
-  return std::ranges::any_of(topology.pools,
-                             [&](const model::Pool& pool) { return !docker::label_of(pool.labels, key).empty(); });
 }
 
 }  // namespace
@@ -103,7 +105,7 @@ void add_spread_labels(model::Cluster& cluster) {
     const auto [found, fresh] =
         known.try_emplace({service.on, model::values_of(service.constraints), service.arch, over});
     if (const std::string key = level + kOfService + service.name;
-        fresh && !is_taken(cluster.topology, key) && labeller->label(service, over, key))
+        fresh && labeller->label(service, over, key))
       found->second = key;
     if (!found->second.empty()) service.preferences = {model::spread_over(found->second)};
   }

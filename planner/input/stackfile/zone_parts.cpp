@@ -48,12 +48,8 @@ bool is_split(const model::Service& service) {
 std::vector<model::PlaceIndex> zones_of(const model::Topology& topology, const model::Service& service,
                                         const SwarmNodes& nodes) {
   std::vector<model::PlaceIndex> zones;
-  for (const model::PoolIndex pool : topology.pools.indices()) {
-    const std::optional<model::PlaceIndex> zone =
-        model::ancestor(topology, topology.pools[pool].place, model::Level::zone);
-    if (!zone || (!zones.empty() && zones.back() == *zone)) continue;  // pools of a zone are adjacent
-    if (is_eligible(topology, pool, service, nodes)) zones.push_back(*zone);
-  }
+  for (const model::PoolIndex pool : eligible_pools(topology, service, nodes))
+    if (const auto zone = model::ancestor(topology, topology.pools[pool].place, model::Level::zone)) zones.push_back(*zone);
   std::sort(zones.begin(), zones.end());
   zones.erase(std::unique(zones.begin(), zones.end()), zones.end());
   return zones;

@@ -4,7 +4,10 @@
 #include <algorithm>
 
 #include "embedded/judge_failure.js.hpp"
+#include "embedded/judge_loss.js.hpp"
 #include "embedded/judge_network.js.hpp"
+#include "embedded/judge_part.js.hpp"
+#include "embedded/judge_sides.js.hpp"
 #include "embedded/page.css.hpp"
 #include "embedded/page.html.hpp"
 #include "embedded/show_failure.js.hpp"
@@ -22,7 +25,8 @@ constexpr double kMapWidth = 860;
 constexpr int kRegionsAboveMap = 4;  // the tiles of more would push the map out of sight
 
 Xml page_script() {
-  return Xml(embedded::judge_network_js) + embedded::judge_failure_js + embedded::word_failure_js +
+  return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
+         embedded::judge_part_js + embedded::judge_failure_js + embedded::word_failure_js +
          embedded::show_failure_js;
 }
 

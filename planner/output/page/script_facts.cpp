@@ -146,7 +146,8 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
   }
   for (const std::vector<application::SpotIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
   for (const application::Part& part : application.parts)
-    if (part.required) json["parts"].push_back(part_facts(part));
+    if (part.required && (part.checked() || part.kind != application::Kind::swarm))
+      json["parts"].push_back(part_facts(part));
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);
   return json_text(json, -1);

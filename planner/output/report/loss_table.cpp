@@ -157,7 +157,7 @@ void correct_managers(const quorum::LevelQuorum& level, const quorum::LossOfSome
   }
   const bool counted = !partitioned && loss.fatal.exact && loss.total.decimal.size() <= kDigitsOfCases;
   cell = counted ? fmt::format("STOP in {} of {} cases", loss.fatal.decimal, loss.total.decimal) : "may stop";
-  fate = State::may_stop;
+  fate = counted ? State::stops : State::may_stop;
 }
 
 /// The most domains that the managers always survive, and the fewest that can stop them.
@@ -199,6 +199,7 @@ void name_fatal_nodes(const Survey& survey, const std::vector<PartColumn>& colum
       continue;
     table.rows.back()[static_cast<std::size_t>(column - columns.begin()) + 1] =
         fmt::format("{} with {}", stop_word(*weak.hit.part), nodes);
+    table.fates.back()[static_cast<std::size_t>(column - columns.begin())] = State::stops;
   }
 }
 

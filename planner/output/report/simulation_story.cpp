@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
@@ -146,11 +147,16 @@ Section replacement_section(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
   if (!simulation.quorum || !simulation.quorum->kept || simulation.asked.fail.empty()) return {};
   std::vector<std::string> names, without_data;
+  std::set<std::string_view> replaced;
+  if (simulated.forecast)
+    for (const failure::ServiceForecast& service : simulated.forecast->services)
+      if (service.lost.max > 0 && service.after.running.mean > service.before.running.mean - service.lost.mean + 1e-6)
+        replaced.insert(service.name);
   for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
     if (part.kind != application::Kind::service) continue;
     if (simulation.parts[i].seconds && part.groups.front().delay_s == 0) names.push_back(part.id);
-    if (part.leaves_data && part.tie == application::Tie::data && simulation.parts[i].left < part.up)
+    if (part.leaves_data && part.tie == application::Tie::data && replaced.contains(part.id))
       without_data.push_back(part.id);
   }
   Section section;
@@ -178,7 +184,7 @@ Section limits_section(const Simulated& simulated) {
   else if (!simulated.forecast && simulated.simulation.quorum)
     topics.emplace_back("where services run");
   for (const application::Part& part : simulated.application.parts)
-    if (!part.checked()) topics.push_back(part_name(part));
+    if (!part.checked() && part.gap != application::Gap::idle) topics.push_back(part_name(part));
   if (simulated.forecast) topics.emplace_back("the time to pull images");
   if (simulated.order && !simulated.edges.empty()) topics.emplace_back("what the order of reboots does to edges");
   Section section;

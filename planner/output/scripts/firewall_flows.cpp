@@ -61,8 +61,8 @@ using Published = std::map<std::pair<std::string_view, std::vector<Role>>, std::
 std::vector<Role> roles_of_tasks(const model::Topology& topology, const model::Service& service,
                                  const stackfile::SwarmNodes& nodes) {
   std::vector<Role> roles;
-  for (const model::PoolIndex pool : topology.pools.indices())
-    if (stackfile::is_eligible(topology, pool, service, nodes)) roles.push_back(topology.pools[pool].role);
+  for (const model::PoolIndex pool : stackfile::eligible_pools(topology, service, nodes))
+    roles.push_back(topology.pools[pool].role);
   std::ranges::sort(roles);
   roles.erase(std::unique(roles.begin(), roles.end()), roles.end());
   return roles;

@@ -1,6 +1,5 @@
 // A part of the application that the loss of one node or failure domain stops.
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "planner/analysis/application/part_words.hpp"
@@ -37,6 +36,17 @@ std::span<const std::string_view> same_rules(const application::Hit& hit) {
   }
 }
 
+/// A finding on a lack of room stands on the first of the services that it names.
+bool is_named_for_room(const Facts& facts, const application::Hit& hit) {
+  if (hit.outcome.cause != Cause::room || !facts.capacity) return false;
+  const std::string_view asked = model::count_places(facts.cluster.topology, model::Level::zone) > 1 ? "zone" : "node";
+  const auto level = std::ranges::find(facts.capacity->levels, asked, &capacity::LevelCapacity::level);
+  return level != facts.capacity->levels.end() && level->most_crowded &&
+         std::ranges::any_of(level->most_crowded->bottlenecks, [&](const capacity::Bottleneck& each) {
+           return std::ranges::count(each.services, hit.part->id) > 0;
+         });
+}
+
 /// Other rules report the managers, quorums whose members vote, and the parts that miss a goal.
 std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
   std::vector<text::Finding> findings;
@@ -52,6 +62,7 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
         findings.emplace_back(parts.of(weak.hit, weak.worst, application::any_of_names(weak.lost, " or ")));
     finding.severity = text::Severity::warning;
     finding.same_as = same_rules(weak.hit);
+    if (is_named_for_room(facts, weak.hit)) finding.place.clear();
   }
   return findings;
 }

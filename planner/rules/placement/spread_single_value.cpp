@@ -39,8 +39,8 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const model::Service& service : cluster.services) {
     if (!written(service)) continue;
     std::vector<const LabelledPool*> usable;
-    for (const LabelledPool& pool : pools)
-      if (stackfile::is_eligible(cluster.topology, pool.pool, service, nodes)) usable.push_back(&pool);
+    for (const model::PoolIndex pool : stackfile::eligible_pools(cluster.topology, service, nodes))
+      usable.push_back(&*std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool));
     for (const std::string& key : service.spread()) check_key(key, service, usable, findings);
   }
   return findings;

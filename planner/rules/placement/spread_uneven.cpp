@@ -32,12 +32,11 @@ std::vector<Branches> with_closed_branch(const Facts& facts) {
     const std::string key(node_label_key(*service.preferences.front()));
     const model::Service& declared = stackfile::declared_service(facts.cluster, service);
     std::set<std::string_view> all, usable;  // case-sensitive, like the spread; "" for nodes without the label
-    for (const LabelledPool& pool : pools) {
-      const std::string_view value = docker::label_of(pool.labels, key);
-      all.insert(value);
-      if (stackfile::is_eligible(topology, pool.pool, declared, nodes)) usable.insert(value);
-    }
-    if (!key.empty() && usable.size() > 1 && usable.size() < all.size())
+    for (const model::PoolIndex pool : stackfile::eligible_pools(topology, declared, nodes))
+      usable.insert(docker::label_of(std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool)->labels, key));
+    if (usable.size() < 2) continue;
+    for (const LabelledPool& pool : pools) all.insert(docker::label_of(pool.labels, key));
+    if (!key.empty() && usable.size() < all.size())
       found.push_back({&service, key, all.size(), usable.size()});
   }
   return found;
