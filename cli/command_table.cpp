@@ -48,8 +48,9 @@ void add_layout(Options& options, std::string& spec, LiveArguments* swarm) {
 }
 
 void add_shared(Options& options, planner::model::PlaceLabels& places) {
-  options.push_back({"--shared", &places.shared, "PATH",
-                     "A directory under which all nodes see the same files, such as a network file system; repeatable"});
+  options.push_back(
+      {"--shared", &places.shared, "PATH",
+       "A directory under which all nodes see the same files, such as a network file system; repeatable"});
 }
 
 void add_places(Options& options, planner::model::PlaceLabels& places) {

@@ -32,7 +32,8 @@ std::string data_quorum_fix(const Facts& facts, const application::Part& part, s
       domain != topology.domains.end())
     return words({model::DomainIndex(domain - topology.domains.begin())});
   const auto node = std::ranges::find(topology.nodes, lost, &model::Node::id);
-  return node == topology.nodes.end() ? "" : words({std::nullopt, application::SpotIndex(node - topology.nodes.begin())});
+  return node == topology.nodes.end() ? ""
+                                      : words({std::nullopt, application::SpotIndex(node - topology.nodes.begin())});
 }
 
 }  // namespace planner::rules

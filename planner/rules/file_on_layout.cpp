@@ -1,6 +1,7 @@
 #include "planner/rules/file_on_layout.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
@@ -8,6 +9,24 @@
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules {
+
+namespace {
+
+/// Services in different places that answer to one alias are one part. Fills in the services of the cluster.
+void join_parts(stackfile::Stack& stack, model::Cluster& cluster) {
+  std::set<std::string> members, known;
+  for (const model::DataQuorum& quorum : cluster.quorums)
+    members.insert(quorum.services.begin(), quorum.services.end());
+  for (model::Service& service : stack.services) {
+    for (const model::Attachment& network : service.networks)
+      if (service.per_place && !members.contains(service.name) && !network.aliases.empty())
+        service.part_of = *network.aliases.front();
+    if (known.insert(service.declared_name()).second)
+      cluster.services.emplace_back(service).name = service.declared_name();
+  }
+}
+
+}  // namespace
 
 stackfile::DataPlaces data_places(const FileAndLayout& in) {
   const yaml::YamlValue* volumes = in.stack.root.get("volumes");
@@ -39,7 +58,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   cluster.quorums.erase(cluster.quorums.begin(), cluster.quorums.begin() + std::ssize(in.layout.quorums));
   facts.stack = in.judged->stack;
   facts.capacity = in.judged->capacity;
-  cluster.services = in.stack.services;
+  join_parts(facts.stack, cluster);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
   return facts;

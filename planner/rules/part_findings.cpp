@@ -23,7 +23,8 @@ text::Finding PartFindings::of(const application::Hit& hit, const application::L
   else if (lost.empty())
     finding.message = fmt::format("{} does not work even before a loss: {}", name, why);
   else
-    finding.message = fmt::format("losing {} {} {}: {}", lost, hit.outcome.by_choice() ? "may stop" : "stops", name, why);
+    finding.message =
+        fmt::format("losing {} {} {}: {}", lost, hit.outcome.by_choice() ? "may stop" : "stops", name, why);
 
   if (part.kind == application::Kind::quorum) {
     finding.file = cluster.quorums[*part.quorum].file;
@@ -38,7 +39,8 @@ text::Finding PartFindings::of(const application::Hit& hit, const application::L
   } else if (part.kind == application::Kind::storage && cluster.storage) {
     finding.where = cluster.storage->where;
   } else if (part.kind == application::Kind::entry && part.checked()) {
-    const application::Spot& spot = facts_.application.spots[part.groups.empty() ? worst.spot : part.groups[0].fixed[0]];
+    const application::Spot& spot =
+        facts_.application.spots[part.groups.empty() ? worst.spot : part.groups[0].fixed[0]];
     finding.where = spot.pool ? cluster.topology.pools[*spot.pool].where : cluster.topology.places[spot.place].where;
   }
   return finding;

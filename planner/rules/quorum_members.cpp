@@ -27,6 +27,7 @@ std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in) {
   for (const model::Service& service : in.stack.services) by_name.emplace(service.name, &service);
   std::vector<CountedQuorum> result;
   for (model::DataQuorum& quorum : quorums) {
+    if (quorum.suspected) continue;
     CountedQuorum counted{std::move(quorum), {}};
     std::int64_t members = counted.quorum.unseen;
     for (const std::string& name : counted.quorum.services)
@@ -44,8 +45,13 @@ std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in) {
 }
 
 std::string cluster_words(const model::DataQuorum& quorum) {
-  return fmt::format("the {} cluster of {}{}", quorum.system, quorum.services.size() == 1 ? "services." : "",
-                     text::enumerate(quorum.services));
+  return fmt::format("the {} cluster of {}{}", quorum.system.empty() ? quorum.id : quorum.system,
+                     quorum.services.size() == 1 ? "services." : "", text::enumerate(quorum.services));
+}
+
+std::string_view without_quorum_words(const model::DataQuorum& quorum) {
+  const systems::System* system = systems::find_system(quorum.system);  // labels may declare a quorum of any other
+  return system == nullptr ? "stops" : system->without;
 }
 
 bool may_be_member(const model::Service& service, const model::Cluster& layout) {

@@ -26,6 +26,9 @@ std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in);
 /// "the etcd cluster of etcd1, etcd2 and etcd3"
 std::string cluster_words(const model::DataQuorum& quorum);
 
+/// What it does without a quorum: "stops".
+std::string_view without_quorum_words(const model::DataQuorum& quorum);
+
 /// True if the layout declares it a member of a quorum, or its settings are those of a member.
 bool may_be_member(const model::Service& service, const model::Cluster& layout);
 

@@ -122,8 +122,9 @@ void drop_repeated(std::vector<text::Finding>& findings, std::span<const Allowed
   for (const text::Finding& each : findings) add(each);
   for (const Allowed& each : allowed) add(each.finding);
   std::erase_if(findings, [&](const text::Finding& each) {
-    return std::ranges::any_of(each.same_as,
-                               [&](std::string_view rule) { return said.contains({std::string(rule), each.place}); });
+    return std::ranges::any_of(each.same_as, [&](std::string_view rule) {
+      return said.contains({std::string(rule), each.place});
+    });
   });
 }
 

@@ -111,8 +111,8 @@ TEST_CASE("a spread does not keep members apart, and no fix gathers them") {
   const application::Part& part = loose.part("etcd");
   CHECK(loose.after("etcd", "eu.b").by_choice());
   REQUIRE(part.fatal_nodes.size() == 5);
-  CHECK(application::fix_for(loose.cluster, loose.parts, part, {{}, application::spot_of(part.fatal_nodes.front())}).change ==
-        application::Change::one_per_node);
+  CHECK(application::fix_for(loose.cluster, loose.parts, part, {{}, application::spot_of(part.fatal_nodes.front())})
+            .change == application::Change::one_per_node);
   const Judged apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
   CHECK(apart.part("etcd").fatal_nodes.empty());
   CHECK(apart.after("etcd", "eu.b").state == State::works);
@@ -178,8 +178,8 @@ TEST_CASE("in a dump members are where they are, and what is down is down") {
   CHECK(together.after("db", "m1").stops());
   CHECK(together.after("db", "m2").state == State::works);
   const application::Part& part = together.part("db");
-  CHECK(application::fix_for(together.cluster, together.parts, part, {{}, application::spot_of(part.fatal_nodes.at(0))}).change ==
-        application::Change::one_per_node);
+  CHECK(application::fix_for(together.cluster, together.parts, part, {{}, application::spot_of(part.fatal_nodes.at(0))})
+            .change == application::Change::one_per_node);
   const Judged damaged(galera_dump({"m1", "m2", "w"}, "w"));
   CHECK(damaged.part("db").up == 2);
   CHECK(damaged.part("db").fatal_nodes.size() == 2);

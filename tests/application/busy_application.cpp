@@ -19,7 +19,7 @@ class BusyDrawer {
         add_zone(fmt::format("r{}", region), fmt::format("r{}.z{}", region, zones));
     if (regions > 1 && one_in(2))
       for (int region = 1; region < regions; ++region)
-        add_to_both(fmt::format("[[links]]\nfrom = \"r{}\"\nto = \"r{}\"\n", region, below(region)));
+        add_to_both(fmt::format("[[links]]\nfrom = \"r{}\"\nto = [\"r{}\"]\n", region, below(region)));
     drawn_.stack = "version: '3.8'\nservices:\n";
     for (int number = 1 + below(4); number > 0; --number) add_service(std::string(1, static_cast<char>('a' + number)));
     drawn_.stack += volumes_.empty() ? "" : "volumes:\n" + volumes_;
@@ -84,7 +84,8 @@ class BusyDrawer {
       case 2: return volume(Keeps::everywhere, "driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/x'}");
       case 3:
         service.server = one_of(drawn_.hosts);
-        return volume(Keeps::on_server, fmt::format("driver_opts: {{type: nfs, o: addr={}, device: ':/x'}}", service.server));
+        return volume(Keeps::on_server,
+                      fmt::format("driver_opts: {{type: nfs, o: addr={}, device: ':/x'}}", service.server));
       case 4: return volume(Keeps::in_zone, "driver: rexray/ebs");
       case 5: return volume(Keeps::somewhere, "driver: acme/store");
       case 6: return path(Keeps::on_node, "'/srv/x:/data'");
@@ -119,7 +120,8 @@ class BusyDrawer {
     if (one_in(2)) deploy += fmt::format(", resources: {{reservations: {{cpus: '{}'}}}}", global ? 1 : 1 + below(3));
     if (one_in(12)) deploy += one_in(2) ? ", restart_policy: {condition: none}" : ", restart_policy: {max_attempts: 1}";
     const std::string mount = draw_mount(name, drawn_.services[name]);
-    drawn_.stack += fmt::format("  {0}:\n    image: example/{0}:1\n    volumes: [{1}]\n    deploy: {{{2}}}\n", name, mount, deploy);
+    drawn_.stack +=
+        fmt::format("  {0}:\n    image: example/{0}:1\n    volumes: [{1}]\n    deploy: {{{2}}}\n", name, mount, deploy);
     if (one_in(10)) drawn_.stack += "    ports: [{target: 80, published: 8080, mode: host}]\n";
   }
 

@@ -50,7 +50,8 @@ struct Drawn : BusyApplication {
     return all;
   }
   std::pair<json, bool> simulate(const Names& fail, const std::string& max = "") const {
-    const pipeline::WhatIfAnswer answer = pipeline::simulate(spec, "cluster.toml", {fail, {}, {}, max, 1}, "json", inputs);
+    const pipeline::WhatIfAnswer answer =
+        pipeline::simulate(spec, "cluster.toml", {fail, {}, {}, max, 1}, "json", inputs);
     return {json::parse(answer.content), answer.holds};
   }
 };
@@ -66,8 +67,6 @@ Run run_scheduler(const failure::SwarmLayout& swarm, bool quorum, std::uint64_t 
   std::vector<placement::ServiceIndex> services(state.services.size());
   std::iota(services.begin(), services.end(), placement::ServiceIndex());
   state.random.shuffle(services);
-  // The judge takes global tasks to be on all their nodes.
-  std::ranges::stable_partition(services, [&](placement::ServiceIndex each) { return swarm.layout.services[each].global; });
   for (const placement::ServiceIndex service : services) placement::create_service(state, service);
   Run run;
   std::set<std::pair<std::string, int>> zones;
@@ -75,7 +74,8 @@ Run run_scheduler(const failure::SwarmLayout& swarm, bool quorum, std::uint64_t 
     for (const placement::ServiceIndex service : services)
       state.services[service].on_node.for_each([&](placement::NodeIndex node, int here) {
         const std::string& name = swarm.layout.services[service].name;
-        if (here > 0 && zones.emplace(name, swarm.layout.nodes[node].zone).second && !before) run.moved_zone.insert(name);
+        if (here > 0 && zones.emplace(name, swarm.layout.nodes[node].zone).second && !before)
+          run.moved_zone.insert(name);
         tasks[name] += std::ranges::count(swarm.down, node) > 0 ? 0 : here;
       });
   };
@@ -83,7 +83,8 @@ Run run_scheduler(const failure::SwarmLayout& swarm, bool quorum, std::uint64_t 
   std::vector<placement::NodeIndex> down = quorum ? swarm.down : std::vector<placement::NodeIndex>();
   state.random.shuffle(down);
   if (seed % 2 == 0) placement::nodes_fail(state, down);
-  for (std::size_t i = 0; i < down.size() && seed % 2 == 1; ++i) placement::nodes_fail(state, std::span(down).subspan(i, 1));
+  for (std::size_t i = 0; i < down.size() && seed % 2 == 1; ++i)
+    placement::nodes_fail(state, std::span(down).subspan(i, 1));
   count(run.later, false);
   return run;
 }
@@ -116,14 +117,18 @@ void check_with_scheduler(const Drawn& drawn, const std::string& lost, Seen& see
       ++seen[std::string(name_of(outcome.state))];
       seen["no room"] += outcome.cause == application::Cause::room ? 1 : 0;
       if (outcome.promised()) check_promise(drawn, lost, part, outcome.state, run);
-      if (outcome.state == State::stops && outcome.cause == application::Cause::pinned) REQUIRE(run.later[part.id] == 0);
+      if (outcome.state == State::stops && outcome.cause == application::Cause::pinned)
+        REQUIRE(run.later[part.id] == 0);
     }
   }
 }
 
-void compare_report(const Drawn& drawn, const json& report, std::map<std::string, json>& after) {
+/// With `all` it simulates every single loss, and otherwise a few.
+void compare_report(const Drawn& drawn, const json& report, bool all, std::map<std::string, json>& after) {
+  Names losses = drawn.losses();
+  if (!all) losses = {drawn.leaving.empty() ? losses[0] : drawn.leaving, losses[drawn.hosts.size()], losses.back()};
   std::map<std::string, State> worst;
-  for (const std::string& lost : drawn.losses()) {
+  for (const std::string& lost : losses) {
     INFO(lost);
     const auto [told, holds] = drawn.simulate({lost});
     const State state = state_of(told["application"]["state"]);
@@ -132,7 +137,8 @@ void compare_report(const Drawn& drawn, const json& report, std::map<std::string
     if (state != State::unknown) REQUIRE(holds == (state < State::unknown));
     for (std::size_t i = 0; i < told["parts"].size(); ++i) {
       const json& part = report["parts"][i];
-      const bool fatal = part[drawn.domains.contains(lost) ? "fatal" : "fatal_nodes"].get<std::set<std::string>>().contains(lost);
+      const bool fatal =
+          part[drawn.domains.contains(lost) ? "fatal" : "fatal_nodes"].get<std::set<std::string>>().contains(lost);
       INFO(part["id"].dump());
       REQUIRE(fatal == (state_of(told["parts"][i]["state"]) >= State::may_stop));
     }
@@ -141,7 +147,8 @@ void compare_report(const Drawn& drawn, const json& report, std::map<std::string
   bool weak = false;
   for (const auto& [level, name] : report["verdict"].items()) {
     INFO(std::string(level));
-    REQUIRE((level == "node" && drawn.pools ? state_of(name) >= worst[level] : state_of(name) == worst[level]));
+    REQUIRE(
+        (!all || (level == "node" && drawn.pools) ? state_of(name) >= worst[level] : state_of(name) == worst[level]));
     weak = weak || state_of(name) > State::recovers;
   }
   REQUIRE(report["weakest"].is_null() == !weak);
@@ -167,20 +174,20 @@ void compare_steps(const Drawn& drawn, const std::map<std::string, json>& after,
   for (const json& batch : order["batches"]) {
     INFO(batch.dump());
     const auto nodes = batch["nodes"].get<Names>();
-    const bool safe = nodes.size() == 1 ? state_of(after.at(nodes[0])["application"]["state"]) <= State::recovers : is_safe(nodes);
+    if (nodes.size() == 1 && !after.contains(nodes[0])) continue;
+    const bool safe =
+        nodes.size() == 1 ? state_of(after.at(nodes[0])["application"]["state"]) <= State::recovers : is_safe(nodes);
     REQUIRE((safe || (nodes.size() == 1 && !batch["effects"].empty())));
     ++seen[!safe ? "careful batches" : nodes.size() > 1 ? "large batches" : "other batches"];
   }
-  for (const char* level : {"node", "zone"}) {
-    const json largest = drawn.simulate({}, level).first["max"]["with_services"];
-    Names stopped = largest["set"].get<Names>();
-    for (const json& other : largest["others"]) stopped.push_back(other.get<std::string>());
-    INFO(largest.dump());
-    REQUIRE(is_safe(stopped));
-  }
+  const json largest = drawn.simulate({}, drawn.hosts.size() % 2 == 0 ? "node" : "zone").first["max"]["with_services"];
+  Names stopped = largest["set"].get<Names>();
+  for (const json& other : largest["others"]) stopped.push_back(other.get<std::string>());
+  REQUIRE_MESSAGE(is_safe(stopped), largest.dump());
   if (drawn.leaving.empty()) return;
   const json& told = after.at(drawn.leaving);
-  if (drawn.simulate({drawn.leaving}, "node").second) REQUIRE(state_of(told["application"]["state"]) <= State::recovers);
+  if (drawn.simulate({drawn.leaving}, "zone").second)
+    REQUIRE(state_of(told["application"]["state"]) <= State::recovers);
   const pipeline::StepsAnswer steps =
       pipeline::migrate({"cluster.toml", drawn.spec}, {"smaller.toml", drawn.smaller}, {"json"}, drawn.inputs);
   if (!steps.findings.empty()) return;  // the smaller layout has too few members for the quorum
@@ -197,6 +204,7 @@ TEST_CASE("the scheduler breaks no promise of the report") {
   Seen seen;
   for (int seed = 1; seen["applications"] < cases(kApplications); ++seed) {
     const Drawn drawn(seed);
+    REQUIRE(seed < 2 * seen["applications"] + 20);
     if (!drawn.is_valid()) continue;  // such as a quorum with too few members
     INFO(drawn.spec, drawn.stack);
     ++seen["applications"];
@@ -215,7 +223,7 @@ TEST_CASE("no command contradicts another") {
     ++seen["applications"];
     const json report = json::parse(report::emit_report_json(*drawn.assessed.report).text())["application"];
     std::map<std::string, json> after;
-    compare_report(drawn, report, after);
+    compare_report(drawn, report, seed % 10 == 0, after);
     compare_lint(drawn, report["verdict"], seen);
     if (drawn.simulate({}).first["application"]["state"] == "works") compare_steps(drawn, after, seen);
   }

@@ -62,7 +62,8 @@ TEST_CASE("[lint] of a spec holds for what is judged with it") {
   const TemporaryFolder folder;
   const std::string spec = folder.write(
       "cluster.toml",
-      "[lint]\nignore = [\"stackfile\", \"manager-count-low\"]\n[fra]\na = { managers = 1, workers = 1 }\n");
+      "[lint]\nignore = [\"stackfile\", \"manager-count-low\", \"application-lost-with-domain\"]\n[fra]\n"
+      "a = { managers = 1, workers = 1 }\n");
   const std::string stack = folder.write("stack.yml", kStack);
   CHECK(run({"lint", spec, stack, "--quiet"}).out.empty());
   CHECK(contains(run({"lint", spec, stack, "--no-config"}).out, "word-read-two-ways"));

@@ -242,7 +242,7 @@ TEST_CASE("no rule fires on the labels that a table lacks") {
 
 TEST_CASE("a service that only a table shows is not said to survive") {
   const std::string report = run({"report", "-"}, kThree + "bbbbbbbbbbb1 db.1 postgres:16 a Running Running\n").out;
-  CHECK(has(report, "Not checked: db, because"));
+  CHECK(has(report, "IT IS NOT KNOWN WHAT db SURVIVES"));
   CHECK_FALSE(has(report, "the managers and db"));
 }
 

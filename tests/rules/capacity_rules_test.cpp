@@ -87,11 +87,11 @@ TEST_CASE("a service that does not fit after a loss is a warning, and an error i
   CHECK(reported(sized, "replicas = 8\nreserve = { cpus = 2 }", goal).empty());
 }
 
-TEST_CASE("a service constrained to one zone is reported only by the goal") {
+TEST_CASE("a service constrained to one zone is a lack of room only for the goal") {
   const std::string tied = "replicas = 1\nreserve = { cpus = 2 }\nwhere = [\"node.labels.zone == fra.b\"]";
-  CHECK(reported(sized, tied).empty());
+  CHECK(rules_of(reported(sized, tied)) == Rules{"application-lost-with-domain"});
   const std::vector<text::Finding> findings = reported(sized, tied, goal);
-  REQUIRE(rules_of(findings) == Rules{"capacity-goal-missed"});
+  REQUIRE(rules_of(findings) == Rules{"capacity-goal-missed", "application-lost-with-domain"});
   CHECK(findings[0].message.find("1 replica of api finds no node that may run it") != std::string::npos);
 }
 
@@ -102,9 +102,9 @@ TEST_CASE("a service that is lost with its zone does not hide one that does not 
       "4 } }\nc = { managers = 1, workers = { count = 1, cpus = 4 } }\n[services.db]\nimage = \"x:1\"\nreplicas = "
       "9\nwhere = [\"node.labels.zone == fra.a\"]\nreserve = { cpus = 0.1 }\n[services.api]\nimage = "
       "\"x:1\"\nreplicas = 8\nreserve = { cpus = 2 }\n");
-  REQUIRE(rules_of(findings) == Rules{"replicas-do-not-fit-after-loss"});
-  CHECK(findings[0].place == "api");
-  CHECK(findings[0].message.find("after the loss of fra.b 8 replicas of api") == 0);
+  REQUIRE(rules_of(findings) == Rules{"application-lost-with-domain", "replicas-do-not-fit-after-loss"});
+  CHECK(findings[1].place == "api");
+  CHECK(findings[1].message.find("after the loss of fra.b 8 replicas of api") == 0);
 }
 
 TEST_CASE("a goal that cannot be judged is a warning") {

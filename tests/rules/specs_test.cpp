@@ -33,6 +33,7 @@ TEST_CASE("six realistic specs") {
   CHECK(reported(corpus + "1-homelab.toml") == Lines{"1 info two-sites-only"});
   // One manager in each zone: losing a zone and a node outside it leaves 1 of 3. No service states its resources.
   CHECK(reported(corpus + "2-aws.toml") == Lines{"7 error survival-goal-missed", "8 warning capacity-goal-missed",
+                                                    "29 warning application-lost-with-domain api",
                                                     "29 info registry-login-missing api"});
   // Hetzner has 3 of 5 managers.
   CHECK(reported(corpus + "3-hetzner-ovh.toml") ==
@@ -41,6 +42,7 @@ TEST_CASE("six realistic specs") {
   // hall-a has 2 of 3; `survive` omits zones, so it is a warning.
   CHECK(reported(corpus + "4-onprem.toml") == Lines{"1 info two-sites-only",
                                                     "11 warning quorum-lost-with-domain dc1.hall-a",
+                                                    "30 warning application-lost-with-domain render",
                                                     "35 warning spread-nested-on-old-engine api"});
   CHECK(reported(corpus + "5-appwrite.toml") ==
         Lines{"1 warning manager-count-even", "1 warning manager-count-high", "1 info two-sites-only",

@@ -176,7 +176,10 @@ TEST_CASE("constraints that no node satisfies after one loss: of a node, a zone,
   CHECK(reported(across, ssd)[0].find("on 3 nodes of the layout, all in provider.acme: losing provider.acme leaves") !=
         std::string::npos);
   CHECK(reported(three_zones(), constrained("          - node.labels.zone != fra.a\n")).empty());
-  CHECK(reported(three_zones(), constrained("          - node.labels.disk == ssd\n", "      mode: global\n")).empty());
+  const Lines global =
+      reported(three_zones(), constrained("          - node.labels.disk == ssd\n", "      mode: global\n"));
+  REQUIRE(global.size() == 1);
+  CHECK(global[0].find("application-lost-with-domain: losing fra.a stops api") != std::string::npos);
 }
 
 TEST_CASE("a pinned host name is reported once, with a layout too") {

@@ -309,10 +309,8 @@ TEST_CASE("the printed stack of every example on its own layout: all findings ap
        {"warning replica-not-replaced api", "warning stack-unplaceable db", "warning volume-left-behind db"}},
       // two levels of spread, and no engine version
       {"onprem.toml", {"warning spread-nested-on-old-engine api"}},
-      // two caches in each zone with a volume, and four possible nodes
-      {"three-zones.toml",
-       {"warning volume-left-behind cache-us-west-az-1", "warning volume-left-behind cache-us-west-az-2",
-        "warning volume-left-behind cache-us-west-az-3"}},
+      // the database is pinned to one node
+      {"edge/network.toml", {"warning application-lost-with-domain accounts"}},
   };
   const std::string examples = cli::test::repository("examples");
   int silent = 0;

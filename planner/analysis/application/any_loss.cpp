@@ -259,13 +259,20 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
   if (std::ranges::any_of(any, [](const auto& each) { return each.first != model::name_of(model::Level::node); }))
     loss.places.emplace_back();  // which one does not matter
   const Outcome outcome = outcome_of(application, part, loss);
-  return {outcome.stops() ? Often::always : outcome.promised() ? Often::never : Often::sometimes, outcome, {}, 0, false};
+  return {outcome.stops()      ? Often::always
+          : outcome.promised() ? Often::never
+                               : Often::sometimes,
+          outcome,
+          {},
+          0,
+          false};
 }
 
 std::vector<std::size_t> first_alike(const Application& application) {
   std::map<std::vector<double>, std::size_t> known;
   std::vector<std::size_t> first;
-  for (const Part& part : application.parts) first.push_back(known.try_emplace(shape_of(part), first.size()).first->second);
+  for (const Part& part : application.parts)
+    first.push_back(known.try_emplace(shape_of(part), first.size()).first->second);
   return first;
 }
 

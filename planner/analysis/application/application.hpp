@@ -145,7 +145,8 @@ struct Part {
   std::optional<Doubt> if_restarted;  // if the part needs a member that Swarm restarts
   std::optional<Doubt> always;
 
-  std::optional<std::size_t> quorum;  // index in Cluster::quorums: of a quorum, and of a service that is a member of one
+  std::optional<std::size_t>
+      quorum;  // index in Cluster::quorums: of a quorum, and of a service that is a member of one
   std::optional<std::size_t> suspected;  // index in Cluster::quorums of the cluster that it may be
   bool assumed = false;                  // a quorum that is recognised or suspected, not declared
   bool stands_for_all = false;           // services: it is their hosts, or they could not be read
@@ -173,7 +174,8 @@ struct Application {
   std::vector<Part> parts;
 
   IndexedVector<SpotIndex, Spot> spots;
-  IndexedVector<SetIndex, std::vector<SpotIndex>> sets;  // each sorted and without spots that are down; parts share them
+  IndexedVector<SetIndex, std::vector<SpotIndex>>
+      sets;  // each sorted and without spots that are down; parts share them
   IndexedVector<model::DomainIndex, SpotRuns> in_domain;
   IndexedVector<model::DomainIndex, std::vector<model::PlaceIndex>> places_of;  // those that it takes as a whole
   IndexedVector<SpotIndex, std::vector<model::DomainIndex>> domains_of;

@@ -1,6 +1,6 @@
 // Question: on how many of the nodes that may run a service can other tasks leave too little room for one of its own?
-// Model: Swarm places tasks one after another, in any order of the services, and never moves one to make room. So a task
-// can find no node although all tasks would fit if they were packed well. Global tasks are on all their nodes.
+// Model: Swarm places tasks one after another, in any order of the services, and never moves one to make room. So a
+// task can find no node although all tasks would fit if they were packed well. Global tasks are on all their nodes.
 // Idea: to fill a node, the other tasks must take more of some resource than the node can spare. Each of them does a
 // share of that, at most all. The sum of these shares bounds the number of full nodes, wherever the tasks go.
 //
@@ -96,7 +96,8 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
   for (const SpotIndex spot : sets_of.indices()) {
     if (sets_of[spot].empty()) continue;
     const model::Pool& pool = topology.pools[*application.spots[spot].pool];
-    const auto [found, fresh] = kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[spot]}, alike_.size());
+    const auto [found, fresh] =
+        kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[spot]}, alike_.size());
     if (fresh) {
       Alike& alike = alike_.emplace_back(Alike{&pool});
       for (const SetIndex set : sets_of[spot]) {
@@ -141,7 +142,8 @@ Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own) 
 std::optional<Room> Crowding::room_of(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
   const std::vector<std::size_t>& kinds = alike_in_[demand.spots];
-  if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; })) return found->second;
+  if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
+    return found->second;
   std::vector<SpotIndex> open, safe;
   std::map<const Demand*, double> shares;  // each on the node where it does most
   double kind_by_kind = 0, together = 0;

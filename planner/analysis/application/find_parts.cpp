@@ -5,13 +5,13 @@
 
 #include <algorithm>
 #include <map>
+#include <tuple>
 
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
-#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::application {
@@ -24,7 +24,8 @@ class PartFinder {
         stack_(stack),
         application_(application),
         tasks_(cluster, stack, placed == Placed::as_seen, application),
-        places_(stack) {
+        places_(stack),
+        servers_(cluster.topology) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
   }
@@ -48,10 +49,10 @@ class PartFinder {
   Application& application_;
   TaskGroups tasks_;
   stackfile::DataPlaces places_;
+  stackfile::StorageServers servers_;
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
   std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
-  std::map<std::string, SpotIndex> by_address_;               // nodes, by host name in lower case and by address
   bool may_grow_ = false;                                     // of the part that is being made
 };
 
@@ -74,24 +75,10 @@ Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData&
   return service.restart_condition() == "none" ? Tie::no_restart : Tie::none;
 }
 
-/// A name with a domain is that of the node whose name begins alike.
 std::vector<SpotIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
-  const model::Topology& topology = cluster_.topology;
-  const auto key = [](const std::string& name) {
-    const bool address = name.find_first_not_of("0123456789.") == std::string::npos;
-    return text::lower_case(address ? name : name.substr(0, name.find('.')));
-  };
-  if (!data.servers.empty() && by_address_.empty())
-    for (const model::NodeIndex index : topology.nodes.indices())
-      for (const model::Node& node = topology.nodes[index];
-           const std::string& name : {node.id, key(node.id), node.address, node.public_address})
-        if (!name.empty()) by_address_.emplace(text::lower_case(name), spot_of(index));
   std::vector<SpotIndex> spots;
-  for (const std::string& server : data.servers) {
-    auto found = by_address_.find(text::lower_case(server));
-    if (found == by_address_.end()) found = by_address_.find(key(server));
-    if (found != by_address_.end()) spots.push_back(found->second);
-  }
+  for (const std::string& server : data.servers)
+    if (const std::optional<model::NodeIndex> node = servers_.node_named(server)) spots.push_back(spot_of(*node));
   std::ranges::sort(spots);
   return spots;
 }
@@ -139,13 +126,13 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
 void PartFinder::finish(Part part, std::string_view members) {
   if (part.up == 0 && part.checked()) {
     const bool later = may_grow_ && !tasks_.seen();
-    part.gap = later ? Gap::unknown : part.members == 0 ? Gap::absent : Gap::idle;
-    part.not_checked = later           ? "it may run only on an autoscaled pool that may have no machine"
-                       : tasks_.seen() ? fmt::format("none of its {} is running", members)
-                                       : fmt::format("no node may run its {}", members);
+    part.gap = later ? Gap::unknown : part.members == 0 && !part.required ? Gap::absent : Gap::idle;
+    part.not_checked = later ? "it may run only on an autoscaled pool that may have no machine"
+                       : tasks_.seen() && part.members > 0 ? fmt::format("none of its {} is running", members)
+                       : part.kind == Kind::service        ? "no node may run it"
+                                                           : "no node may run its members";
   }
   if (!part.checked()) part.groups.clear();
-  part.required = part.required && part.gap != Gap::absent;
   may_grow_ = false;
   application_.parts.push_back(std::move(part));
 }
@@ -153,14 +140,15 @@ void PartFinder::finish(Part part, std::string_view members) {
 /// Services that take the same port on the same nodes never share one, so they are one group.
 void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part) {
   const bool votes = quorum.needs != 1;  // otherwise they are ordinary services, of which any one is enough
-  std::map<std::pair<SetIndex, std::string>, std::size_t> by_port;
+  std::map<std::tuple<SetIndex, std::string, std::vector<SpotIndex>>, std::size_t> by_port;
   for (const std::string& name : quorum.services)
     for (const std::size_t number : deployed_[name]) {
       const model::Service& service = stack_.services[number];
       Tasks tasks = tasks_.of(number, votes);
       const std::string port = host_port_of(service);
       if (votes && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
-        if (const auto [found, fresh] = by_port.emplace(std::pair(tasks.eligible, port), part.groups.size()); !fresh) {
+        const std::tuple alike(tasks.eligible, port, servers_of(places_.of(service)));
+        if (const auto [found, fresh] = by_port.emplace(alike, part.groups.size()); !fresh) {
           Group& group = part.groups[found->second];
           const int more =
               std::min(tasks.group.count, static_cast<int>(application_.sets[tasks.eligible].size()) - group.count);
@@ -197,8 +185,9 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
 }
 
 Doubt doubt_of(const model::DataQuorum& suspected) {
-  return {Cause::cluster, suspected.evidence + ", so they may be a cluster, and swarmplan does not know how many of them "
-                                               "must stay up"};
+  return {Cause::cluster, suspected.evidence +
+                              ", so they may be a cluster, and swarmplan does not know how many of them "
+                              "must stay up"};
 }
 
 void PartFinder::add_quorum(std::size_t index) {
@@ -236,6 +225,9 @@ void PartFinder::add_service(const model::Service& declared) {
     part.if_lost = doubt_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
+  // A global service for another platform, such as an agent for Windows, waits for such nodes.
+  const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
+  if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
   finish(std::move(part), "tasks");
 }
 

@@ -9,7 +9,8 @@
 
 namespace planner::application {
 
-std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition) {
+std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition,
+                                                 bool cut) {
   const Part* swarm = find_part(application, Kind::swarm);
   const auto class_of = [&](SpotIndex spot) { return partition.class_of_place[application.spots[spot].place]; };
   std::map<int, int> managers;  // by class
@@ -26,6 +27,14 @@ std::shared_ptr<const Partition> seen_by_leaders(const Application& application,
     SpotRuns& unreached = partition.unreached.emplace_back();
     for (const SpotIndex spot : application.spots.indices())
       if (class_of(spot) < 0 || !reached[at(class_of(spot))]) append(unreached, spot);
+  }
+  if (cut) partition.apart.emplace();
+  for (const SpotIndex spot : application.spots.indices()) {
+    const auto serves = [&](const auto& manager) {
+      return partition.reaches[at(manager.first)][at(class_of(spot))] &&
+             std::ranges::any_of(views, [&](const std::vector<bool>& view) { return view[at(manager.first)]; });
+    };
+    if (cut && (class_of(spot) < 0 || std::ranges::none_of(managers, serves))) append(*partition.apart, spot);
   }
   return std::make_shared<const Partition>(std::move(partition));
 }

@@ -17,6 +17,9 @@ struct Partition {
   std::vector<std::vector<bool>> reaches;                // class by class
   /// For each manager that may lead, the spots that it does not reach; each list once. Empty without a quorum.
   std::vector<SpotRuns> unreached = {};
+  /// After a cut: the spots that no manager of the quorum reaches. The others may find a manager that the leader
+  /// reaches.
+  std::optional<SpotRuns> apart = {};
 };
 
 /// Everything that is lost at the same moment.
@@ -42,8 +45,9 @@ struct Links {
   std::map<AnyLoss, Parting> parting = {};
 };
 
-/// Fills in Partition::unreached.
-std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition);
+/// Fills in Partition::unreached, and after a `cut` Partition::apart.
+std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition,
+                                                 bool cut = false);
 
 /// The same loss with the partition that it causes.
 Loss with_links(const Application& application, Loss loss);

@@ -123,7 +123,8 @@ Parting parting_of(const Application& application, const model::Topology& topolo
   const bool plain = before.places.empty() && count_in(links.relays, before.down) == 0;
   if (const auto known = links.parting.find(any); plain && known != links.parting.end()) return known->second;
   std::vector<Choice> choices = list_choices(application, topology, {}, any);
-  bool parts = std::erase_if(choices, [](const Choice& choice) { return choice.machines; }) > 0 && !links.relays.empty();
+  bool parts =
+      std::erase_if(choices, [](const Choice& choice) { return choice.machines; }) > 0 && !links.relays.empty();
   std::int64_t domains = 0, ways = 1;
   const auto most = static_cast<std::int64_t>(std::max(kPartingSteps / links.cost, topology.domains.size()));
   for (const Choice& choice : choices)

@@ -35,7 +35,9 @@ Loss loss_of(const Application& application, std::span<const Losable> together, 
 
 Loss loss_of(const Application& application, const Losable& one) { return loss_of(application, std::span(&one, 1)); }
 
-Loss loss_of(const Application& application, model::DomainIndex domain) { return loss_of(application, Losable{domain}); }
+Loss loss_of(const Application& application, model::DomainIndex domain) {
+  return loss_of(application, Losable{domain});
+}
 
 Loss loss_of(const Application& application, model::NodeIndex node) {
   return loss_of(application, Losable{std::nullopt, spot_of(node)});

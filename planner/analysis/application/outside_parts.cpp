@@ -80,7 +80,8 @@ Part swarm_part(const model::Cluster& cluster, const Application& application) {
   Part part = new_part("swarm", Kind::swarm);
   std::vector<SpotIndex> spots;
   for (const model::NodeIndex manager : model::managers_of(cluster.topology)) spots.push_back(spot_of(manager));
-  if (spots.empty() && cluster.live) return unchecked(std::move(part), Gap::unknown, "the input does not show the managers");
+  if (spots.empty() && cluster.live)
+    return unchecked(std::move(part), Gap::unknown, "the input does not show the managers");
   if (spots.empty()) return unchecked(std::move(part), Gap::idle, "it has no manager");
   add_fixed(application, std::move(spots), part);
   part.needs = quorum::majority_of(part.members);
@@ -127,8 +128,9 @@ Part entry_part(const model::Cluster& cluster, Application& application) {
   if (spots.empty() && may_grow)
     return unchecked(std::move(part), Gap::unknown, "the autoscaled pools of load balancers may have no machine");
   if (spots.empty())
-    return unchecked(std::move(part), Gap::absent, cluster.live ? "no node has the label role=loadbalancer"
-                                                   : "the spec has no load balancer and no endpoint");
+    return unchecked(
+        std::move(part), Gap::absent,
+        cluster.live ? "no node has the label role=loadbalancer" : "the spec has no load balancer and no endpoint");
   add_fixed(application, std::move(spots), part);
   if (!cluster.dns && part.members > 1) part.note = "something sends clients to a load balancer that is left";
   return part;
@@ -149,7 +151,8 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   if (places.empty()) return unchecked(std::move(part), gap, without_places("database", database.regions));
   // A note on a region-free product says that it has one primary.
   if (places.size() > 1 && (!engine.region_free || !engine.note.empty()))
-    return unchecked(std::move(part), gap, "[database] does not say which region has the primary, and how it fails over");
+    return unchecked(std::move(part), gap,
+                     "[database] does not say which region has the primary, and how it fails over");
   add_copies(places, application, part);
   part.needs = quorum::majority_of(part.members);
   if (part.needs < part.members) return part;
@@ -173,7 +176,8 @@ Part storage_part(const model::Cluster& cluster, Application& application) {
     return unchecked(std::move(part), Gap::absent, "the files are in volumes, which are judged with their services");
   if (driver != nullptr && driver->region_free) return out_of_reach(std::move(part), driver->company);
   const std::vector<model::PlaceIndex> places = places_named(cluster.topology, cluster.storage->regions);
-  if (places.empty()) return unchecked(std::move(part), Gap::place, without_places("storage", cluster.storage->regions));
+  if (places.empty())
+    return unchecked(std::move(part), Gap::place, without_places("storage", cluster.storage->regions));
   add_copies(places, application, part);
   part.note = places.size() == 1 ? "the bucket survives the loss of a zone of its region"
                                  : "each region of [storage] has a full copy that the application can use";

@@ -136,7 +136,9 @@ Fix fix_for(const model::Cluster& cluster, const Application& application, const
 }
 
 std::string words_of(const Fix& fix, const Part& part) {
-  const std::string name = part.kind == Kind::database || part.kind == Kind::storage || part.kind == Kind::entry ? "the " + part.id : part.id;
+  const std::string name = part.kind == Kind::database || part.kind == Kind::storage || part.kind == Kind::entry
+                               ? "the " + part.id
+                               : part.id;
   switch (fix.change) {
     case Change::none: break;
     case Change::restore:
@@ -169,9 +171,10 @@ std::string words_of(const Fix& fix, const Part& part) {
       return fmt::format("place the managers so that they survive the loss of {}; Swarm then restarts {}", fix.from,
                          name);
     case Change::keep_near:
-      return fmt::format("constrain {0} to the {1} of its data, so that Swarm restarts it there. To survive the loss of "
-                         "that {1}, replicate the data to another",
-                         name, part.data.reach == stackfile::Reach::zone ? "zone" : "region");
+      return fmt::format(
+          "constrain {0} to the {1} of its data, so that Swarm restarts it there. To survive the loss of "
+          "that {1}, replicate the data to another",
+          name, part.data.reach == stackfile::Reach::zone ? "zone" : "region");
     case Change::move_storage:
       return fmt::format("keep the data of {} on storage that does not depend on {}", name, fix.from);
     case Change::add_room:

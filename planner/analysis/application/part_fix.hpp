@@ -48,7 +48,8 @@ std::string words_of(const Fix& fix, const Part& part);
 /// What the input must say so that the state of the part is known, as such a clause.
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 
-/// The lines that settle it, with the most likely values: for a spec, or the commands for a running Swarm. May be empty.
+/// The lines that settle it, with the most likely values: for a spec, or the commands for a running Swarm. May be
+/// empty.
 std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 
 }  // namespace planner::application

@@ -161,7 +161,8 @@ Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool
   if (running + back < part.needs) {
     outcome.cause = cause_of(part, count, time.has_value());
     // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
-    const bool by_luck = outcome.cause == Cause::data && part.data.reach != stackfile::Reach::node && loss.places.empty();
+    const bool by_luck =
+        outcome.cause == Cause::data && part.data.reach != stackfile::Reach::node && loss.places.empty();
     const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >= part.needs;
     outcome.state = outcome.cause == Cause::room && !count.touched ? State::unknown
                     : at_best                                      ? State::may_stop
@@ -198,12 +199,17 @@ Outcome Judge::with_any_leader() const {
     views.push_back(without(united(loss.down, unreached), united(loss.without_tasks, unreached)));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
   // The voters may go on by themselves, on a side that the services do not reach.
-  if (part.votes()) return worst.promised() ? own : Outcome{State::unknown, Cause::partition, own.left, own.left_at_best};
+  if (part.votes())
+    return worst.promised() ? own : Outcome{State::unknown, Cause::partition, own.left, own.left_at_best};
   for (const Outcome& view : views) {
     worst.left_at_best = std::max(worst.left_at_best, view.left_at_best);
     if (worst.state == State::stops && view.state != State::stops) worst.state = State::may_stop;
   }
-  if (worst.stops() && !own.stops()) worst.cause = Cause::partition;
+  if (!worst.stops() || own.stops()) return worst;
+  worst.cause = Cause::partition;
+  if (const std::optional<SpotRuns>& apart = loss.partition->apart;
+      apart && !without(united(loss.down, *apart), united(loss.without_tasks, *apart)).stops())
+    worst.state = State::unknown;
   return worst;
 }
 

@@ -50,7 +50,7 @@ std::string why_it_is_unknown(const Hit& hit) {
     case Cause::not_checked: return part.not_checked;
     case Cause::limit: return "there are too many such losses to try them all";
     case Cause::room: return "other tasks may have taken the room that its tasks need";
-    case Cause::partition: return "the network is partitioned, and its members may be on another side than the managers";
+    case Cause::partition: return "the network is partitioned, and the leader of the managers may not reach its nodes";
     default: return part.unsure || part.unseen > 0 ? part.note : "no label says where some of its nodes are";
   }
 }

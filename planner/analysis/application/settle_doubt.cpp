@@ -25,7 +25,8 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
   const int needs = quorum::majority_of(part.members);
   if (!cluster.live)
     return {fmt::format("[quorums.{}]", toml_key(suspected.id)),
-            fmt::format("services = [\"{}\"]", fmt::join(suspected.services, "\", \"")), fmt::format("needs = {}", needs)};
+            fmt::format("services = [\"{}\"]", fmt::join(suspected.services, "\", \"")),
+            fmt::format("needs = {}", needs)};
   std::vector<std::string> lines;
   lines.reserve(suspected.services.size());
   for (const std::string& service : suspected.services)
@@ -50,8 +51,10 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
   if (part.stands_for_all) return part.is_hosts() ? "add a service host" : "fix the errors in the compose files";
   switch (cause) {
     case Cause::cluster:
-      return fmt::format("declare how many of the {} members of {} must stay up, with 1 if any one is enough",
-                         part.members, part.id);
+      return fmt::format(
+          "if {} is a cluster, declare the members that vote and how many of them must stay up. One is enough only if "
+          "another takes over by itself. If its tasks are independent and may lose their data, say that with {}",
+          part.id, cluster.live ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
     case Cause::storage:
       return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
     case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
@@ -62,9 +65,10 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
                              : "label every node with its zone";
     default:
       return cluster.live ? "use the output of swarmplan snapshot, which shows constraints and volumes"
-                          : fmt::format("constrain {} by a label or a host name that the spec gives to its nodes, and "
-                                        "give autoscaled pools a minimum of at least 1",
-                                        part.id);
+                          : fmt::format(
+                                "constrain {} by a label or a host name that the spec gives to its nodes, and "
+                                "give autoscaled pools a minimum of at least 1",
+                                part.id);
   }
 }
 

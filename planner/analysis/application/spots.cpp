@@ -43,7 +43,8 @@ void find_unplaced(const model::Cluster& cluster, Application& application) {
         if (quorum::is_unplaced(cluster, node, model::name_of(place.level))) append(*found->second, spot_of(node));
     application.maybe_in.push_back(found->second);
   }
-  if (std::ranges::all_of(by_level, [](const auto& each) { return each.second->empty(); })) application.maybe_in.clear();
+  if (std::ranges::all_of(by_level, [](const auto& each) { return each.second->empty(); }))
+    application.maybe_in.clear();
 }
 
 }  // namespace
@@ -170,7 +171,8 @@ std::vector<const std::vector<SpotIndex>*> spots_of(const Application& applicati
     lists.insert(lists.end(), {&group.fixed, &group.servers});
     for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.spots]);
     if (group.restarts_on) lists.push_back(&application.sets[*group.restarts_on]);
-    if (group.room) lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
+    if (group.room)
+      lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
   }
   if (part.unsure) lists.push_back(&application.sets[*part.unsure]);
   std::erase_if(lists, [](const auto* spots) { return spots->empty(); });

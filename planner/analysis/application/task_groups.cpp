@@ -102,7 +102,8 @@ const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) 
 }
 
 const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, SetIndex spots) {
-  std::vector<std::string> labels = service.count() == 1 ? std::vector<std::string>() : model::values_of(service.preferences);
+  std::vector<std::string> labels =
+      service.count() == 1 ? std::vector<std::string>() : model::values_of(service.preferences);
   std::erase_if(labels, [&](const std::string& label) {
     const auto [found, fresh] = values_.try_emplace(label);
     std::set<std::string_view> values;
@@ -138,9 +139,9 @@ Tasks TaskGroups::on_hosts() {
   if (!hosts_) {
     std::vector<SpotIndex> hosts;
     for (const SpotIndex index : application_.spots.indices())
-      if (const Spot& spot = application_.spots[index];
-          spot.pool && spot.machine && pool_of(index).role == model::Role::service &&
-          !cluster_.topology.places[spot.place].edge)
+      if (const Spot& spot = application_.spots[index]; spot.pool && spot.machine &&
+                                                        pool_of(index).role == model::Role::service &&
+                                                        !cluster_.topology.places[spot.place].edge)
         hosts.push_back(index);
     hosts_ = application_.sets.push_back(std::move(hosts));
   }

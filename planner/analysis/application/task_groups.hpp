@@ -58,7 +58,7 @@ class TaskGroups {
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   Application& application_;
-  std::optional<stackfile::EligibleNodes> nodes_;         // nullopt without a Swarm or services
+  std::optional<stackfile::EligibleNodes> nodes_;        // nullopt without a Swarm or services
   std::map<model::PoolIndex, SpotIndex> first_of_pool_;  // of autoscaled pools
   std::map<std::pair<const stackfile::Eligible*, Needs>, Usable> usable_;
   std::map<std::vector<SpotIndex>, SetIndex> sets_;  // those of `usable_`

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <tuple>
 
 #include "planner/analysis/application/loss_choices.hpp"
@@ -51,6 +50,8 @@ class Surveyor {
 
  private:
   void note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost);
+  using Machines = std::vector<std::pair<Losable, Outcome>>;
+  Machines fatal_machines(const Part& part, Often stops) const;
   void survey_nodes();
   void survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
   void survey_domains();
@@ -82,9 +83,23 @@ void Surveyor::note(const Part& part, const Outcome& outcome, const std::string&
   }
 }
 
+Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const {
+  const int count = stops == Often::always ? static_cast<int>(application_.spots.size()) : 1;
+  Machines fatal;
+  for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}})) {
+    std::ranges::sort(choice.among, {}, &Losable::spot);
+    for (const Losable& machine : choice.among)
+      if (const Outcome outcome = outcome_of(application_, part, loss_of(application_, machine)); outcome.stops())
+        fatal.emplace_back(machine, outcome);
+  }
+  return fatal;
+}
+
 void Surveyor::survey_nodes() {
   const std::string level(model::name_of(model::Level::node));
   const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}});
+  const std::vector<std::size_t> alike = first_alike(application_);
+  std::map<std::size_t, Machines> fatal;
   State worst = State::works;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     Part& part = application_.parts[i];
@@ -95,13 +110,9 @@ void Surveyor::survey_nodes() {
       note(part, any.worst, level, any.witness.empty() ? Losable() : any.witness.front());
       continue;
     }
-    std::vector<Losable> machines;
-    const int count = any.stops == Often::always ? static_cast<int>(application_.spots.size()) : 1;
-    for (Choice& choice : list_choices(application_, topology_, part, {{level, count}})) machines = std::move(choice.among);
-    std::ranges::sort(machines, {}, &Losable::spot);
-    for (const Losable& machine : machines) {
-      const Outcome outcome = outcome_of(application_, part, loss_of(application_, machine));
-      if (!outcome.stops()) continue;
+    const auto [found, fresh] = fatal.try_emplace(alike[i]);
+    if (fresh) found->second = fatal_machines(part, any.stops);
+    for (const auto& [machine, outcome] : found->second) {
       if (part.required) worst = std::max(worst, outcome.state);
       if (part.fatal_nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
       if (const auto node = application_.spots[machine.spot].node) part.fatal_nodes.push_back(*node);
@@ -120,7 +131,8 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
     const model::FailureDomain& domain = topology_.domains[index];
     if (domain.level != level) continue;
     const Loss loss = loss_of(application_, index);
-    const bool counts = !(domain.place && topology_.places[*domain.place].edge) && (machines[index] >= 0 || loss.partition);
+    const bool counts =
+        !(domain.place && topology_.places[*domain.place].edge) && (machines[index] >= 0 || loss.partition);
     const bool whole = counts && machines[index] == all;
     domains += counts ? 1 : 0;
     if (whole) verdict_.whole.push_back(index);
@@ -220,12 +232,9 @@ Hits hits_of_any(const Application& application, const model::Topology& topology
 
 ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes) {
   ApplicationAfter after;
-  std::set<std::size_t> holding;  // quorums come before their members
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const Part& part = application.parts[i];
     const Outcome& outcome = outcomes[i];
-    if (part.kind == Kind::quorum && outcome.promised()) holding.insert(*part.quorum);
-    if (outcome.stops() && (part.required || (part.is_member() && !holding.contains(*part.quorum)))) after.holds = false;
     if (!part.required || outcome.state < after.state || outcome.state == State::works) continue;
     if (std::exchange(after.state, outcome.state) != outcome.state) after.because.clear();
     after.because.push_back(&part);

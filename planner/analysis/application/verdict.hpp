@@ -74,8 +74,8 @@ Hits hits_of_any(const Application& application, const model::Topology& topology
 struct ApplicationAfter {
   State state = State::works;        // the worst of the required parts
   std::vector<const Part*> because;  // those in that state; empty if it is State::works
-  /// False if a required part stops or may stop, or a member does whose quorum is not known to hold.
-  bool holds = true;
+
+  bool holds() const { return state < State::may_stop; }
 };
 
 /// `outcomes` are those of all parts, in their order.

@@ -48,6 +48,7 @@ struct AddressRisk {
 };
 
 /// The services of the stack on a network that may have no address for the replacement of a lost task.
-std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster, const stackfile::Stack& stack);
+std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster,
+                                                           const stackfile::Stack& stack);
 
 }  // namespace planner::capacity

@@ -67,8 +67,7 @@ std::optional<Advice> advise_on_quorum(const model::Cluster& cluster, const appl
   advice.now.fatal = part.fatal;
   if (advice.obstacle && advice.obstacle->kind == Obstacle::Kind::few_nodes) advice.best = advice.now;
   for (const application::MissedGoal& missed : verdict.missed_survival)
-    if (missed.hit.part == &part)
-      advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);
+    if (missed.hit.part == &part) advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);
   return advice;
 }
 

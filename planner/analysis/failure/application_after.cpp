@@ -49,7 +49,8 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
       for (application::SpotIndex each = run.first; each < run.end; ++each) {
         const application::Spot& spot = all.spots[each];
         if (spot.node) failure.down[*spot.node] = true;
-        if (!spot.node && spot.pool && is_lost(layout->topology, failure, spot.place)) failure.down_pools[*spot.pool] = true;
+        if (!spot.node && spot.pool && is_lost(layout->topology, failure, spot.place))
+          failure.down_pools[*spot.pool] = true;
       }
     return partition_after(*layout, map, all, failure);
   };
@@ -89,7 +90,9 @@ void break_goals(const model::Cluster& cluster, const application::Application& 
     if (!part.required || hit.outcome.promised()) continue;
     if (part_lost.empty())
       part_lost = fmt::format("the goal covers this loss, but {} {}", application::part_name(part),
-                              hit.outcome.state == application::State::stops ? "stops" : "may stop");
+                              hit.outcome.by_choice() ? "may stop"
+                              : hit.outcome.stops()   ? "stops"
+                                                      : "is not known to keep working");
     if (quorum_lost.empty() && part.kind == application::Kind::quorum && !part.assumed && hit.outcome.stops())
       quorum_lost = fmt::format("the goal covers this loss, but {} loses its quorum", part.id);
   }
@@ -131,7 +134,7 @@ application::Loss loss_of(const model::Cluster& cluster, const application::Appl
   loss.without_tasks = application::united(loss.down, drained.down);
   if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
   if (std::optional<application::Partition> parted = partition_after(cluster, sites_of(cluster), application, failure))
-    loss.partition = application::seen_by_leaders(application, loss, std::move(*parted));
+    loss.partition = application::seen_by_leaders(application, loss, std::move(*parted), true);
   return loss;
 }
 

@@ -238,7 +238,7 @@ ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) 
           stackfile::update_policy(deployed).order == "start-first",
           !data.may_stay_behind() ? ""
           : data.what.empty()     ? data.doubt + ": a task that moves may leave its data behind"
-                                  : data.what + ": a task that moves leaves the data behind, unless all nodes share it"};
+                              : data.what + ": a task that moves leaves the data behind, unless all nodes share it"};
 }
 
 std::vector<std::string> words_of(const ForceUpdate& update) {

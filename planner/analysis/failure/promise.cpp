@@ -97,7 +97,9 @@ std::string name_of(const model::SurvivalGoal& goal) {
   return goal.together ? "survive_together" : "survive." + goal.losses.front().first;
 }
 
-std::string application_goal_name(const model::SurvivalGoal& goal) { return "application." + goal.losses.front().first; }
+std::string application_goal_name(const model::SurvivalGoal& goal) {
+  return "application." + goal.losses.front().first;
+}
 
 bool promised(const model::Topology& topology, const model::SurvivalGoal& goal,
               std::span<const model::NodeIndex> managers_down, std::span<const model::PlaceIndex> zones_down,

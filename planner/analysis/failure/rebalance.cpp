@@ -19,8 +19,8 @@
 #include <map>
 
 #include "planner/analysis/failure/swarm_layout.hpp"
-#include "planner/analysis/placement/swarm_excerpt.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
+#include "planner/analysis/placement/swarm_excerpt.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/index.hpp"
 
@@ -43,7 +43,8 @@ struct Usable {
 Usable usable_in(const placement::State& state, const placement::View& view) {
   Usable usable{IndexedVector<placement::BranchIndex, int>(view.branches.size(), 0), {}};
   for (const NodeIndex node : state.nodes.indices())
-    if (takes_tasks(state, view, node) && usable.in_branch[view.leaf[node]]++ == 0) usable.first_of_leaves.push_back(node);
+    if (takes_tasks(state, view, node) && usable.in_branch[view.leaf[node]]++ == 0)
+      usable.first_of_leaves.push_back(node);
   for (placement::BranchIndex branch = view.branches.next() - 1; branch.value() > 0; --branch)
     usable.in_branch[view.branches[branch].parent] += usable.in_branch[branch];
   return usable;
@@ -156,7 +157,8 @@ Balance::Trial Balance::play(const placement::State& before, ServiceIndex servic
 std::optional<Rebalancing> Balance::update(placement::State& state, ServiceIndex service) const {
   std::optional<placement::Excerpt> excerpt;
   if (state.nodes.size() > kFewNodes) excerpt.emplace(state, service);
-  Trial trial = excerpt ? play(excerpt->state(), placement::Excerpt::kService, kRunsOnExcerpt) : play(state, service, kRuns);
+  Trial trial =
+      excerpt ? play(excerpt->state(), placement::Excerpt::kService, kRunsOnExcerpt) : play(state, service, kRuns);
   if (!trial.after) return std::nullopt;
   Rebalancing result = describe(service, state);
   result.runs = trial.runs;
@@ -194,7 +196,8 @@ void Balance::complete(Rebalancing& rebalancing, ServiceIndex service, const pla
   after.services[service].on_node.for_each([&](NodeIndex node, int tasks) {
     const std::string value = share_of(service, node);
     auto share = std::ranges::lower_bound(rebalancing.shares, value, {}, &Share::value);
-    if (share == rebalancing.shares.end() || share->value != value) share = rebalancing.shares.insert(share, {value, 0, 0});
+    if (share == rebalancing.shares.end() || share->value != value)
+      share = rebalancing.shares.insert(share, {value, 0, 0});
     share->then += tasks;
   });
 }

@@ -121,7 +121,8 @@ void ServiceNeeds::index_needs(View& view) {
   for (std::size_t need = 0; need < view.needs.size(); ++need) {
     const Part& part = all.parts[view.needs[need].parts.front()];
     const std::vector<const std::vector<application::SpotIndex>*> lists = application::spots_of(all, part);
-    const bool few = part.checked() && std::ranges::all_of(lists, [](auto* spots) { return spots->size() <= kFewSpots; });
+    const bool few =
+        part.checked() && std::ranges::all_of(lists, [](auto* spots) { return spots->size() <= kFewSpots; });
     if (!few) view.wide.push_back(need);
     for (const std::vector<application::SpotIndex>* spots : lists) {
       for (const application::SpotIndex spot : few ? std::span(*spots) : std::span<const application::SpotIndex>())
@@ -145,7 +146,8 @@ bool ServiceNeeds::concern(model::PlaceIndex place) const {
   };
   return !views_.front().needs.empty() &&
          (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
-          std::ranges::any_of(all.parts, [](const Part& part) { return part.unseen > 0 || (part.required && !part.checked()); }));
+          std::ranges::any_of(all.parts,
+                              [](const Part& part) { return part.unseen > 0 || (part.required && !part.checked()); }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,
@@ -208,7 +210,8 @@ bool ServiceNeeds::goals_hold(const application::Loss& loss, const capacity::Sto
   for (const Need& need : view.needs)
     for (const auto& [goal, name] : need.goals) {
       const Part& part = view.parts.parts[need.parts.front()];
-      if (application::outcome_of_any(view.parts, cluster_.topology, part, goal->losses, loss).worst.promised()) continue;
+      if (application::outcome_of_any(view.parts, cluster_.topology, part, goal->losses, loss).worst.promised())
+        continue;
       if (broken == nullptr) return false;
       add_once(broken->goals, name);
     }

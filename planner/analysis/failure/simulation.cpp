@@ -109,7 +109,7 @@ std::optional<GoalAfter> GoalJudge::latency() const {
 }  // namespace
 
 bool Simulation::holds() const {
-  return (!quorum || quorum->kept) && application.holds && std::ranges::all_of(goals, &GoalAfter::met);
+  return (!quorum || quorum->kept) && application.holds() && std::ranges::all_of(goals, &GoalAfter::met);
 }
 
 Simulation simulate_failure(const model::Cluster& cluster, const FailureQuestion& question, const Failure& failure) {

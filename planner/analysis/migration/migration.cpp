@@ -53,8 +53,7 @@ class StepList {
   int disturbance(std::size_t host) const {
     if (!result_.all.machines[host].spare) return 0;
     const Effect effect = workload_.effect(host, with_role(host, true));
-    if (!effect.stopped.empty())
-      return effect.data.empty() && !effect.stops_a_part() ? 2 : 3;
+    if (!effect.stopped.empty()) return effect.data.empty() && !effect.stops_a_part() ? 2 : 3;
     const Host& named = hosts()[host];
     const model::Topology& topology = (named.to ? to_ : from_).cluster.topology;
     return model::role_of(topology, named.to ? *named.to : *named.from) == model::Role::loadbalancer ? 1 : 0;

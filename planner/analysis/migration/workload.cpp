@@ -15,7 +15,8 @@ namespace planner::migration {
 namespace {
 
 /// Adds the places of `other` that `topology` lacks, and returns where each of them is now.
-IndexedVector<model::PlaceIndex, model::PlaceIndex> add_places(const model::Topology& other, model::Topology& topology) {
+IndexedVector<model::PlaceIndex, model::PlaceIndex> add_places(const model::Topology& other,
+                                                               model::Topology& topology) {
   std::map<std::string, model::PlaceIndex> known;
   for (const model::PlaceIndex place : topology.places.indices()) known.emplace(topology.places[place].id, place);
   IndexedVector<model::PlaceIndex, model::PlaceIndex> now;
@@ -76,7 +77,8 @@ void Workload::add_services(const Side& side) {
 /// Host by host, so that their numbers are those of their spots; then the autoscaled pools of the target.
 model::Topology Workload::topology_now() const {
   const model::Topology &start = from_.cluster.topology, &target = to_.cluster.topology;
-  model::Topology now{.places = target.places, .pools = {}, .nodes = {}, .domains = {}, .levels = {}, .as_labelled = true};
+  model::Topology now{
+      .places = target.places, .pools = {}, .nodes = {}, .domains = {}, .levels = {}, .as_labelled = true};
   const IndexedVector<model::PlaceIndex, model::PlaceIndex> places = add_places(start, now);
   for (std::size_t i = 0; i < hosts_.size(); ++i) {
     const Host& host = hosts_[i];
@@ -84,7 +86,7 @@ model::Topology Workload::topology_now() const {
     model::Pool pool = (host.from ? start : target).pools[node.pool];
     pool.place = host.to ? model::place_of(target, *host.to) : places[pool.place];
     pool.labels = nodes_[i].attributes.labels;
-    pool.role = nodes_[i].attributes.role == "manager"                   ? model::Role::manager
+    pool.role = nodes_[i].attributes.role == "manager"                    ? model::Role::manager
                 : docker::label_of(pool.labels, "role") == "loadbalancer" ? model::Role::loadbalancer
                                                                           : model::Role::worker;
     pool.availability = nodes_[i].availability;

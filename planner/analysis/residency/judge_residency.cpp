@@ -143,7 +143,8 @@ void ResidencyJudge::judge_data(model::Service service, const std::vector<model:
     if (crossings.size() > before) return;
     service.image = {};  // a database keeps its data in that volume
   }
-  if (is_named(service.name) || stackfile::DataPlaces(cluster.objects.volumes, {}).shown_by(service).reach != stackfile::Reach::none)
+  if (is_named(service.name) ||
+      stackfile::DataPlaces(cluster.objects.volumes, {}).shown_by(service).reach != stackfile::Reach::none)
     judge_nodes(Crossing::Holder::service, service, runs_in, allowed_for(service.name, cluster.residency->places));
 }
 

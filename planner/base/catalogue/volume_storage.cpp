@@ -15,11 +15,12 @@ namespace {
 constexpr std::string_view kFileSystems =
     " nfs cifs smb smbfs ceph cephfs gluster glusterfs efs juicefs seaweedfs moosefs lizardfs lustre beegfs ";
 constexpr std::string_view kNetworkDrivers = " rbd azurefile filestore netshare sshfs rclone gcsfuse ";
-constexpr std::string_view kBlockDrivers = " ebs gce gcepd cinder dobs azureud azuredisk hetzner hcloud linode scaleway ";
+constexpr std::string_view kBlockDrivers =
+    " ebs gce gcepd cinder dobs azureud azuredisk hetzner hcloud linode scaleway ";
 constexpr std::string_view kNodeDrivers = " local lvm zfs btrfs loopback hostpath ";
 
 constexpr std::string_view kSystemTrees =
-    " /proc /sys /boot /lib/modules /usr/share/zoneinfo /usr/bin /usr/local/bin /usr/lib /etc/ssl/certs "
+    " /proc /sys /boot /lib/modules /usr/share/zoneinfo /usr/bin /usr/local/bin /usr/lib/modules /etc/ssl/certs "
     "/var/lib/docker/containers /var/lib/containerd ";
 constexpr std::string_view kSystemPaths =
     " / /etc /usr /tmp /var/tmp /var/lib/docker /var/lib/docker/volumes /etc/localtime /etc/timezone /etc/hostname "
@@ -61,8 +62,9 @@ bool is_runtime_path(std::string_view path) {
 }
 
 bool is_system_path(std::string_view path) {
-  if (lies_under(path, "/dev")) return !has_word_of(path, kDisks) && !last_name(path).starts_with("sd") &&
-                                       !last_name(path).starts_with("vd") && !last_name(path).starts_with("xvd");
+  if (lies_under(path, "/dev"))
+    return !has_word_of(path, kDisks) && !last_name(path).starts_with("sd") && !last_name(path).starts_with("vd") &&
+           !last_name(path).starts_with("xvd");
   for (std::string_view tree = path; tree.starts_with('/'); tree = tree.substr(0, tree.rfind('/')))
     if (is_listed(tree, kSystemTrees)) return true;
   return is_listed(path, kSystemPaths) || is_runtime_path(path);
@@ -107,17 +109,24 @@ bool is_network_file_system(std::string_view type) {
 
 /// The servers of Ceph and GlusterFS keep their own disks under such names too.
 bool names_network_storage(std::string_view path) {
-  return (has_word_of(path, kFileSystems) || has_word_of(path, " nas ")) && !path.starts_with('.') &&
-         !lies_under(path, "/var/lib") && !lies_under(path, "/etc") && !has_word_of(path, " brick bricks osd local ");
+  return (has_word_of(path, kFileSystems) || lies_under(path, "/mnt/nas")) && !path.starts_with('.') &&
+         !lies_under(path, "/var/lib") && !lies_under(path, "/etc") &&
+         !has_word_of(path, " brick bricks osd local iscsi ");
+}
+
+bool serves_network_storage(std::string_view image) {
+  return has_word_of(last_name(image.substr(0, image.find('@'))), std::string(kFileSystems) + "samba ganesha ");
 }
 
 bool holds_no_data(std::string_view source, std::string_view target) {
   source = without_last_slash(source);
   target = without_last_slash(target);
-  if (holds_logs(target) || is_runtime_path(target)) return true;
-  if (source.empty()) return false;
-  return is_system_path(source) || lies_under(source, "/var/log") || is_plain_file(target) ||
-         source.ends_with(".sock");
+  if (holds_logs(target) || (is_runtime_path(target) && has_word_of(target, " sock socket sockets "))) return true;
+  if (source.empty())
+    return is_listed(target, " /run /var/run /run/postgresql /var/run/postgresql /run/mysqld /var/run/mysqld ");
+  const bool is_file = is_plain_file(target) &&
+                       (last_name(source).find_first_of(".$") != std::string_view::npos || is_plain_file(source));
+  return is_system_path(source) || lies_under(source, "/var/log") || is_file || source.ends_with(".sock");
 }
 
 }  // namespace planner::catalogue

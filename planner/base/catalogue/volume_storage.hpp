@@ -16,6 +16,9 @@ bool is_network_file_system(std::string_view type);
 /// Whoever names a directory after a network file system has mounted it on the nodes: /mnt/cephfs/db.
 bool names_network_storage(std::string_view path);
 
+/// Such a server keeps its own disk under a name of that kind too.
+bool serves_network_storage(std::string_view image);
+
 /// True for sockets, single configuration files, system paths and logs. `source` is empty for a volume.
 bool holds_no_data(std::string_view source, std::string_view target);
 

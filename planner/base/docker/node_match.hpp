@@ -29,7 +29,8 @@ std::string_view label_of(const model::Labels& labels, std::string_view key);
 bool matches(const NodeAttributes& node, const Constraint& constraint);
 
 /// True if the node meets all constraints and runs the image. Availability and room are not its question. Nodes with
-/// Windows run only Windows images, and an image is for Linux unless a constraint on the operating system says otherwise.
+/// Windows run only Windows images, and an image is for Linux unless a constraint on the operating system says
+/// otherwise.
 bool may_run(const NodeAttributes& node, std::span<const Constraint> constraints);
 
 /// The constraints of a service, as far as they can be read.

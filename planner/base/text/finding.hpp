@@ -29,7 +29,8 @@ struct Finding {
   SourceRange where{};
   std::string place{};  // id of the place, node, domain or service; may be empty
   std::string help{};   // the cure; may be empty for a syntax error
-  std::span<const std::string_view> same_as{};  // rules whose warning or error says the same, at `place` if there is one
+  std::span<const std::string_view>
+      same_as{};  // rules whose warning or error says the same, at `place` if there is one
 };
 
 struct Mistake {

@@ -39,7 +39,7 @@ class StackJudge {
 
  private:
   const LintInput& input_;
-  model::Cluster none_;  // the layout of a file that has none
+  model::Cluster none_;             // the layout of a file that has none
   std::vector<std::string> specs_;  // paths from the working folder
   std::map<std::string, model::Cluster, std::less<>> layouts_;
   std::optional<model::Cluster> running_;

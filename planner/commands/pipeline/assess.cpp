@@ -177,7 +177,8 @@ void find_advice(rules::Facts& facts, bool all) {
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
     facts.advice.managers = distribution::advise_on_managers(cluster);
   for (std::size_t i = 0; all && i < facts.application.parts.size(); ++i)
-    if (auto advice = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, facts.application.parts[i]))
+    if (auto advice =
+            distribution::advise_on_quorum(cluster, facts.application, facts.verdict, facts.application.parts[i]))
       facts.advice.quorums.emplace(i, std::move(*advice));
 }
 

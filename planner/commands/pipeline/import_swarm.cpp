@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
@@ -21,8 +23,11 @@ namespace planner::pipeline {
 
 std::string imported_spec(const live::Dump& dump, model::Cluster running) {
   const stackfile::DataPlaces places(running.objects.volumes, running.shared);
+  stackfile::StorageServers nodes(running.topology);
   for (model::Service& service : running.services) {
-    const stackfile::Reach reach = places.of(service).reach;
+    const stackfile::KeptData data = places.of(service);
+    const auto is_node = [&](const std::string& server) { return nodes.node_named(server).has_value(); };
+    const stackfile::Reach reach = std::ranges::any_of(data.servers, is_node) ? stackfile::Reach::node : data.reach;
     if (reach == stackfile::Reach::none && stackfile::database_served(service).empty()) continue;
     // Where the reach is not known, the spec promises the least.
     constexpr std::string_view kWords[] = {"disposable", "all", "node", "region", "zone", "node"};

@@ -77,8 +77,8 @@ changes::Maintained plan_order(const migration::Side& layout) {
   const model::Cluster& cluster = layout.cluster;
   failure::ServiceNeeds needs(cluster, layout.stack, failure::read_failure(cluster.topology, {}).failure);
   const std::string leader = layout.dump != nullptr ? live::leader_of(*layout.dump) : "";
-  changes::Maintained maintained{layout,
-                                 failure::reboot_order(cluster, layout.stack, &needs, leader), needs.application()};
+  changes::Maintained maintained{layout, failure::reboot_order(cluster, layout.stack, &needs, leader),
+                                 needs.application()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
   if (needs.model().services.empty()) return maintained;

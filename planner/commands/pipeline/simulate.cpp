@@ -75,7 +75,7 @@ void add_forecast(const report::Simulated& simulated, failure::StopJudged& stop)
 /// What `simulate` reports without --max: the answer is no for all of it. Call it after the edges are added.
 void add_simulation(const failure::Simulation& simulation, failure::StopJudged& stop) {
   if (simulation.quorum && !simulation.quorum->kept) stop.quorum = false;
-  stop.holds = simulation.application.holds;
+  stop.holds = simulation.application.holds();
   for (const failure::DataQuorumAfter& quorum : simulation.quorums)
     if (!quorum.kept && std::ranges::find(stop.needs.quorums, quorum.id) == stop.needs.quorums.end())
       stop.needs.quorums.push_back(quorum.id);

@@ -138,11 +138,13 @@ const Field kStackFields[] = {
         "compose", Shape::text_or_texts,
         "Compose files that define the services, merged in this order; [services.NAME] places them.",
         {.grammar = &kNotEmpty}),
-    field<&StackSpec::shared>("shared", Shape::text_or_texts,
-                              "Paths under which all nodes see the same files, because you mount network storage there.",
-                              {.grammar = &kAbsolutePath}),
+    field<&StackSpec::shared>(
+        "shared", Shape::text_or_texts,
+        "Paths under which all nodes see the same files, because you mount network storage there.",
+        {.grammar = &kAbsolutePath}),
 };
-const Record kStackRecord{"stack", "Where the services come from, and the storage that their nodes share.", kStackFields};
+const Record kStackRecord{"stack", "Where the services come from, and the storage that their nodes share.",
+                          kStackFields};
 
 const Field kNetworkFields[] = {
     field<&NetworkSpec::address_pool>(
@@ -364,7 +366,8 @@ const Field kSpecFields[] = {
     field<&Spec::links>("links", Shape::record_or_records, "Private routing.", {.record = &kLinkRecord}),
     field<&Spec::services>("services", Shape::record_map, "What runs: one table for each service.",
                            {.grammar = &kServiceName, .record = &kServiceRecord}),
-    field<&Spec::stack>("stack", Shape::record, "Where the services come from, and the storage that their nodes share.", {.record = &kStackRecord}),
+    field<&Spec::stack>("stack", Shape::record, "Where the services come from, and the storage that their nodes share.",
+                        {.record = &kStackRecord}),
     field<&Spec::network>("network", Shape::record, "Options of `docker swarm init`.", {.record = &kNetworkRecord}),
     field<&Spec::latency>(
         "latency", Shape::number_table,

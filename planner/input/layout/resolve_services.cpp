@@ -135,7 +135,8 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
   check_grants(resolver.decoder, spec, service.configs, "config");
   if (spec.data) {
     std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });
-    service.labels.push_back({{std::string(model::kDataLabel), spec.data->where}, {spec.data->value, spec.data->where}});
+    service.labels.push_back(
+        {{std::string(model::kDataLabel), spec.data->where}, {spec.data->value, spec.data->where}});
   }
   std::ranges::stable_sort(service.labels, {}, [](const model::Pair& label) { return std::tie(*label.name); });
   return service;

@@ -77,9 +77,9 @@ Toml left_out_comment(const std::vector<std::string>& notes) {
 
 /// The services of a running Swarm as a spec has them: how many tasks, and where they may run.
 struct SpecServices {
-  std::string stack;                  // that most services are of; empty: none
-  toml_text::Toml text;               // a table each
-  std::vector<std::string> left_out;  // what a spec cannot say
+  std::string stack;                         // that most services are of; empty: none
+  toml_text::Toml text;                      // a table each
+  std::vector<std::string> left_out;         // what a spec cannot say
   std::map<std::string, std::string> names;  // in the spec, by the name in the Swarm
 };
 
@@ -240,7 +240,9 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
     std::int64_t members = 0;
     for (const std::string& service : quorum.services) {
       if (services.names.contains(service)) names.push_back(services.names[service]);
-      const auto runs_it = [&](const model::RunningTask& task) { return running.services[task.service].name == service; };
+      const auto runs_it = [&](const model::RunningTask& task) {
+        return running.services[task.service].name == service;
+      };
       const model::Service& each = *by_name.at(service);
       members += each.is_global() ? std::ranges::count_if(running.live->tasks, runs_it) : each.count();
     }
@@ -248,8 +250,8 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
     const std::int64_t needs = quorum.needs.value_or(quorum.at_least.value_or(0));
     const std::string prefix = services.stack + "_";
     const std::string id = quorum.id.starts_with(prefix) ? quorum.id.substr(prefix.size()) : quorum.id;
-    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members ||
-        !docker::is_service_name(id) || !ids.insert(id).second) {
+    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !docker::is_service_name(id) ||
+        !ids.insert(id).second) {
       services.left_out.push_back(
           fmt::format("the {} cluster {}: declare its members in [quorums]", quorum.system, quorum.id));
       continue;

@@ -103,7 +103,7 @@ void StackWriter::add_volume(const DumpJson& mount, const std::string& key) {
   if (const DumpJson& given = value_at(options, {"DriverConfig", "Options"}); given.is_object())
     for (const auto& [option, setting] : given.items()) {
       yaml::add(driver, option, literal(setting.is_string() ? setting.get<std::string>() : ""));
-      if (setting == "")
+      if (setting == "" || (setting.is_string() && setting.get<std::string>().ends_with(",omitted=")))
         miss(fmt::format("Options of the driver of volume {}: a snapshot has their names alone.", key));
     }
   yaml::add_if_any(value, "driver_opts", std::move(driver));

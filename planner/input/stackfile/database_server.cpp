@@ -15,10 +15,13 @@ namespace planner::stackfile {
 namespace {
 
 std::string_view product_of(const model::Service& service) {
-  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {
-      {"percona", "MySQL"},          {"percona-server", "MySQL"},      {"mysql-server", "MySQL"},
-      {"pgvector", "PostgreSQL"},    {"postgis", "PostgreSQL"},        {"timescaledb", "PostgreSQL"},
-      {"timescaledb-ha", "PostgreSQL"}};
+  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {{"percona", "MySQL"},
+                                                                        {"percona-server", "MySQL"},
+                                                                        {"mysql-server", "MySQL"},
+                                                                        {"pgvector", "PostgreSQL"},
+                                                                        {"postgis", "PostgreSQL"},
+                                                                        {"timescaledb", "PostgreSQL"},
+                                                                        {"timescaledb-ha", "PostgreSQL"}};
   const std::optional<docker::ImageName> image =
       docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
   if (!image) return {};
@@ -55,7 +58,7 @@ std::vector<std::string> programs_of(const model::Service& service) {
   return programs;
 }
 
-/// "db-init", "restore.sh"
+/// "restore.sh"
 bool names_a_chore(std::string_view name) {
   return std::ranges::any_of(std::array{"init", "setup", "seed", "backup", "restore", "dump", "migrat", "client"},
                              [&](const char* word) { return name.find(word) != std::string_view::npos; });
@@ -72,10 +75,13 @@ bool is_client(const model::Service& service) {
   const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };
   if (runs([&](const std::string& each) { return is_one_of(each, kServers); })) return false;
   if (runs([](const std::string& each) { return each.starts_with("cockroach"); }) || is_one_of(programs[0], " sql "))
-    return std::ranges::none_of(service.command, [](const model::Text& word) { return word->find("start") != word->npos; });
+    return std::ranges::none_of(service.command,
+                                [](const model::Text& word) { return word->find("start") != word->npos; });
   const bool scripted = runs([](const std::string& each) { return each.ends_with(".sh") && !names_a_chore(each); });
-  return names_a_chore(text::lower_case(service.name)) || programs.front() == "init" ||
-         (!scripted && runs([&](const std::string& each) { return is_one_of(each, kClients); }));
+  const auto is_chore = [&](const std::string& each) {
+    return is_one_of(each, kClients) || (each.ends_with(".sh") && names_a_chore(each));
+  };
+  return programs.front() == "init" || (!scripted && runs(is_chore));
 }
 
 }  // namespace

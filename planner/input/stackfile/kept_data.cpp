@@ -26,13 +26,29 @@ std::string option_text(const StackObject& volume, std::string_view name) {
   return value == nullptr ? "" : **value;
 }
 
-/// The host in "addr=HOST", "HOST:/export" or "//HOST/share".
+constexpr const char* kServerOptions[] = {"device", "share", "sshcmd", "servers"};
+
+/// The host in "addr=HOST", "HOST:/export", "//HOST/share" or "USER@HOST:/path". Of several, any one may be enough.
 std::string storage_server(const StackObject& volume) {
   for (const std::string& option : docker::split_options(option_text(volume, "o")))
     if (option.starts_with("addr=")) return option.substr(option.find('=') + 1);
-  const std::string device = option_text(volume, "device") + option_text(volume, "share");
+  std::string device;
+  for (const char* name : kServerOptions) device = device.empty() ? option_text(volume, name) : device;
+  device.erase(0, device.find('@') + 1);
+  if (device.find(',') != std::string::npos) return "";
   if (device.starts_with("//")) return device.substr(2, device.find('/', 2) - 2);
   return device.substr(0, device.find_first_of(":/"));
+}
+
+/// A snapshot leaves out the values of options that may hold a password.
+MountData on_network(const StackObject& volume, const std::string& name, std::string basis) {
+  const auto is_left_out = [&](const char* key) {
+    return option_of(volume, key) != nullptr && option_text(volume, key).empty();
+  };
+  std::string server = storage_server(volume);
+  if (server.empty() && std::ranges::any_of(kServerOptions, is_left_out))
+    return {Reach::unknown, name, "", fmt::format("the input does not show the server of {}", name)};
+  return {Reach::all, name, "", std::move(basis), std::move(server)};
 }
 
 /// The narrowest level among the keys of the segments that a cluster volume requires.
@@ -70,10 +86,24 @@ std::optional<Reach> stated_reach(const model::Service& service) {
 
 std::string left_behind_words(const KeptData& data) {
   if (data.reach == Reach::unknown) return data.doubt;
-  return fmt::format("{}, and its data stays {} where it ran", data.what,
-                     data.reach == Reach::node   ? "on the node"
-                     : data.reach == Reach::zone ? "in the zone"
-                                                 : "in the region");
+  if (data.reach == Reach::node) return data.what + ", and its data stays on the node where it ran";
+  return fmt::format("{}, whose data stays in its {}, and Swarm may restart it in another", data.what,
+                     data.reach == Reach::zone ? "zone" : "region");
+}
+
+std::optional<model::NodeIndex> StorageServers::node_named(const std::string& server) {
+  const auto key = [](const std::string& name) {
+    const bool address = name.find_first_not_of("0123456789.") == std::string::npos;
+    return text::lower_case(address ? name : name.substr(0, name.find('.')));
+  };
+  if (nodes_.empty())
+    for (const model::NodeIndex index : topology_.nodes.indices())
+      for (const model::Node& node = topology_.nodes[index];
+           const std::string& name : {node.id, key(node.id), node.address, node.public_address})
+        if (!name.empty()) nodes_.emplace(text::lower_case(name), index);
+  auto found = nodes_.find(text::lower_case(server));
+  if (found == nodes_.end()) found = nodes_.find(key(server));
+  return found == nodes_.end() ? std::nullopt : std::optional(found->second);
 }
 
 DataPlaces::DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared)
@@ -103,12 +133,11 @@ MountData DataPlaces::of_volume(const model::Mount& mount) const {
   const std::string driver = text::shortened(*volume.driver), type = text::lower_case(option_text(volume, "type"));
   if (driver.empty() && mount.type == "cluster")
     return {Reach::unknown, name, "", fmt::format("the input does not show which nodes reach {}", name)};
-  if (catalogue::is_network_file_system(type))
-    return {Reach::all, name, "", "its type " + type, storage_server(volume)};
+  if (catalogue::is_network_file_system(type)) return on_network(volume, name, "its type " + type);
   if (const Reach reach = catalogue::reach_of_driver(*volume.driver); reach == Reach::unknown)
     return {reach, name, "", fmt::format("swarmplan does not know the driver {} of {}", driver, name)};
   else if (reach != Reach::node)
-    return {reach, name, "", reach == Reach::all ? "its driver " + driver : "", storage_server(volume)};
+    return reach == Reach::all ? on_network(volume, name, "its driver " + driver) : MountData{reach, name};
   if (type == "tmpfs") return {};
   const std::string device = option_text(volume, "device") + option_text(volume, "mountpoint");
   const bool has_type = option_of(volume, "type") != nullptr;
@@ -125,6 +154,8 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
   if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
   const bool bind = mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
   MountData data = bind ? of_path(*mount.source) : of_volume(mount);
+  if (!data.path.empty() && !data.basis.empty() && catalogue::serves_network_storage(*service.image))
+    data = {Reach::node, data.name, data.path};
   if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
   return data;
 }

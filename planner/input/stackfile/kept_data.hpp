@@ -58,6 +58,20 @@ class DataPlaces {
   std::span<const std::string> shared_;
 };
 
+/// Finds the servers of network storage among the nodes of a layout.
+class StorageServers {
+ public:
+  /// Keeps the reference.
+  explicit StorageServers(const model::Topology& topology) : topology_(topology) {}
+
+  /// By an address or a host name. A name with a domain is that of the node whose name begins alike.
+  std::optional<model::NodeIndex> node_named(const std::string& server);
+
+ private:
+  const model::Topology& topology_;
+  std::map<std::string, model::NodeIndex> nodes_;  // filled by the first call
+};
+
 /// What the label swarmplan.data says; Reach::none for "disposable". Nullopt without the label.
 std::optional<Reach> stated_reach(const model::Service& service);
 

@@ -49,7 +49,8 @@ std::vector<model::PlaceIndex> zones_of(const model::Topology& topology, const m
                                         const SwarmNodes& nodes) {
   std::vector<model::PlaceIndex> zones;
   for (const model::PoolIndex pool : eligible_pools(topology, service, nodes))
-    if (const auto zone = model::ancestor(topology, topology.pools[pool].place, model::Level::zone)) zones.push_back(*zone);
+    if (const auto zone = model::ancestor(topology, topology.pools[pool].place, model::Level::zone))
+      zones.push_back(*zone);
   std::sort(zones.begin(), zones.end());
   zones.erase(std::unique(zones.begin(), zones.end()), zones.end());
   return zones;

@@ -235,9 +235,9 @@ std::string short_name(const NamedService& named) {
 }
 
 std::string stem_of(std::string_view name) {
-  constexpr std::string_view kRoles[] = {"primary", "secondary", "arbiter", "master", "slave", "replica", "seed",
-                                         "leader",  "follower",  "standby", "one",    "two",   "three",   "four",
-                                         "five"};
+  constexpr std::string_view kRoles[] = {"primary", "secondary", "arbiter", "master",   "slave",
+                                         "replica", "seed",      "leader",  "follower", "standby",
+                                         "one",     "two",       "three",   "four",     "five"};
   std::string rest(name);
   const bool lettered = rest.size() > 2 && !text::is_digit(rest.back()) &&
                         contains_any("-_0123456789", {std::string_view(rest).substr(rest.size() - 2, 1)});

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <set>
 
+#include "planner/base/docker/names.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
@@ -143,15 +144,24 @@ void add_labelled(std::span<const NamedService> services, std::vector<model::Dat
   for (const NamedService& each : services) {
     const model::Service& service = *each.service;
     const std::string name(service.label(model::kQuorumLabel));
-    const std::string id = stackfile::deployed_name(each.stack, name);
+    const bool usable =
+        docker::is_service_name(name) && name != "swarm" && name != "entry" && name != "database" && name != "storage";
+    const std::string id = usable ? stackfile::deployed_name(each.stack, name) : "quorum-of-" + service.name;
     if (name.empty() || named.contains(service.name) || ids.contains(id)) continue;
     const auto [found, fresh] = known.emplace(id, declared.size());
     model::DataQuorum& quorum = fresh ? declared.emplace_back() : declared[found->second];
     if (fresh) quorum.where = service.where;
     quorum.id = id;
     quorum.services.push_back(service.name);
-    if (const int needs = number_in(service.label(model::kNeedsLabel)); needs > quorum.needs.value_or(0))
-      quorum.needs = needs;
+    const std::string_view needs = service.label(model::kNeedsLabel);
+    if (!usable || (!needs.empty() && (number_in(needs) < 1 || !std::ranges::all_of(needs, text::is_digit)))) {
+      quorum.assumed = quorum.suspected = true;
+      quorum.evidence = fmt::format("the label {} of {} has the unusable value \"{}\"",
+                                    usable ? model::kNeedsLabel : model::kQuorumLabel, service.name,
+                                    text::shortened(usable ? needs : name));
+    }
+    if (quorum.suspected || number_in(needs) > quorum.needs.value_or(0))
+      quorum.needs = quorum.suspected ? 1 : number_in(needs);
   }
 }
 

@@ -13,7 +13,8 @@ namespace planner::systems {
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack = {});
 
 /// Returns `declared` and the quorums that labels declare, each with its system if that is recognised, and then the
-/// assumed quorums in the order of their first services. Nothing is assumed of a cluster of which a service is declared.
+/// assumed quorums in the order of their first services. Nothing is assumed of a cluster of which a service is
+/// declared.
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,
                                                  std::vector<model::DataQuorum> declared = {});
 

@@ -26,7 +26,8 @@ bool is_store(const model::Service& service) {
       "vernemq rqlite crate mariadb-galera ";
   return !stackfile::database_served(service).empty() ||
          (kStores.find(" " + image_word(service) + " ") != std::string_view::npos &&
-          !settings_of(service).runs({"redis-cli", "valkey-cli", "cqlsh", "gateway"}));
+          !settings_of(service).runs(
+              {"redis-cli", "valkey-cli", "cqlsh", "gateway", "stolon-proxy", "stolon-sentinel"}));
 }
 
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
@@ -58,7 +59,8 @@ std::vector<std::string> host_words(std::string_view text) {
 /// A service often has its own name in its settings, so only settings that list peers count.
 bool tasks_name_each_other(const NamedService& named) {
   const ProgramSettings settings = settings_of(*named.service);
-  if (settings.text.empty()) return false;
+  // Portainer's agents find each other, but each serves its own node.
+  if (settings.text.empty() || contains_any(*named.service->image, {"portainer/agent"})) return false;
   const std::vector<std::string> names = own_names(named);
   const auto is_own = [&](const std::string& word) {
     return std::ranges::any_of(names, [&](const std::string& name) {
@@ -88,8 +90,10 @@ bool siblings_name_each_other(const Siblings& siblings) {
 
 class Suspects {
  public:
-  Suspects(const stackfile::DataPlaces& data, std::vector<model::DataQuorum>& quorums)
+  Suspects(std::span<const NamedService> services, const stackfile::DataPlaces& data,
+           std::vector<model::DataQuorum>& quorums)
       : data_(data), quorums_(quorums) {
+    for (const NamedService& named : services) services_.insert(named.service->name);
     for (const model::DataQuorum& quorum : quorums) {
       members_.insert(quorum.services.begin(), quorum.services.end());
       ids_.insert(quorum.id);
@@ -111,7 +115,8 @@ class Suspects {
     std::vector<std::string> names;
     for (const NamedService* each : siblings) names.push_back(each->service->name);
     std::string id = stem_of(names.front());
-    while (id.empty() || !ids_.insert(id).second) id += id.empty() ? "cluster" : "-cluster";
+    if (id.empty()) id = names.front() + "-cluster";
+    while (services_.contains(id) || !ids_.insert(id).second) id += "-cluster";
     add(*siblings.front()->service, std::move(id), names,
         fmt::format("{} have the same image and {}", text::enumerate(names), named ? "name each other" : "keep data"));
   }
@@ -119,9 +124,9 @@ class Suspects {
   void look_at(const NamedService& named) {
     const model::Service& service = *named.service;
     if (keeps_own_data(service, data_))
-      add(service, service.name, {service.name}, "each of its tasks keeps data");
+      add(service, service.name, {service.name}, "each task keeps data");
     else if (tasks_name_each_other(named))
-      add(service, service.name, {service.name}, "its tasks name each other");
+      add(service, service.name, {service.name}, "the tasks name each other");
   }
 
  private:
@@ -138,14 +143,14 @@ class Suspects {
 
   const stackfile::DataPlaces& data_;
   std::vector<model::DataQuorum>& quorums_;
-  std::set<std::string> members_, ids_;
+  std::set<std::string> members_, ids_, services_;
 };
 
 }  // namespace
 
 void suspect_clusters(std::span<const NamedService> services, const stackfile::DataPlaces& data, bool on_each_host,
                       std::vector<model::DataQuorum>& quorums) {
-  Suspects suspects(data, quorums);
+  Suspects suspects(services, data, quorums);
   std::map<std::string, Siblings> numbered;
   for (const NamedService& named : services)
     if (suspects.is_free(*named.service) && !on_each_host)

@@ -23,7 +23,8 @@ Shell maintained_machines(const model::Cluster& cluster) {
 Shell batch_line(const Maintained& maintained, const failure::RebootBatch& batch) {
   std::vector<std::string> words = names_in(maintained, batch);
   for (const model::DataQuorum& quorum : maintained.layout.cluster.quorums)
-    if (!quorum.members.empty() && std::ranges::count(batch.needs.quorums, quorum.id) > 0) words.push_back("@" + quorum.id);
+    if (!quorum.members.empty() && std::ranges::count(batch.needs.quorums, quorum.id) > 0)
+      words.push_back("@" + quorum.id);
   return Shell("batch {}\n", Shell::join(words, " "));
 }
 

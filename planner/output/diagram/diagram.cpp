@@ -87,16 +87,18 @@ void add_connections(Diagram& diagram) {
 std::string stopped_words(const model::Cluster& cluster, const application::Application& application,
                           const failure::Failure& failure) {
   const application::Loss loss = failure::loss_of(cluster, application, failure);
-  std::vector<std::string> stop, may_stop;
+  std::vector<std::string> stop, may_stop, unknown;
   for (const application::Part& part : application.parts) {
     if (part.kind == application::Kind::swarm || !part.required) continue;
     const application::Outcome outcome = application::outcome_of(application, part, loss);
     if (!outcome.promised() && (part.checked() || outcome.stops()))
-      (outcome.state == application::State::stops ? stop : may_stop).push_back(application::part_name(part));
+      (outcome.by_choice() ? may_stop : outcome.stops() ? stop : unknown).push_back(application::part_name(part));
   }
   std::vector<std::string> sentences;
   if (!stop.empty()) sentences.push_back(fmt::format("This stops {}.", text::folded(stop, kFailedNames)));
   if (!may_stop.empty()) sentences.push_back(fmt::format("This may stop {}.", text::folded(may_stop, kFailedNames)));
+  if (!unknown.empty())
+    sentences.push_back(fmt::format("The result is not known for {}.", text::folded(unknown, kFailedNames)));
   return fmt::to_string(fmt::join(sentences, " "));
 }
 

@@ -26,8 +26,7 @@ constexpr int kRegionsAboveMap = 4;  // the tiles of more would push the map out
 
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
-         embedded::judge_part_js + embedded::judge_failure_js + embedded::word_failure_js +
-         embedded::show_failure_js;
+         embedded::judge_part_js + embedded::judge_failure_js + embedded::word_failure_js + embedded::show_failure_js;
 }
 
 /// The policy allows this style sheet and this script, and nothing else: no request, and no code in a name.

@@ -66,11 +66,13 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
 std::vector<std::string> assumed_storage(const application::Application& application) {
   constexpr std::size_t kNamed = 4;
   std::set<std::string> clauses;
-  for (const application::Part& part : application.parts) clauses.insert(part.data.assumed.begin(), part.data.assumed.end());
+  for (const application::Part& part : application.parts)
+    clauses.insert(part.data.assumed.begin(), part.data.assumed.end());
   std::vector<std::string> sentences;
   for (const std::string& clause : clauses)
     if (sentences.size() < kNamed) sentences.push_back(text::upper(clause.substr(0, 1)) + clause.substr(1) + ".");
-  if (clauses.size() > kNamed) sentences.push_back(fmt::format("The same holds for {} more mounts.", clauses.size() - kNamed));
+  if (clauses.size() > kNamed)
+    sentences.push_back(fmt::format("The same holds for {} more mounts.", clauses.size() - kNamed));
   return sentences;
 }
 
@@ -89,6 +91,12 @@ Section assumed_section(const rules::Facts& facts) {
     if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
       section.blocks.emplace_back(
           Paragraph{text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".", "", "-", 0});
+  const auto gets_spread = [](const model::Service& service) {
+    return !service.spread_written && !service.preferences.empty() && service.count() > 1;
+  };
+  if (!facts.cluster.compose.empty() && facts.quorum && std::ranges::any_of(facts.stack.services, gets_spread))
+    section.blocks.emplace_back(Paragraph{
+        "You deploy the output of `swarmplan stack`, which adds a spread to services without one.", "", "-", 0});
   for (const std::string& words : assumed_storage(facts.application))
     section.blocks.emplace_back(Paragraph{words, "", "-", 0});
   return section;

@@ -54,7 +54,8 @@ std::optional<Paragraph> capacity_paragraph(const rules::Facts& facts) {
   if (!capacity.reserves)
     text += fmt::format(" This counts only ports and replicas per node, not CPUs or memory: {}.",
                         capacity::unreserved_words(facts.cluster));
-  if (std::ranges::count(facts.application.parts, application::Gap::idle, &application::Part::gap) > 0) text += " Services that cannot run are not counted.";
+  if (std::ranges::count(facts.application.parts, application::Gap::idle, &application::Part::gap) > 0)
+    text += " Services that cannot run are not counted.";
   if (!capacity.unsized.empty())
     text +=
         fmt::format(" This ignores {}: some nodes do not state how much they have.", text::enumerate(capacity.unsized));

@@ -32,8 +32,10 @@ std::string fix_of_many(application::Cause cause, const std::vector<std::string>
         names);
   if (cause == application::Cause::pinned)
     return fmt::format("Relax the constraints of {}, or add nodes elsewhere that meet them.", names);
-  if (cause == application::Cause::room) return fmt::format("Add nodes that may run {}, or lower the reservations.", names);
-  if (cause == application::Cause::attempts) return fmt::format("Remove max_attempts from the restart policy of {}.", names);
+  if (cause == application::Cause::room)
+    return fmt::format("Add nodes that may run {}, or lower the reservations.", names);
+  if (cause == application::Cause::attempts)
+    return fmt::format("Remove max_attempts from the restart policy of {}.", names);
   if (cause == application::Cause::server)
     return fmt::format("Keep the data of {} on storage that does not depend on one node.", names);
   if (cause == application::Cause::partition)
@@ -91,7 +93,8 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
     std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
     if (said.size() == kSettledAtMost || !said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
-    if (!lines.empty()) words += cluster.live ? " For example, run:" : " For example, add this to the spec:";
+    if (!lines.empty())
+      words += cluster.live ? " To declare it, adapt and run:" : " To declare it, adapt this and add it to the spec:";
     advice.push_back({std::move(words), std::move(lines)});
   };
   for (const Weakness& weak : survey.verdict.weaknesses)

@@ -55,7 +55,8 @@ GoalResult application_result(const rules::Facts& facts, std::size_t index) {
     if (missed.goal == index) (missed.hit.outcome.stops() ? stopped : unknown).push_back(part_name(*missed.hit.part));
   if (!stopped.empty()) reasons.push_back("Such a loss can stop " + any_of_names(stopped, " and "));
   if (!unknown.empty()) reasons.push_back("That is not known for " + any_of_names(unknown, " and "));
-  return {"the application survives the loss of " + text::counted(count, level), fmt::to_string(fmt::join(reasons, ". "))};
+  return {"keep the application working after the loss of " + text::counted(count, level),
+          fmt::to_string(fmt::join(reasons, ". "))};
 }
 
 void add_limits(const failure::Limits& limits, std::vector<GoalResult>& results) {
@@ -96,7 +97,8 @@ std::vector<GoalResult> goal_results(const rules::Facts& facts) {
   for (std::size_t i = 0; i < facts.cluster.goals.survive.size(); ++i)
     if (GoalResult result = survival_result(facts, i); facts.quorum || !result.missed.empty())
       results.push_back(std::move(result));
-  for (std::size_t i = 0; i < facts.cluster.goals.application.size(); ++i) results.push_back(application_result(facts, i));
+  for (std::size_t i = 0; i < facts.cluster.goals.application.size(); ++i)
+    results.push_back(application_result(facts, i));
   add_limits(facts.limits, results);
   if (facts.capacity)
     for (const capacity::CapacityGoalJudged& judged : facts.capacity->goals)

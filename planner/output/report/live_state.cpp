@@ -102,7 +102,8 @@ Section steps_section(const Outlook& outlook, const std::vector<std::string>& do
 /// What the layout survives if no manager is down: shows whether it has other problems too.
 Paragraph when_all_up(const Outlook& all_up) {
   if (all_up.cases.empty())
-    return plain(fmt::format("With every manager up, the Swarm survives the loss of {}.", managers_survive(all_up).words));
+    return plain(
+        fmt::format("With every manager up, the Swarm survives the loss of {}.", managers_survive(all_up).words));
   std::vector<std::string> ids;
   for (const Case& each : all_up.cases) ids.push_back(each.id);
   return plain(fmt::format("Even with every manager up, losing {} stops the Swarm.", any_of_names(ids, " or ")));

@@ -39,13 +39,20 @@ std::string restart_note(const Survey& survey) {
   double delay_s = 0;
   for (const Hit& hit : survey.verdict.any_node)
     if (!hit.outcome.promised()) in_doubt.insert(hit.part);
+  std::set<std::string> crowded;  // some of their tasks may stay pending
+  if (survey.facts.capacity)
+    for (const capacity::LevelCapacity& level : survey.facts.capacity->levels)
+      if (level.most_crowded)
+        for (const capacity::Bottleneck& each : level.most_crowded->bottlenecks)
+          crowded.insert(each.services.begin(), each.services.end());
   for (const application::Part* part : survey.verdict.parts) {
+    if (crowded.contains(part->id)) in_doubt.insert(part);
     const auto restarts = [&](const application::Group& group) {
       return group.restarts_on && survey.facts.application.sets[*group.restarts_on].size() > 1;
     };
     if (recover.contains(part)) interrupted.push_back(part->id);
-    if (!recover.contains(part) &&
-        (in_doubt.contains(part) || part->if_restarted || part->if_lost || std::ranges::none_of(part->groups, restarts)))
+    if (!recover.contains(part) && (in_doubt.contains(part) || part->if_restarted || part->if_lost ||
+                                    std::ranges::none_of(part->groups, restarts)))
       continue;
     restarted.push_back(part->id);
     for (const application::Group& group : part->groups) delay_s = std::max(delay_s, group.delay_s);
@@ -66,8 +73,12 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const rules::Facts& facts = survey.facts;
   std::vector<std::string> notes;
   std::vector<std::string_view> legend;
-  const auto has_numbers = [](const application::Part* part) { return part->kind < application::Kind::service || part->is_hosts(); };
-  const auto may_stop = [](const std::vector<State>& row) { return std::ranges::count(row, State::may_stop) > 0; };
+  const auto has_numbers = [](const application::Part* part) {
+    return part->kind < application::Kind::service || part->is_hosts();
+  };
+  const auto may_stop = [&](const std::vector<State>& row) {  // the cell of the managers counts the cases
+    return std::count(row.begin() + (survey.managers && !row.empty() ? 1 : 0), row.end(), State::may_stop) > 0;
+  };
   if (table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
     legend.emplace_back("The numbers say how many are left.");
   if (std::ranges::count(survey.verdict.parts, application::Kind::entry, &application::Part::kind) > 0)

@@ -80,7 +80,7 @@ std::string cell_of_many(const std::map<State, std::vector<std::string>>& names,
     const std::string_view verb = fate == State::stops      ? (one ? "STOPS" : "STOP")
                                   : fate == State::may_stop ? "may stop"
                                   : fate == State::recovers ? (one ? "recovers" : "recover")
-                                                           : "not known";
+                                                            : "not known";
     clauses.insert(clauses.begin(), fmt::format("{} {}", who, verb));
   }
   return clauses.empty() ? "ok" : fmt::to_string(fmt::join(clauses, ", "));
@@ -157,7 +157,7 @@ void correct_managers(const quorum::LevelQuorum& level, const quorum::LossOfSome
   }
   const bool counted = !partitioned && loss.fatal.exact && loss.total.decimal.size() <= kDigitsOfCases;
   cell = counted ? fmt::format("STOP in {} of {} cases", loss.fatal.decimal, loss.total.decimal) : "may stop";
-  fate = counted ? State::stops : State::may_stop;
+  fate = State::may_stop;
 }
 
 /// The most domains that the managers always survive, and the fewest that can stop them.
@@ -210,7 +210,8 @@ Table loss_table(const Survey& survey) {
   add_row("any one node", survey.verdict.any_node, columns, false, table);
   name_fatal_nodes(survey, columns, table);
   for (std::size_t i = 0; i < survey.verdict.levels.size(); ++i) {
-    if (i > 0 && repeats(survey.verdict.levels[i - 1], survey.verdict.levels[i], survey.facts.cluster.topology)) continue;
+    if (i > 0 && repeats(survey.verdict.levels[i - 1], survey.verdict.levels[i], survey.facts.cluster.topology))
+      continue;
     add_single_losses(survey, survey.verdict.levels[i], columns, table);
     add_joint_losses(survey, survey.verdict.levels[i], columns, table);
   }

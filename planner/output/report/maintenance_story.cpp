@@ -13,7 +13,7 @@ namespace {
 constexpr std::size_t kStopNamesAtOnce = 3;
 constexpr std::size_t kStoppableNamed = 24;
 
-bool has_goals(const model::Goals& goals) { 
+bool has_goals(const model::Goals& goals) {
   return !goals.survive.empty() || !goals.capacity.empty() || !goals.application.empty();
 }
 
@@ -41,7 +41,9 @@ std::string_view action_of(const failure::FailureQuestion& asked) {
 /// "at most 15 of 22 nodes may be stopped together"
 std::string answer_of(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
-  const std::string judged = most.services ? "" : most.with_services ? "; services not checked" : ", counting managers only";
+  const std::string judged = most.services        ? ""
+                             : most.with_services ? "; services not checked"
+                                                  : ", counting managers only";
   const std::string_view edges = simulated.edges.empty() ? "" : "; edges not checked";
   if (simulated.stop)
     return fmt::format(
@@ -112,7 +114,8 @@ Section reasons_section(const Simulated& simulated) {
       add(fmt::format("IT IS NOT KNOWN WHETHER {} KEEPS WORKING:", loud_name(*hit.part)), why_it_stops(hit) + ".");
   if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
   std::vector<std::string> interrupted = stop.needs.interrupted;
-  for (const failure::PartAtRisk& each : stop.needs.parts) std::erase(interrupted, simulated.application.parts[each.part].id);
+  for (const failure::PartAtRisk& each : stop.needs.parts)
+    std::erase(interrupted, simulated.application.parts[each.part].id);
   if (!interrupted.empty())
     add("INTERRUPTED:",
         fmt::format("these nodes may run all tasks of {}. Stop fewer nodes at a time.", text::enumerate(interrupted)));
@@ -215,7 +218,8 @@ Section largest_section(const Simulated& simulated) {
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
         simulated.stop && !simulated.stop->allowed() ? "NOT MET AFTERWARDS:" : "NOT MET EVEN NOW:", "", 0});
   std::vector<std::string> kept{quorums_kept(simulated)};
-  if (most.with_services && application::find_part(simulated.application, application::Kind::entry)->checked())
+  if (most.with_services && application::find_part(simulated.application, application::Kind::entry)->checked() &&
+      !has_stopped(simulated, "entry"))
     kept.emplace_back("a load balancer is left");
   if (most.services && most.room) kept.emplace_back("every task has a node");
   if (most.services) kept.emplace_back("services with several replicas keep running");

@@ -50,7 +50,8 @@ std::vector<std::string> batch_effects(const application::Application& applicati
   for (const auto& [index, outcome] : batch.needs.parts) {
     const application::Part& part = application.parts[index];
     std::erase(interrupted, part.id);
-    if (outcome.state == State::unknown || (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
+    if (outcome.state == State::unknown ||
+        (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
       names[outcome.state].push_back(part_name(part));
   }
   const std::vector<std::string>& stopped = names[State::stops];

@@ -198,7 +198,8 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   json["quorums"] = json_data_quorums(simulated);
   json["parts"] = json_parts_after(simulated);
   json["application"] = {{"state", std::string(name_of(simulation.application.state))}, {"because", Json::array()}};
-  for (const application::Part* part : simulation.application.because) json["application"]["because"].push_back(part->id);
+  for (const application::Part* part : simulation.application.because)
+    json["application"]["because"].push_back(part->id);
   json["nodes"] = json_roles(simulation.nodes);
   json["drained_nodes"] = json_roles(simulation.drained);
   json["places"] = Json::array();

@@ -155,16 +155,16 @@ Section replacement_section(const Simulated& simulated) {
   for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
     if (part.kind != application::Kind::service) continue;
-    if (simulation.parts[i].seconds && part.groups.front().delay_s == 0) names.push_back(part.id);
+    if (simulation.parts[i].seconds && part.groups.front().delay_s == 0 && replaced.contains(part.id))
+      names.push_back(part.id);
     if (part.leaves_data && part.tie == application::Tie::data && replaced.contains(part.id))
       without_data.push_back(part.id);
   }
   Section section;
   if (!names.empty() || !simulated.forecast)
-    section.blocks.emplace_back(
-        plain(fmt::format("Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
-                          names.empty() ? "replicated services" : any_of_names(names, " and "),
-                          replaced_after(simulated.cluster))));
+    section.blocks.emplace_back(plain(fmt::format(
+        "Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
+        names.empty() ? "replicated services" : any_of_names(names, " and "), replaced_after(simulated.cluster))));
   if (!without_data.empty())
     section.blocks.emplace_back(
         Paragraph{fmt::format("Swarm may start lost tasks of {} on other nodes, without their data. The table below "

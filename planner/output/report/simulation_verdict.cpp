@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
-#include <set>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
@@ -112,18 +111,6 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   }
 }
 
-/// A member that stops is named if it is not known whether the others are enough.
-void add_stopped_members(const Simulated& simulated, std::vector<Block>& blocks) {
-  std::set<std::size_t> in_doubt;
-  for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
-    const Hit hit{&simulated.application.parts[i], simulated.simulation.parts[i]};
-    if (hit.part->kind == application::Kind::quorum && hit.outcome.state == State::unknown)
-      in_doubt.insert(*hit.part->quorum);
-    if (hit.part->is_member() && hit.outcome.stops() && in_doubt.contains(*hit.part->quorum))
-      tell(blocks, stop_lead({hit.part->id}, !hit.outcome.by_choice()), why_it_stops(hit));
-  }
-}
-
 void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const Hit& hit : hits)
@@ -174,7 +161,6 @@ std::vector<Block> stopped_parts(const Simulated& simulated) {
     if (hit.part->kind != application::Kind::service && hit.outcome.stops())
       tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
   add_stopped_services(hits, blocks);
-  add_stopped_members(simulated, blocks);
   return blocks;
 }
 

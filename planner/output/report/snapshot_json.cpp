@@ -3,7 +3,8 @@
 // Commands and labels stay, because they show what a service is, and so does the place of a volume.
 #include "planner/output/report/snapshot_json.hpp"
 
-#include <algorithm>
+#include <fmt/format.h>
+
 #include <nlohmann/json.hpp>
 
 #include "planner/base/docker/docker_values.hpp"
@@ -34,14 +35,20 @@ int empty_values(Json* object) {
   return static_cast<int>(object->size());
 }
 
-/// True for the options of a volume that say where its data is, if they cannot hold a password.
-bool shows_only_a_place(const std::string& key, const std::string& value) {
-  constexpr std::string_view kHarmless = " addr bind rbind rw ro nfsvers vers soft hard nolock noatime async sync ";
-  if (key == "type") return true;
-  if (key == "device") return value.find_first_of("@=?") == std::string::npos;
-  return key == "o" && std::ranges::all_of(docker::split_options(value), [&](const std::string& option) {
-           return kHarmless.find(" " + option.substr(0, option.find('=')) + " ") != std::string_view::npos;
-         });
+/// What an option of a volume says about the place of its data, without anything that may be a password. A list that
+/// has lost entries ends with "omitted=".
+std::string only_the_place(const std::string& key, const std::string& value) {
+  constexpr std::string_view kHarmless =
+      " addr bind rbind rw ro nfsvers vers soft hard nolock noatime async sync rsize wsize timeo retrans proto ";
+  if (key == "type" ||
+      ((key == "device" || key == "share" || key == "servers") && value.find_first_of("@=?") == value.npos))
+    return value;
+  std::vector<std::string> kept = key == "o" ? docker::split_options(value) : std::vector<std::string>();
+  const auto is_other = [&](const std::string& option) {
+    return kHarmless.find(" " + option.substr(0, option.find('=')) + " ") == std::string_view::npos;
+  };
+  if (std::erase_if(kept, is_other) > 0 && !kept.empty()) kept.emplace_back("omitted=");
+  return fmt::to_string(fmt::join(kept, ","));
 }
 
 struct Trimmer {
@@ -74,9 +81,9 @@ struct Trimmer {
       Json* given = at_path(mount, {"VolumeOptions", "DriverConfig", "Options"});
       if (options || given == nullptr || !given->is_object()) continue;
       for (auto& [key, value] : given->items()) {
-        if (value.is_string() && shows_only_a_place(key, value.get<std::string>())) continue;
-        value = "";
-        ++left_out.options;
+        const std::string kept = value.is_string() ? only_the_place(key, value.get<std::string>()) : "";
+        left_out.options += value == kept ? 0 : 1;
+        value = kept;
       }
     }
   }

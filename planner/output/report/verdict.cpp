@@ -85,8 +85,9 @@ void add_headline(const std::vector<const Weakness*>& group, Section& section) {
   const std::string loss =
       named ? any_of_names(first.lost, " OR ") + " STOPS" : fmt::format("ONE {} CAN STOP", text::upper(first.level));
   say(section, fmt::format("LOSING {} {}:", loss, any_of_names(names, named ? " and " : " or ")),
-      group.size() == 1 ? why_it_stops(first.hit, first.level == "node" ? "on the same node" : "in the same " + first.level)
-                        : why_services_stop(first.hit.outcome.cause));
+      group.size() == 1
+          ? why_it_stops(first.hit, first.level == "node" ? "on the same node" : "in the same " + first.level)
+          : why_services_stop(first.hit.outcome.cause));
 }
 
 void add_weaknesses(const Survey& survey, Section& section) {
@@ -140,7 +141,8 @@ void add_unknown_parts(const application::Verdict& verdict, Section& section) {
     const auto& [why, names] = groups[i];
     if (i < kHeadlinesAtMost)
       say(section,
-          fmt::format("IT IS NOT KNOWN WHAT {} {}:", any_of_names(names, " and "), names.size() == 1 ? "SURVIVES" : "SURVIVE"),
+          fmt::format("IT IS NOT KNOWN WHAT {} {}:", any_of_names(names, " and "),
+                      names.size() == 1 ? "SURVIVES" : "SURVIVE"),
           why);
     else
       others.insert(others.end(), names.begin(), names.end());
@@ -248,7 +250,8 @@ std::map<const application::Part*, double> interrupted_parts(const application::
   std::map<const application::Part*, double> parts;
   const auto collect = [&](const Hits& hits) {
     for (const Hit& hit : hits)
-      if (hit.outcome.state == State::recovers) parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
+      if (hit.outcome.state == State::recovers)
+        parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
   };
   collect(verdict.any_node);
   for (const LevelLosses& level : verdict.levels)
@@ -259,9 +262,11 @@ std::map<const application::Part*, double> interrupted_parts(const application::
 Section unread_section(const rules::Facts& facts) {
   constexpr std::size_t kErrorsNamed = 3;
   Section section;
-  for (const text::Finding& error : std::span(facts.compose_errors).first(std::min(kErrorsNamed, facts.compose_errors.size())))
+  for (const text::Finding& error :
+       std::span(facts.compose_errors).first(std::min(kErrorsNamed, facts.compose_errors.size())))
     say(section, section.blocks.empty() ? "THE SERVICES COULD NOT BE READ:" : "",
-        fmt::format("{}:{}: {}{}", error.file, error.where.line, error.message, error.help.empty() ? "" : ". Fix: " + error.help));
+        fmt::format("{}:{}: {}{}", error.file, error.where.line, error.message,
+                    error.help.empty() ? "" : ". Fix: " + error.help));
   if (!section.blocks.empty()) say(section, "Until that is fixed, it is not known what the application survives");
   return section;
 }

@@ -94,7 +94,8 @@ void check_quorum(const Judge& judge, std::vector<text::Finding>& findings) {
   if (part.fatal_nodes.empty() || topology.nodes.size() < 2 || judge.misses_goal("node")) return;
   std::vector<std::string> ids;
   for (const model::NodeIndex node : part.fatal_nodes) ids.push_back(topology.nodes[node].id);
-  findings.push_back(judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal_nodes.front())));
+  findings.push_back(
+      judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal_nodes.front())));
 }
 
 text::Finding stopped_already(const Facts& facts, const application::Part& part) {

@@ -7,7 +7,6 @@
 #include "planner/analysis/application/crowding.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
-#include "planner/input/systems/known_systems.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::data_quorum_on_one_node {
@@ -72,7 +71,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
                                 "the cluster {}",
                                 cluster_words(counted.quorum), counted.needs, counted.members,
                                 left == 0 ? "all of them" : fmt::format("{} of them", together),
-                                systems::find_system(counted.quorum.system)->without),
+                                without_quorum_words(counted.quorum)),
          .where = counted.quorum.where,
          .place = counted.services.front()->name,
          .help = help_for(counted)});

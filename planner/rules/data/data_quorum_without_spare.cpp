@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/input/systems/known_systems.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::data_quorum_without_spare {
@@ -19,7 +18,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
              fmt::format("{} has {} and needs {}: {} it {}", cluster_words(counted.quorum),
                          text::counted(counted.members, "member"), counted.needs,
                          counted.members < counted.needs ? "even with all of them up," : "if any one of them fails,",
-                         systems::find_system(counted.quorum.system)->without),
+                         without_quorum_words(counted.quorum)),
          .where = counted.quorum.where,
          .place = counted.services.front()->name,
          .help = raised ? fmt::format("run {} members on different nodes, or set it to need only a majority",

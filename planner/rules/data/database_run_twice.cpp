@@ -28,7 +28,7 @@ bool keeps_data(const model::Service& service) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   const std::string_view database = stackfile::database_served(service);
-  if (database.empty() || database == "CockroachDB" || replicates(service)) return {};
+  if (database.empty() || database.starts_with("CockroachDB") || replicates(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
              .message = fmt::format("services.{} runs {} on every node: these are different databases behind one name",

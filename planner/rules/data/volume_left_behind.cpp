@@ -25,9 +25,9 @@ bool stays_near(const FileAndLayout& in, std::size_t service, stackfile::Reach r
   return places.size() < 2;
 }
 
-/// Paths are left to path-on-each-node.
+/// Paths are left to path-on-each-node. `own` has the volumes whose definition the file shows.
 void check_service(const FileAndLayout& in, std::size_t index, const stackfile::DataPlaces& places,
-                   std::vector<text::Finding>& findings) {
+                   const std::set<std::string_view>& own, std::vector<text::Finding>& findings) {
   const model::Service& service = in.stack.services[index];
   const model::Cluster& layout = in.layout;
   // Managers are few, and often one.
@@ -37,21 +37,22 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
   stackfile::Reach reach = stackfile::Reach::none;
   for (const model::Mount& mount : service.volumes) {
     const stackfile::MountData data = places.of(service, mount);
-    if (data.reach <= stackfile::Reach::unknown || !data.path.empty() || mount.source->empty()) continue;
-    const stackfile::Reach own = stackfile::stated_reach(service).value_or(data.reach);
-    if (stays_near(in, index, own)) continue;
+    if (data.reach <= stackfile::Reach::unknown || !data.path.empty() || !own.contains(*mount.source)) continue;
+    const stackfile::Reach stated = stackfile::stated_reach(service).value_or(data.reach);
+    if (stays_near(in, index, stated)) continue;
     if (volumes.empty()) first = mount.where;
     volumes.push_back(*mount.source);
-    reach = std::max(reach, own);
+    reach = std::max(reach, stated);
   }
   if (volumes.empty()) return;
   if (reach != stackfile::Reach::node) {
     const std::string_view level = reach == stackfile::Reach::zone ? "zone" : "region";
     return findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("services.{0} keeps {1} in one {2} and may run in several: a task in another {2} does not "
-                                "reach its data",
-                                service.name, text::enumerate(volumes), level),
+         .message =
+             fmt::format("services.{0} keeps {1} in one {2} and may run in several: a task in another {2} does not "
+                         "reach its data",
+                         service.name, text::enumerate(volumes), level),
          .where = first,
          .place = service.name,
          .help = fmt::format("add a constraint on the {0} that has the data (node.labels.{0} == NAME)", level)});
@@ -72,12 +73,15 @@ void check_service(const FileAndLayout& in, std::size_t index, const stackfile::
 std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   const stackfile::DataPlaces places = data_places(in);
+  std::set<std::string_view> own;
+  for (const stackfile::StackObject& volume : in.stack.volumes)
+    if (!volume.external) own.insert(volume.key);
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
     if (service.mode == "replicated" && !stays && !states_no_data_stays(in, service))
-      check_service(in, i, places, findings);
+      check_service(in, i, places, own, findings);
   }
   return findings;
 }

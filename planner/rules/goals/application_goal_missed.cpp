@@ -19,8 +19,9 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
     const model::SurvivalGoal& goal = facts.cluster.goals.application[missed.goal];
     const application::Losable worst = missed.witness.empty() ? application::Losable() : missed.witness.front();
     text::Finding& finding = findings.emplace_back(parts.of(missed.hit, worst, text::enumerate(missed.lost)));
-    finding.message = fmt::format("the goal that the application survives the loss of {} is missed: {}",
-                                  text::counted(goal.losses.front().second, goal.losses.front().first), finding.message);
+    finding.message =
+        fmt::format("the goal that the application survives the loss of {} is missed: {}",
+                    text::counted(goal.losses.front().second, goal.losses.front().first), finding.message);
     if (finding.help.empty()) finding.help = "spread it over more failure domains, or lower the goal";
     if (of_file) continue;
     finding.file.clear();

@@ -23,7 +23,8 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
   const std::string promise = fmt::format("the goal to survive the loss of {}", losses_words(goal));
   if (!outcome.stops() || !part.checked())
     return {.severity = text::Severity::warning,
-            .message = fmt::format("{} could not be checked for {}: {}", promise, part.id, application::why_it_stops(missed.hit)),
+            .message = fmt::format("{} could not be checked for {}: {}", promise, part.id,
+                                   application::why_it_stops(missed.hit)),
             .where = goal.where,
             .place = part.id,
             .help = "constrain each member to one node by its host name or a label of the spec"};
@@ -33,11 +34,12 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
         "no such loss may take more than {} of the {} of {}: add members, spread them over more places, or lower the "
         "goal",
         part.members - part.needs, text::counted(part.members, "member"), part.id);
-  return {.message = fmt::format("{} is missed: {}", promise,
-                                 data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())),
-          .where = goal.where,
-          .place = missed.lost.size() == 1 ? missed.lost.front() : "",
-          .help = std::move(fix)};
+  return {
+      .message = fmt::format("{} is missed: {}", promise,
+                             data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())),
+      .where = goal.where,
+      .place = missed.lost.size() == 1 ? missed.lost.front() : "",
+      .help = std::move(fix)};
 }
 
 std::vector<text::Finding> check(const Facts& facts) {

@@ -19,8 +19,8 @@ std::span<const std::string_view> same_rules(const application::Hit& hit) {
   static const Names kEntry{"all-loadbalancers-in-one-domain"};
   static const Names kDatabase{"database-not-region-free", "database-on-one-host"};
   static const Names kStorage{"storage-not-region-free"};
-  static const Names kData{"volume-left-behind", "path-on-each-node", "stack-unplaceable"};
-  static const Names kPinned{"stack-unplaceable", "hostname-pinned"};
+  static const Names kData{"volume-left-behind", "path-on-each-node", "stack-unplaceable", "hostname-pinned"};
+  static const Names kPinned{"stack-unplaceable", "hostname-pinned", "spread-single-value"};
   static const Names kRestart{"replica-not-replaced"};
   static const Names kRoom{"replicas-do-not-fit-after-loss", "replicas-do-not-fit", "capacity-goal-missed"};
   if (hit.part->kind == Kind::entry) return kEntry;

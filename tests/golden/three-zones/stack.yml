@@ -83,6 +83,8 @@ services:
     deploy:
       mode: replicated
       replicas: 1
+      labels:
+        swarmplan.data: disposable
       placement:
         constraints:
           - "node.labels.role == worker"
@@ -111,6 +113,8 @@ services:
     deploy:
       mode: replicated
       replicas: 1
+      labels:
+        swarmplan.data: disposable
       placement:
         constraints:
           - "node.labels.role == worker"
@@ -139,6 +143,8 @@ services:
     deploy:
       mode: replicated
       replicas: 1
+      labels:
+        swarmplan.data: disposable
       placement:
         constraints:
           - "node.labels.role == worker"
