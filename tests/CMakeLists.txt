@@ -27,6 +27,7 @@ foreach(part ${UNIT_PARTS})
   add_test(NAME unit_${name} COMMAND unit_tests -sf=*tests/${part}* "-tce=HAProxy reads*")
   set_tests_properties(unit_${name} PROPERTIES FAIL_REGULAR_EXPRESSION "test cases: +0 ")
 endforeach()
+set_tests_properties(unit_application PROPERTIES COST 1000)  # the longest starts first
 
 # A program that prints what the planner computes, for an oracle or a benchmark. Arguments as of add_executable.
 function(add_planner_program name)

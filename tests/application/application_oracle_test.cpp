@@ -113,7 +113,7 @@ TEST_CASE("the loss of any domains of some levels is judged as brute force judge
         fatal += quorum.may_stop() ? 1U : 0U;
       }
       const application::AnyOutcome outcome = judged("q");
-      REQUIRE(outcome.worst.left == least);
+      REQUIRE(outcome.least_left == least);
       REQUIRE((outcome.stops == application::Often::never) == (fatal == 0));
       if (any.size() == 1) REQUIRE((outcome.stops == application::Often::always) == (fatal == losses.size()));
       for (const DrawnService& service : drawn.services) {

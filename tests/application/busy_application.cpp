@@ -71,8 +71,8 @@ class BusyDrawer {
   std::string draw_mount(const std::string& name, BusyService& service) {
     const auto volume = [&](Keeps data, const std::string& definition) {
       service.data = data;
-      volumes_ += fmt::format("  {}: {{{}}}\n", name, definition);
-      return fmt::format("'{}:/data'", name);
+      volumes_ += fmt::format("  of-{}: {{{}}}\n", name, definition);
+      return fmt::format("'of-{}:/data'", name);
     };
     const auto path = [&](Keeps data, const char* entry) {
       service.data = data;

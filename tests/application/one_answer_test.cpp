@@ -204,7 +204,7 @@ TEST_CASE("the scheduler breaks no promise of the report") {
   Seen seen;
   for (int seed = 1; seen["applications"] < cases(kApplications); ++seed) {
     const Drawn drawn(seed);
-    REQUIRE(seed < 2 * seen["applications"] + 20);
+    REQUIRE(seed < seen["applications"] * 11 / 10 + 20);
     if (!drawn.is_valid()) continue;  // such as a quorum with too few members
     INFO(drawn.spec, drawn.stack);
     ++seen["applications"];

@@ -26,7 +26,8 @@ struct Told {
   std::vector<text::Finding> findings;
 
   explicit Told(const std::string& spec, const std::string& stack = "", const std::vector<std::string>& shared = {}) {
-    const std::vector<text::SourceFile> files{{"stack.yml", "version: '3.8'\n" + stack}};
+    const std::string content = "version: '3.8'\n" + stack;
+    const std::vector<text::SourceFile> files{{"stack.yml", content}};
     model::InputFiles inputs = input_files_of(files);
     inputs.places.shared = shared;
     const pipeline::Assessed assessed =
@@ -41,24 +42,24 @@ struct Told {
 };
 
 std::string with_mount(const std::string& mount, const std::string& volume = "") {
-  return fmt::format("services:\n  db: {{image: 'x:1', volumes: [{}]}}\nvolumes:\n  v: {{{}}}\n", mount, volume);
+  return fmt::format("services:\n  db: {{image: 'x:1', volumes: [{}]}}\nvolumes:\n  vol: {{{}}}\n", mount, volume);
 }
 
 }  // namespace
 
 TEST_CASE("a writable mount keeps its data on its node unless more is known") {
   const std::vector<std::array<const char*, 3>> mounts{
-      {"'v:/data'", "", "may_stop"},
+      {"'vol:/data'", "", "may_stop"},
       {"'/srv/db:/data'", "", "may_stop"},
       {"'/mnt/pool/db:/data'", "", "may_stop"},
-      {"'v:/data'", "external: true", "may_stop"},
-      {"'v:/data'", "driver_opts: {type: none, o: bind, device: /srv/db}", "may_stop"},
-      {"'v:/data'", "driver: rexray/ebs", "may_stop"},
-      {"'v:/data'", "driver: acme/store", "unknown"},
-      {"'v:/data'", "driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/x'}", "recovers"},
-      {"'v:/data'", "driver_opts: {type: nfs, o: addr=fra-a-worker-1, device: ':/x'}", "stops"},
-      {"'v:/data'", "driver: vieux/sshfs, driver_opts: {sshcmd: 'u@fra-a-worker-1:/x'}", "stops"},
-      {"'v:/var/run/etcd'", "", "may_stop"},
+      {"'vol:/data'", "external: true", "may_stop"},
+      {"'vol:/data'", "driver_opts: {type: none, o: bind, device: /srv/db}", "may_stop"},
+      {"'vol:/data'", "driver: rexray/ebs", "may_stop"},
+      {"'vol:/data'", "driver: acme/store", "unknown"},
+      {"'vol:/data'", "driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/x'}", "recovers"},
+      {"'vol:/data'", "driver_opts: {type: nfs, o: addr=fra-a-worker-1, device: ':/x'}", "stops"},
+      {"'vol:/data'", "driver: vieux/sshfs, driver_opts: {sshcmd: 'u@fra-a-worker-1:/x'}", "stops"},
+      {"'vol:/var/run/etcd'", "", "may_stop"},
       {"'/srv/wiki:/var/www/wiki.js'", "", "may_stop"},
       {"'/mnt/NAS-iSCSI/db:/data'", "", "may_stop"},
       {"'/mnt/cephfs/db:/data'", "", "recovers"},
@@ -79,16 +80,17 @@ TEST_CASE("the user says who reaches the data, and lint knows the same") {
   CHECK(shared.after("zone") == "recovers");
   CHECK(shared.findings.empty());
   CHECK(Told(kZones, stack, {"/mnt/po"}).after("zone") == "may_stop");
-  CHECK(Told(kZones + "[services.db]\ndata = \"disposable\"\n", with_mount("'v:/data'")).findings.empty());
+  CHECK(Told(kZones + "[services.db]\ndata = \"disposable\"\n", with_mount("'vol:/data'")).findings.empty());
   const std::string in_zone = kZones + "[services.db]\ndata = \"zone\"\nwhere = \"node.labels.zone == fra.a\"\n";
   CHECK(Told(in_zone, stack).after("node") == "recovers");
   CHECK(Told(in_zone, stack).after("zone") == "stops");
-  const std::string served = with_mount("'v:/data'", "driver_opts: {type: nfs, o: addr=fra-a-worker-1, device: ':/x'}");
+  const std::string served =
+      with_mount("'vol:/data'", "driver_opts: {type: nfs, o: addr=fra-a-worker-1, device: ':/x'}");
   CHECK(Told(kZones + "[services.db]\ndata = \"all\"\n", served).after("node") == "stops");
 }
 
 TEST_CASE("what may be a cluster is not known, until the printed lines declare it") {
-  const std::string service = "[services.search]\nimage = \"x:1\"\nper_zone = 1\nvolumes = [\"v:/data\"]\n";
+  const std::string service = "[services.search]\nimage = \"x:1\"\nper_zone = 1\nvolumes = [\"vol:/data\"]\n";
   const Told told(kZones + service);
   CHECK(told.after("zone") == "unknown");
   CHECK(told.application["weakest"].dump() == "\"search\"");
@@ -175,7 +177,7 @@ TEST_CASE("a part that one loss stops is a warning, and an error with the goal")
   const Told promised(pinned + "[goals]\napplication = { zone = 1 }\n");
   REQUIRE(rules_of(promised.findings) == Rules{"application-goal-missed"});
   CHECK(promised.findings[0].severity == text::Severity::error);
-  CHECK(Told(kZones + "[goals]\napplication = { node = 1 }\n", with_mount("'v:/data'", "driver: acme/store"))
+  CHECK(Told(kZones + "[goals]\napplication = { node = 1 }\n", with_mount("'vol:/data'", "driver: acme/store"))
             .says("GOAL MISSED"));
 }
 

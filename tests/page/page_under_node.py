@@ -27,7 +27,7 @@ SINGLE, JOINT = 10, 8  # failures of each random layout; the others have three t
 STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
 
 # The test fails unless the cases reach all of these. A cause counts if the page's words for it are in a row.
-CAUSES = ["no other node meets its constraints", "its data stays on the node", "its data stays in the zone",
+CAUSES = ["no other node meets its constraints", "its data stays on the node", "whose data stays in its zone",
           "its restart condition is none", "Swarm restarts no task", "server of the network storage",
           "may have no room", "may have taken the room", "max_attempts", "network is partitioned", "largest side",
           "does not know the driver", "may be a cluster", "no label says where", "in which zones it runs",

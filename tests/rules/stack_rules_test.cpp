@@ -308,7 +308,9 @@ TEST_CASE("the printed stack of every example on its own layout: all findings ap
       {"compose/shop.toml",
        {"warning replica-not-replaced api", "warning stack-unplaceable db", "warning volume-left-behind db"}},
       // two levels of spread, and no engine version
-      {"onprem.toml", {"warning spread-nested-on-old-engine api"}},
+      {"onprem.toml", {"warning application-lost-with-domain render", "warning spread-nested-on-old-engine api"}},
+      // the only load balancer is in the hub
+      {"hub.toml", {"warning application-lost-with-domain loadbalancer"}},
       // the database is pinned to one node
       {"edge/network.toml", {"warning application-lost-with-domain accounts"}},
   };

@@ -73,7 +73,7 @@ class AnyJudge {
   std::int64_t most_lost(SetIndex spots) const;
   bool always_has_room(const Group& group, int tasks) const;
   bool only_members_count(Parting parting) const;
-  bool at_floor() const { return result_.worst.left <= floor_; }
+  bool at_floor() const { return result_.least_left <= floor_; }
 
   const Application& application_;
   const model::Topology& topology_;
@@ -93,6 +93,7 @@ void AnyJudge::try_out(const std::vector<Losable>& chosen) {
   };
   some_survive_ = some_survive_ || !outcome.stops();
   result_.most_left = std::max(result_.most_left, outcome.left);
+  result_.least_left = tried_ ? std::min(result_.least_left, outcome.left) : outcome.left;
   if (std::exchange(tried_, true) && !(gravity(result_.worst) < gravity(outcome))) return;
   result_.worst = outcome;
   result_.witness = chosen;
@@ -259,13 +260,8 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
   if (std::ranges::any_of(any, [](const auto& each) { return each.first != model::name_of(model::Level::node); }))
     loss.places.emplace_back();  // which one does not matter
   const Outcome outcome = outcome_of(application, part, loss);
-  return {outcome.stops()      ? Often::always
-          : outcome.promised() ? Often::never
-                               : Often::sometimes,
-          outcome,
-          {},
-          0,
-          false};
+  return {
+      outcome.stops() ? Often::always : outcome.promised() ? Often::never : Often::sometimes, outcome, {}, 0, 0, false};
 }
 
 std::vector<std::size_t> first_alike(const Application& application) {

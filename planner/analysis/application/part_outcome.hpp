@@ -69,6 +69,7 @@ struct AnyOutcome {
   Often stops = Often::never;    // over the choices of domains, each with its worst placement
   Outcome worst;                 // of the choice that is worst
   std::vector<Losable> witness;  // that choice; leaves out what adds nothing
+  int least_left = 0;            // after any choice
   int most_left = 0;             // after the mildest choice
   /// False if the search ended at its limit. Then `never` is not claimed unless it is proved: `worst.state` is
   /// State::unknown and `stops` is `sometimes`. Otherwise only the numbers may be too favourable.

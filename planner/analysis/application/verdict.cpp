@@ -35,6 +35,7 @@ Hits hits_of(const Application& application, const std::vector<AnyOutcome>& outc
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     Outcome outcome = outcomes[i].worst;
     if (outcome.stops() && outcomes[i].stops == Often::sometimes) outcome.state = State::may_stop;
+    outcome.left = outcomes[i].least_left;
     outcome.left_at_best = std::max(outcome.left_at_best, outcomes[i].most_left);
     add_hit(application.parts[i], outcome, hits);
   }
