@@ -145,8 +145,10 @@ void compare_report(const Drawn& drawn, const json& report, bool all, std::map<s
     after[lost] = told;
   }
   bool weak = false;
-  for (const auto& [level, name] : report["verdict"].items()) {
-    INFO(std::string(level));
+  for (const auto& entry : report["verdict"].items()) {
+    const std::string& level = entry.key();
+    const json& name = entry.value();
+    INFO(level);
     REQUIRE(
         (!all || (level == "node" && drawn.pools) ? state_of(name) >= worst[level] : state_of(name) == worst[level]));
     weak = weak || state_of(name) > State::recovers;
