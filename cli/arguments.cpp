@@ -85,6 +85,11 @@ CLI::Validator one_with_file(const std::vector<std::string>& choices) {
       known.get_description());
 }
 
+/// An empty path, as from a variable that is not set, would hold every other.
+std::string refuse_relative(const std::string& path) {
+  return path.starts_with('/') ? "" : fmt::format("\"{}\" is not a path that starts with /, such as /mnt/pool", path);
+}
+
 /// Adds an option by the kind of its value.
 struct Adder {
   CLI::App& app;
@@ -105,6 +110,7 @@ struct Adder {
     if (!option.more.several) added->expected(1, kMany);
     if (option.names.starts_with('-')) added->allow_extra_args(false);
     if (!option.more.variable.empty()) added->delimiter(',');
+    if (option.more.absolute) added->check(refuse_relative);
     return option.more.choices.empty() ? added : added->check(one_with_file(option.more.choices));
   }
   CLI::Option* operator()(FailOn* fail_on) const {

@@ -51,6 +51,7 @@ void add_shared(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--shared", &places.shared, "PATH",
        "A directory under which all nodes see the same files, such as a network file system; repeatable"});
+  options.back().more.absolute = true;
 }
 
 void add_places(Options& options, planner::model::PlaceLabels& places) {

@@ -19,6 +19,7 @@ struct OptionLimits {
   std::string needs = {};                 // an option that must be given too
   std::string excludes = {};              // an option that must not
   std::string variable = {};              // of the environment, in place of the option; a list has commas there
+  bool absolute = false;                  // of a list: each value is a path on the nodes
 };
 
 /// An option, or an argument that has no dashes.

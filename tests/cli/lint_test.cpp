@@ -58,6 +58,19 @@ TEST_CASE("an unknown rule stops the run, with the name that was meant") {
   CHECK(contains(wrong.err, "own.toml:2:"));
 }
 
+TEST_CASE("--shared names a path that all nodes have, and it must start with a slash") {
+  const TemporaryFolder folder;
+  const std::string stack =
+      folder.write("stack.yml", "version: '3.8'\nservices:\n  web: {image: 'web:1', volumes: ['/mnt/pool/a:/d']}\n");
+  CHECK(contains(run({"lint", stack}).out, "path-on-each-node"));
+  CHECK_FALSE(contains(run({"lint", stack, "--shared", "/mnt/pool"}).out, "path-on-each-node"));
+  for (const char* path : {"", "mnt/pool"}) {
+    const auto refused = run({"lint", stack, "--shared", path});
+    CHECK(refused.code == 2);
+    CHECK(contains(refused.err, "is not a path that starts with /"));
+  }
+}
+
 TEST_CASE("[lint] of a spec holds for what is judged with it") {
   const TemporaryFolder folder;
   const std::string spec = folder.write(

@@ -72,6 +72,16 @@ TEST_CASE("no secret is in a snapshot, and what is left out is counted") {
   CHECK(taken(true).text.text().find("PASSWORD=hidden") != std::string::npos);
 }
 
+TEST_CASE("a snapshot keeps where a volume is, and no part of a password beside it") {
+  const std::string answers[] = {R"([{"ID": "s", "Spec": {"Name": "s", "TaskTemplate": {"ContainerSpec": {"Mounts": [
+      {"VolumeOptions": {"DriverConfig": {"Options": {"type": "cifs", "device": "//10.0.0.4/files",
+          "share": "//u:hidden@host/x", "o": "addr=10.0.0.4,password=hidden,hidden-too,rw"}}}}]}}}}])"};
+  const std::string text = report::make_snapshot(answers, false).text.text();
+  for (const char* kept : {"\"cifs\"", "\"//10.0.0.4/files\"", "\"addr=10.0.0.4,rw,omitted=\""})
+    CHECK(text.find(kept) != std::string::npos);
+  CHECK(text.find("hidden") == std::string::npos);
+}
+
 TEST_CASE("a snapshot is read back") {
   const live::DumpReading reading = live::read_dump(taken().text, "swarm.json");
   REQUIRE(reading.dump);
