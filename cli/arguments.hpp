@@ -54,6 +54,7 @@ struct ReportArguments {
   bool details = false;
   std::string root;                    // as in PlanArguments
   FailOn fail_on = FailOn::never;
+  VariableArguments variables;
 };
 
 struct LintArguments {
@@ -87,6 +88,7 @@ struct SimulateArguments {
   std::string max;  // a level; empty: not requested
   std::string format = "text";
   std::string root;  // as in PlanArguments
+  VariableArguments variables;
 };
 
 /// Each list entry is a separate drill.
@@ -167,6 +169,7 @@ struct SuggestArguments {
   bool write = false;
   std::string new_site;  // id of a zone; empty: only the present sites
   std::string root;      // as in PlanArguments
+  VariableArguments variables;
 };
 
 struct MaintainArguments {
@@ -176,6 +179,7 @@ struct MaintainArguments {
   std::string engine;                  // the release to upgrade to; empty: reboot
   std::string format = "text";
   std::string root;  // as in PlanArguments
+  VariableArguments variables;
 };
 
 struct RebalanceArguments {
@@ -193,6 +197,8 @@ struct DiagramArguments {
   std::string format;  // empty: by the ending of `out`
   std::string out;     // empty: standard output
   std::string root;  // as in PlanArguments
+  VariableArguments variables;
+  LiveArguments swarm;  // only its further files
 };
 
 struct InitArguments {

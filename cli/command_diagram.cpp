@@ -5,8 +5,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"
-#include "cli/input_files.hpp"
-#include "cli/input_text.hpp"
+#include "cli/judged_input.hpp"
 #include "cli/one_file.hpp"
 #include "planner/commands/pipeline/draw_diagram.hpp"
 
@@ -22,15 +21,17 @@ std::string diagram_format(const DiagramArguments& arguments) {
 }  // namespace
 
 ExitCode command(const DiagramArguments& arguments, Streams& streams) {
-  const std::string file = shown_name(arguments.spec);
-  if (std::error_code ignored; std::filesystem::equivalent(arguments.spec, arguments.out, ignored))
-    throw Error(ExitCode::bad_input, file + ": -o names the input itself. Nothing was written");
+  std::vector<std::string> named = arguments.swarm.parts;
+  named.push_back(arguments.spec);
+  for (const std::string& each : named)
+    if (std::error_code ignored; std::filesystem::equivalent(each, arguments.out, ignored))
+      throw Error(ExitCode::bad_input, shown_name(each) + ": -o names the input itself. Nothing was written");
   const std::string format = diagram_format(arguments);
-  const std::string text = read_text(arguments.spec, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const auto& [file, text] = input.layout;
   planner::text::Sources read;
   const planner::pipeline::DrawnDiagram drawn = planner::pipeline::draw_diagram(
-      text, file, arguments.fail, format, input_files(read, {}, arguments.places, bounds_of(arguments.root)));
-  read[file] = text;
+      text, file, arguments.fail, format, input.files(read, arguments.variables, arguments.places, arguments.root));
   if (!drawn.valid) return report_invalid(drawn.findings, read, streams);
   if (!drawn.errors.empty()) return report_wrong_question(drawn.errors, streams);
   if (!arguments.out.empty() && arguments.out != "-")

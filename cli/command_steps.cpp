@@ -3,6 +3,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
+#include "cli/judged_input.hpp"
 #include "planner/base/docker/release.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
@@ -64,15 +65,17 @@ ExitCode command(const MaintainArguments& arguments, Streams& streams) {
   if (!engine.empty() && (!planner::docker::parse_releases(engine) || engine.ends_with('.') ||
                           engine.find_first_not_of("0123456789.") != std::string::npos))
     throw Error(ExitCode::bad_input, "--engine " + engine + ": this is not a release of Docker Engine, such as 29.2.1");
-  const LayoutText layout = read_layout(arguments.spec, arguments.swarm, streams);
-  const std::string typed = typed_again({"maintain", arguments.spec}, arguments.swarm, arguments.places) +
-                            (engine.empty() ? "" : " --engine " + engine);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const LayoutText& layout = input.layout;
+  std::string typed = typed_again({"maintain", arguments.spec}, arguments.swarm, arguments.places) +
+                      (engine.empty() ? "" : " --engine " + engine);
+  for (const std::string& file : arguments.variables.env_files) typed += " --env-file " + planner::text::shell_word(file);
+  if (arguments.variables.from_environment) typed += " --interpolate";
   planner::text::Sources read;
   const planner::pipeline::StepsAnswer answer =
       planner::pipeline::maintain({layout.name, layout.text}, engine,
                                   {arguments.format, typed, streams.columns_out.value_or(planner::text::kPageWidth)},
-                                  input_files(read, {}, arguments.places, bounds_of(arguments.root)));
-  read[layout.name] = layout.text;
+                                  input.files(read, arguments.variables, arguments.places, arguments.root));
   return print_steps(answer, arguments.format, read, streams);
 }
 

@@ -1,8 +1,7 @@
 // suggest: prints the best layout of the managers and of each data quorum, or writes it into the spec.
-#include "cli/ask_swarm.hpp"
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/input_files.hpp"
+#include "cli/judged_input.hpp"
 #include "cli/input_text.hpp"
 #include "cli/one_file.hpp"
 #include "planner/commands/pipeline/suggest.hpp"
@@ -17,12 +16,15 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
     undo_interrupted_write(arguments.spec);
     before = open_input(arguments.spec, streams.in);
   }
-  const auto [file, text] = read_layout(arguments.spec, arguments.swarm, streams);
+  const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
+  const auto& [file, text] = input.layout;
+  if (before && !input.stacks.empty())
+    throw Error(ExitCode::bad_input, "--write changes a spec, and " + file + " is a stack file");
   planner::text::Sources read;
   const planner::pipeline::Suggested suggested = planner::pipeline::suggest(
-      before ? before->text : text, file, input_files(read, {}, arguments.places, bounds_of(arguments.root)),
+      before ? before->text : text, file, input.files(read, arguments.variables, arguments.places, arguments.root),
       {arguments.format, arguments.write, arguments.new_site, streams.columns_out.value_or(planner::text::kPageWidth)});
-  if (!suggested.errors.empty()) return report_invalid(suggested.errors, {{file, text}}, streams);
+  if (!suggested.errors.empty()) return report_invalid(suggested.errors, read, streams);
   const bool changed = before && suggested.spec != before->text;
   if (changed) rewrite_text(arguments.spec, *before, planner::intake::with_line_ends(suggested.spec, before->form));
   if (arguments.format == "json")

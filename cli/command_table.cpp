@@ -92,6 +92,16 @@ void add_variables(Options& options, VariableArguments& variables) {
        "Read values for variables in compose files from the environment; takes precedence over --env-file"});
 }
 
+/// For the commands that give a verdict, after add_layout.
+void add_stack_files(Options& options, LiveArguments& swarm, VariableArguments& variables) {
+  options.front().help =
+      "A stack file, a spec of the layout in TOML, or a running Swarm, as docker node ls, docker node inspect or "
+      "swarmplan snapshot prints it; - reads standard input";
+  if (options.size() == 1) add_parts(options, swarm);
+  options.back().help = "Stack files, which are judged as they are written, and further files of the same dump";
+  add_variables(options, variables);
+}
+
 void add_root(Options& options, std::string& root, const std::string& preset = "anywhere") {
   options.push_back({"--root", &root, "DIR",
                      "Follow no symbolic link out of DIR, and read no file outside of it that another file names; for "
@@ -117,6 +127,7 @@ void add_plan(Options& options, Arguments& arguments) {
 void add_report(Options& options, Arguments& arguments) {
   ReportArguments& report = std::get<ReportArguments>(arguments);
   add_layout(options, report.spec, &report.swarm);
+  add_stack_files(options, report.swarm, report.variables);
   options.front().more.preset = kDefaultSpec;
   add_places(options, report.places);
   options.push_back(choice("--format", report.format, kFormat, {"text", "json", "markdown", "html"}));
@@ -199,6 +210,7 @@ void add_lint(Options& options, Arguments& arguments) {
 void add_simulate(Options& options, Arguments& arguments) {
   SimulateArguments& simulate = std::get<SimulateArguments>(arguments);
   add_layout(options, simulate.spec, &simulate.swarm);
+  add_stack_files(options, simulate.swarm, simulate.variables);
   add_places(options, simulate.places);
   options.push_back(
       {"--fail", &simulate.fail, "REF",
@@ -291,6 +303,7 @@ void add_bootstrap(Options& options, Arguments& arguments) {
 void add_diagram(Options& options, Arguments& arguments) {
   DiagramArguments& diagram = std::get<DiagramArguments>(arguments);
   add_layout(options, diagram.spec, nullptr);
+  add_stack_files(options, diagram.swarm, diagram.variables);
   add_places(options, diagram.places);
   options.push_back({"--fail", &diagram.fail, "REF",
                      "Draw the layout while REF is down, and which regions serve then. REF is a place, a host name, a "
@@ -357,6 +370,7 @@ void add_migrate(Options& options, Arguments& arguments) {
 void add_suggest(Options& options, Arguments& arguments) {
   SuggestArguments& suggest = std::get<SuggestArguments>(arguments);
   add_layout(options, suggest.spec, &suggest.swarm);
+  add_stack_files(options, suggest.swarm, suggest.variables);
   options.front().more.preset = kDefaultSpec;
   add_places(options, suggest.places);
   options.push_back(
@@ -370,6 +384,7 @@ void add_suggest(Options& options, Arguments& arguments) {
 void add_maintain(Options& options, Arguments& arguments) {
   MaintainArguments& maintain = std::get<MaintainArguments>(arguments);
   add_layout(options, maintain.spec, &maintain.swarm);
+  add_stack_files(options, maintain.swarm, maintain.variables);
   add_places(options, maintain.places);
   options.push_back({"--engine", &maintain.engine, "VERSION",
                      "Plan an upgrade to this release of Docker Engine, such as 29.2.1, and say what it breaks"});

@@ -64,22 +64,28 @@ std::string read_text(const std::string& name, Streams& streams, Latin1 latin1) 
 }
 
 std::string read_with_parts(const std::string& name, const std::vector<std::string>& parts, Streams& streams) {
-  std::string text = read_text(name, streams);
+  std::vector<NamedInput> all{{name, read_text(name, streams)}};
+  for (const std::string& part : parts) all.push_back({part, read_text(part, streams)});
+  return join_parts(std::move(all));
+}
+
+std::string join_parts(std::vector<NamedInput> parts) {
+  const std::string& name = parts.front().name;
+  std::string text = std::move(parts.front().text);
   if (name == "-" && text.find_first_not_of(" \t\r\n") == std::string::npos)
     throw Error(ExitCode::bad_input,
                 "standard input is empty: see what the command in front of the pipe said. If the Swarm has no leader: "
                 "docker info | swarmplan report -");
-  if (parts.empty()) return text;
+  if (parts.size() == 1) return text;
   require_kind(name, text, planner::intake::Wanted::layout, "");
   if (planner::intake::kind_of("-", text) != planner::intake::FileKind::dump)
     throw Error(ExitCode::bad_input,
                 Message("{}: only a dump of a running Swarm may have several files, and {} is not one",
-                        shown_name(parts.front()), shown_name(name)));
+                        shown_name(parts[1].name), shown_name(name)));
   require_part(name, text);
-  for (const std::string& part : parts) {
-    const std::string more = read_text(part, streams);
-    require_part(part, more);
-    text.append("\n").append(more);
+  for (std::size_t i = 1; i < parts.size(); ++i) {
+    require_part(parts[i].name, parts[i].text);
+    text.append("\n").append(parts[i].text);
   }
   return text;
 }

@@ -27,6 +27,13 @@ std::string read_text(const std::string& name, Streams& streams, Latin1 latin1 =
 /// A spec, or the files of one dump as one text. Throws Error with exit code 2 at the file that is no part of a dump.
 std::string read_with_parts(const std::string& name, const std::vector<std::string>& parts, Streams& streams);
 
+struct NamedInput {
+  std::string name, text;
+};
+
+/// The same for files that are read already; at least one.
+std::string join_parts(std::vector<NamedInput> parts);
+
 /// Refuses a text that clearly is of another kind than `who`, a command or an option, needs.
 void require_kind(const std::string& name, std::string_view text, planner::intake::Wanted wanted, std::string_view who);
 

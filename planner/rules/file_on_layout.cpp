@@ -5,6 +5,7 @@
 
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
+#include "planner/input/systems/service_roles.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
 #include "planner/rules/quorum_members.hpp"
 
@@ -13,7 +14,7 @@ namespace planner::rules {
 namespace {
 
 /// Services in different places that answer to one alias are one part. Fills in the services of the cluster.
-void join_parts(stackfile::Stack& stack, model::Cluster& cluster) {
+void join_parts(stackfile::Stack& stack, std::vector<model::ServiceRole> roles, model::Cluster& cluster) {
   std::set<std::string> members, known;
   for (const model::DataQuorum& quorum : cluster.quorums)
     members.insert(quorum.services.begin(), quorum.services.end());
@@ -21,8 +22,9 @@ void join_parts(stackfile::Stack& stack, model::Cluster& cluster) {
     for (const model::Attachment& network : service.networks)
       if (service.per_place && !members.contains(service.name) && !network.aliases.empty())
         service.part_of = *network.aliases.front();
-    if (known.insert(service.declared_name()).second)
-      cluster.services.emplace_back(service).name = service.declared_name();
+    if (!known.insert(service.declared_name()).second) continue;
+    cluster.services.emplace_back(service).name = service.declared_name();
+    cluster.roles.push_back(std::move(roles.at(static_cast<std::size_t>(&service - stack.services.data()))));
   }
 }
 
@@ -51,14 +53,13 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   cluster.network = in.layout.network;
   cluster.goals.application = in.layout.goals.application;
   cluster.quorums = quorums_of(in.stack, in.layout.quorums);
-  std::vector<systems::NamedService> named;
-  for (std::size_t i = 0; i < in.stack.services.size(); ++i)
-    named.push_back(systems::with_hostname(in.stack.services[i], stackfile::written_services(in.stack)[i].value));
+  const std::vector<systems::NamedService> named = named_services(in.stack);
   systems::suspect_clusters(named, data_places(in), false, cluster.quorums);
+  systems::Roles roles = systems::find_roles(named, cluster.quorums);
   cluster.quorums.erase(cluster.quorums.begin(), cluster.quorums.begin() + std::ssize(in.layout.quorums));
   facts.stack = in.judged->stack;
   facts.capacity = in.judged->capacity;
-  join_parts(facts.stack, cluster);
+  join_parts(facts.stack, std::move(roles.of), cluster);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
   return facts;

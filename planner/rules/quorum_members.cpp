@@ -5,18 +5,36 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 
 namespace planner::rules {
 
-std::vector<model::DataQuorum> quorums_of(const stackfile::StackFile& stack, std::vector<model::DataQuorum> declared) {
+std::vector<systems::NamedService> named_services(const stackfile::StackFile& stack) {
   const std::span<const yaml::YamlField> written = stackfile::written_services(stack);
   std::vector<systems::NamedService> services;
   for (std::size_t i = 0; i < stack.services.size(); ++i)
     services.push_back(systems::with_hostname(stack.services[i], written[i].value));
-  return systems::recognise_quorums(services, std::move(declared));
+  return services;
+}
+
+std::vector<ServerInFile> servers_of(std::span<const systems::NamedService> services) {
+  std::vector<ServerInFile> servers;
+  for (const systems::NamedService& named : services)
+    if (std::optional<systems::Server> server = systems::server_of(*named.service))
+      servers.push_back({*server->system, {&named, std::move(server->seat)}});
+  if (servers.empty()) return servers;
+  std::set<std::string> members;
+  for (const model::DataQuorum& quorum : systems::recognise_quorums(services))
+    members.insert(quorum.services.begin(), quorum.services.end());
+  for (ServerInFile& server : servers) server.in_cluster = members.contains(server.member.named->service->name);
+  return servers;
+}
+
+std::vector<model::DataQuorum> quorums_of(const stackfile::StackFile& stack, std::vector<model::DataQuorum> declared) {
+  return systems::recognise_quorums(named_services(stack), std::move(declared));
 }
 
 std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in) {
@@ -37,8 +55,7 @@ std::vector<CountedQuorum> quorums_without_layout(const FileAndLayout& in) {
     };
     if (std::ranges::any_of(counted.services, is_open)) continue;
     counted.members = model::bounded(members);
-    counted.needs =
-        counted.quorum.needs.value_or(std::max(counted.members / 2 + 1, counted.quorum.at_least.value_or(0)));
+    counted.needs = counted.quorum.needed_of(counted.members);
     result.push_back(std::move(counted));
   }
   return result;
@@ -56,10 +73,10 @@ std::string_view without_quorum_words(const model::DataQuorum& quorum) {
 
 bool may_be_member(const model::Service& service, const model::Cluster& layout) {
   for (const model::DataQuorum& quorum : layout.quorums)
-    if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.needs != 1;
+    if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.has_own_seats();
   if (!service.label(model::kQuorumLabel).empty()) return true;
   const std::optional<systems::Server> server = systems::server_of(service);
-  return server && (!server->seat.sign.empty() || server->seat.plain) && server->seat.listed != 1;
+  return server && !server->seat.by_file && (!server->seat.sign.empty() || server->seat.plain) && server->seat.listed != 1;
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {

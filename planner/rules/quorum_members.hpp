@@ -5,9 +5,22 @@
 #include <string>
 #include <vector>
 
+#include "planner/input/systems/group_servers.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules {
+
+std::vector<systems::NamedService> named_services(const stackfile::StackFile& stack);
+
+/// A server of a known system among the services of a file.
+struct ServerInFile {
+  const systems::System& system;
+  systems::Member member;
+  bool in_cluster = false;  // with other servers or tasks
+};
+
+/// `services` are those of the file. The result points into them.
+std::vector<ServerInFile> servers_of(std::span<const systems::NamedService> services);
 
 /// The quorums that are recognised among the services of a file.
 std::vector<model::DataQuorum> quorums_of(const stackfile::StackFile& stack,

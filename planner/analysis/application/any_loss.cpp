@@ -12,6 +12,7 @@
 #include <functional>
 #include <map>
 #include <numeric>
+#include <set>
 #include <tuple>
 #include <utility>
 
@@ -236,6 +237,7 @@ std::vector<double> shape_of(const Part& part) {
   std::vector<double> shape;
   const auto add = [&](auto... numbers) { (shape.push_back(static_cast<double>(numbers)), ...); };
   add(part.kind, part.tie, part.gap, part.data.reach, part.members, part.up, part.needs, part.unseen);
+  add(part.needs_at_best);
   for (const std::optional<Doubt>* doubt : {&part.if_lost, &part.if_restarted, &part.always})
     add(*doubt ? (*doubt)->cause : Cause::none);
   add(number(part.unsure));
@@ -251,10 +253,28 @@ std::vector<double> shape_of(const Part& part) {
   return shape;
 }
 
+/// The entry stops with its load balancers, and with each part that it includes.
+AnyOutcome outcome_of_entry(const Application& application, const model::Topology& topology, Part entry,
+                            const AnyLoss& any, const Loss& before) {
+  const std::vector<std::size_t> includes = std::exchange(entry.includes, {});
+  AnyOutcome all = entry.members == 0 ? AnyOutcome() : outcome_of_any(application, topology, entry, any, before);
+  std::set<std::vector<double>> asked;
+  for (const std::size_t each : includes) {
+    const Part& part = application.parts[each];
+    if (!asked.insert(shape_of(part)).second) continue;
+    AnyOutcome its = outcome_of_any(application, topology, part, any, before);
+    if (its.worst.state > all.worst.state) all.witness = std::move(its.witness);
+    include(part, its.worst, all.worst);
+    all.stops = std::max(all.stops, its.stops);
+  }
+  return all;
+}
+
 }  // namespace
 
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
                           const AnyLoss& any, const Loss& before) {
+  if (part.checked() && !part.includes.empty()) return outcome_of_entry(application, topology, part, any, before);
   if (part.checked()) return AnyJudge(application, topology, part, any, before).judge();
   Loss loss = before;
   if (std::ranges::any_of(any, [](const auto& each) { return each.first != model::name_of(model::Level::node); }))

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/service_role.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 
@@ -85,6 +86,8 @@ enum class Tie {
   global,      // a global service has one task on each node
   no_restart,  // its restart condition is none
   no_swarm,    // in a decentralized plan nothing moves
+  sealed,      // a new task serves only after somebody has unsealed it
+  label,       // the input does not show whether another node has the label that it asks for
 };
 
 /// Why nothing is known about a part.
@@ -116,6 +119,7 @@ enum class Cause {
   placement,    // the input does not show its constraints or mounts
   addresses,    // an overlay network may have no address for a new task
   limit,        // there are too many losses to try them all
+  settings,     // its settings or labels may keep it from working as its system should
 };
 
 struct Doubt {
@@ -126,9 +130,10 @@ struct Doubt {
 struct Part {
   std::string id;  // "swarm", "entry", "database", "storage", or the name of the quorum or the service
   Kind kind = Kind::service;
-  /// False if no loss reaches it, if the input does not describe it, or if another part stands for it: a quorum for its
-  /// members, and the hosts of a decentralized plan for their services.
+  /// False if it is optional, if no loss reaches it, if the input does not describe it, or if another part stands for
+  /// it: a quorum for its members, and the hosts of a decentralized plan for their services.
   bool required = true;
+  model::Optional optional = model::Optional::no;  // why the application works without it; also of members
   Gap gap = Gap::none;      // a part with a gap has no groups and no fatal domains
   std::string not_checked;  // the gap as a clause: "the spec has no load balancer"
   std::string note;         // what the verdict takes for granted, a clause; may be empty
@@ -136,6 +141,7 @@ struct Part {
   int members = 0;  // including those that are down or have no node; 0 with `needs` 0: no loss in the layout reaches it
   int up = 0;       // now; below `needs` it is stopped already, and every loss is fatal
   int needs = 1;
+  int needs_at_best = 0;  // so many may be enough if the right ones are left; 0: `needs`
   int unseen = 0;  // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
   std::vector<Group> groups;
 
@@ -153,6 +159,12 @@ struct Part {
   Tie tie = Tie::none;                   // of a service
   stackfile::KeptData data;              // of a service
   bool leaves_data = false;              // of a service: Swarm may start a task on a node that lacks its data
+  bool store = false;                    // a database, a cache or a queue
+
+  // Indices in Application::parts, sorted. They name a quorum in place of its members.
+  std::vector<std::size_t> uses;      // it cannot work without these, unless they are optional
+  std::vector<std::size_t> routes;    // of a proxy: it passes requests to these, and works without them
+  std::vector<std::size_t> includes;  // of the entry: the proxies, or else the services that publish ports
 
   std::vector<model::DomainIndex> fatal;      // the loss of one stops the part until it is back; sorted
   std::vector<model::NodeIndex> fatal_nodes;  // sorted
@@ -160,6 +172,11 @@ struct Part {
   bool checked() const { return gap == Gap::none; }
   /// A service whose tasks are members of a quorum. The quorum decides whether the application works, not this part.
   bool is_member() const { return kind == Kind::service && quorum.has_value(); }
+  /// Planned stops spare it: it is required, or nobody has said that it may stop.
+  bool is_guarded() const {
+    return required || (!is_member() && (optional == model::Optional::tool ||
+                                         (kind == Kind::quorum && optional != model::Optional::no)));
+  }
   /// The service hosts of a decentralized plan.
   bool is_hosts() const { return stands_for_all && tie == Tie::no_swarm; }
   /// Its members need each other. Otherwise any one of them that the managers reach is enough.

@@ -5,13 +5,14 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
+#include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
-#include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::application {
@@ -27,6 +28,8 @@ class PartFinder {
         places_(stack),
         servers_(cluster.topology) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
+    for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+      if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
     if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
   }
 
@@ -36,7 +39,11 @@ class PartFinder {
  private:
   bool on_hosts() const { return cluster_.control == model::Control::decentralized; }
   bool stays_with_data(SetIndex spots, stackfile::Reach reach) const;
-  Tie tie_of(const model::Service& service, const stackfile::KeptData& data, SetIndex spots) const;
+  model::Sealed sealed(const model::Service& service) const {
+    const auto found = sealed_.find(service.declared_name());
+    return found == sealed_.end() ? model::Sealed::no : found->second;
+  }
+  Tie tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const;
   std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
@@ -53,6 +60,7 @@ class PartFinder {
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
   std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
+  std::map<std::string, model::Sealed> sealed_;               // the same
   bool may_grow_ = false;                                     // of the part that is being made
 };
 
@@ -68,10 +76,12 @@ bool PartFinder::stays_with_data(SetIndex set, stackfile::Reach reach) const {
          std::ranges::all_of(spots, [&](SpotIndex spot) { return place(spot) == place(spots.front()); });
 }
 
-Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData& data, SetIndex spots) const {
+Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const {
   if (on_hosts()) return Tie::no_swarm;
   if (service.is_global()) return Tie::global;
-  if (!stays_with_data(spots, data.reach)) return Tie::data;
+  if (!stays_with_data(tasks.eligible, data.reach)) return Tie::data;
+  if (sealed(service) == model::Sealed::yes) return Tie::sealed;
+  if (!tasks.unseen_labels.empty()) return Tie::label;
   return service.restart_condition() == "none" ? Tie::no_restart : Tie::none;
 }
 
@@ -92,6 +102,8 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
                          fmt::format("the network {} may have no address left for a new task", risk->second.network)};
     if (risk->second.now && !tasks_.seen()) part.always = part.if_restarted;
   }
+  if (sealed(service) == model::Sealed::maybe)
+    part.if_restarted = {Cause::settings, "a new task stays sealed unless its configuration file has a seal block"};
   if (!data.doubt.empty()) part.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
   if (service.placement_unknown && !service.listed)
     part.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
@@ -106,7 +118,7 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
 void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
   stackfile::KeptData data = places_.of(service);
-  const Tie tie = tie_of(service, data, tasks.eligible);
+  const Tie tie = tie_of(service, data, tasks);
   const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
   if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
@@ -115,6 +127,7 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   if (part.kind == Kind::service) {
     part.tie = tie;
     part.leaves_data = part.leaves_data || ((tie == Tie::data || !data.doubt.empty()) && !service.is_global() &&
+                                            tasks.unseen_labels.empty() &&
                                             (application_.sets[tasks.eligible].size() > 1 || tasks.may_grow));
     part.data = std::move(data);
   }
@@ -137,16 +150,19 @@ void PartFinder::finish(Part part, std::string_view members) {
   application_.parts.push_back(std::move(part));
 }
 
-/// Services that take the same port on the same nodes never share one, so they are one group.
+/// Services that take the same port on the same nodes never share one, so they are one group. So are services that ask
+/// for different labels which the input does not show.
 void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part) {
-  const bool votes = quorum.needs != 1;  // otherwise they are ordinary services, of which any one is enough
+  const bool votes = quorum.has_own_seats();
+  std::set<std::string> labels;
   std::map<std::tuple<SetIndex, std::string, std::vector<SpotIndex>>, std::size_t> by_port;
   for (const std::string& name : quorum.services)
     for (const std::size_t number : deployed_[name]) {
       const model::Service& service = stack_.services[number];
       Tasks tasks = tasks_.of(number, votes);
-      const std::string port = host_port_of(service);
-      if (votes && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
+      std::string port = host_port_of(service);
+      if (port.empty() && !tasks.unseen_labels.empty() && labels.insert(tasks.unseen_labels).second) port = "label";
+      if ((votes || port == "label") && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
         const std::tuple alike(tasks.eligible, port, servers_of(places_.of(service)));
         if (const auto [found, fresh] = by_port.emplace(alike, part.groups.size()); !fresh) {
           Group& group = part.groups[found->second];
@@ -201,13 +217,15 @@ void PartFinder::add_quorum(std::size_t index) {
   part.assumed = quorum.assumed;
   if (quorum.suspected) part.suspected = index;
   if (quorum.suspected) part.if_lost = doubt_of(quorum);
+  if (!quorum.doubt.empty()) part.if_lost = {Cause::settings, quorum.doubt};
   add_voting_services(quorum, part);
   add_outside_members(quorum, part);
   part.unseen = part.up > 0 ? quorum.unseen : 0;
   part.members = model::bounded(std::int64_t{part.members} + part.unseen);
   part.up = model::bounded(std::int64_t{part.up} + part.unseen);
   if (part.unseen > 0) part.note = fmt::format("the place of {} is not known", text::counted(part.unseen, "member"));
-  part.needs = std::max(quorum.needs.value_or(quorum::majority_of(part.members)), quorum.at_least.value_or(1));
+  part.needs = quorum.needed_of(part.members);
+  if (quorum.may_be_spared) part.needs_at_best = std::min(part.needs, quorum.needs.value_or(part.members / 2 + 1));
   for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
   finish(std::move(part), "members");
 }
@@ -217,7 +235,7 @@ void PartFinder::add_service(const model::Service& declared) {
     return;
   Part part = new_part(declared.name, Kind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
-  const bool votes = part.is_member() && cluster_.quorums[*part.quorum].needs != 1;
+  const bool votes = part.is_member() && cluster_.quorums[*part.quorum].has_own_seats();
   for (const std::size_t number : deployed_[declared.name])
     add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
   if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members > 1) {
@@ -242,6 +260,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   Application application;
   add_machines(cluster.topology, application);
   if (cluster.control == model::Control::centralized) application.parts.push_back(swarm_part(cluster, application));
+  if (!cluster.has_layout()) application.parts.front().required = false;  // its managers are made up
   application.parts.push_back(entry_part(cluster, application));
   PartFinder finder(cluster, stack, placed, application);
   for (std::size_t quorum = 0; quorum < cluster.quorums.size(); ++quorum) finder.add_quorum(quorum);
@@ -252,6 +271,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   application.parts.push_back(database_part(cluster, application));
   application.parts.push_back(storage_part(cluster, application));
   index_domains(cluster, application);
+  link_parts(cluster, application);
   return application;
 }
 

@@ -100,6 +100,7 @@ Change change_for(const Part& part, Cause cause, bool of_place) {
   if (cause == Cause::attempts) return Change::more_attempts;
   if (cause == Cause::data && !of_place && part.data.reach != stackfile::Reach::node) return Change::keep_near;
   if (part.kind != Kind::service || cause == Cause::data) return Change::replicate;
+  if (part.tie == Tie::sealed && cause == Cause::too_few) return Change::unseal;
   return part.tie == Tie::no_restart ? Change::restart : Change::allow_more;
 }
 
@@ -162,6 +163,8 @@ std::string words_of(const Fix& fix, const Part& part) {
                          part.votes() ? "the members of " + name : name + " and the managers", fix.from);
     case Change::allow_more: return fmt::format("let {} run outside {} too", name, fix.from);
     case Change::restart: return fmt::format("give {} a restart condition other than none", name);
+    case Change::unseal:
+      return fmt::format("give {} a seal block, so that it unseals itself, or run standbys on other nodes", name);
     case Change::replicate:
       return part.kind == Kind::service
                  ? fmt::format("replicate the data of {} to another {}, or keep it in storage that all nodes reach",

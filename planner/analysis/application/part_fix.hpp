@@ -21,6 +21,7 @@ enum class Change {
   add_link,       // the loss cuts the members off from each other
   allow_more,     // of a service: let it run outside `from` too
   restart,        // of a service: its restart condition is none
+  unseal,         // of a service: let it unseal itself
   replicate,      // of a service, the database or the storage: keep a copy of the data outside `from`
   keep_managers,  // of a service: it would be restarted if the managers kept their quorum
   keep_near,      // of a service: hold it to the zone or region of its data

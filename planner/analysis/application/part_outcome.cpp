@@ -116,7 +116,7 @@ Cause cause_of(const Part& part, const Count& count, bool managers) {
     return managers || left >= part.needs ? count.obstacle : Cause::no_managers;
   if (part.kind != Kind::service) return Cause::too_few;
   if (part.tie == Tie::data) return Cause::data;
-  return part.tie == Tie::none || part.tie == Tie::global ? Cause::pinned : Cause::too_few;
+  return part.tie == Tie::none || part.tie == Tie::global || part.tie == Tie::label ? Cause::pinned : Cause::too_few;
 }
 
 /// Judges one part. Each step adds one thing that is uncertain to the step before it.
@@ -163,7 +163,8 @@ Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool
     // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
     const bool by_luck =
         outcome.cause == Cause::data && part.data.reach != stackfile::Reach::node && loss.places.empty();
-    const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >= part.needs;
+    const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >=
+                                        (part.needs_at_best > 0 ? part.needs_at_best : part.needs);
     outcome.state = outcome.cause == Cause::room && !count.touched ? State::unknown
                     : at_best                                      ? State::may_stop
                                                                    : State::stops;
@@ -238,7 +239,16 @@ Outcome outcome_of(const Application& application, const Part& part, const Loss&
   if (part.gap == Gap::idle) return {State::stops, Cause::already};
   if (part.gap == Gap::place && loss.places.empty()) return {};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
-  return Judge{application, part, loss}.with_unplaced_nodes();
+  Outcome outcome = Judge{application, part, loss}.with_unplaced_nodes();
+  for (const std::size_t each : part.includes)
+    include(application.parts[each], outcome_of(application, application.parts[each], loss), outcome);
+  return outcome;
+}
+
+void include(const Part& included, const Outcome& its, Outcome& entry) {
+  const bool longer = its.state == State::recovers && entry.state == State::recovers && its.seconds > entry.seconds;
+  if (its.state > entry.state || longer)
+    entry = {its.state, its.cause, entry.left, entry.left_at_best, its.seconds, &included};
 }
 
 bool is_determined(const Application& application, const Part& part) {

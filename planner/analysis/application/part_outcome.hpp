@@ -54,6 +54,7 @@ struct Outcome {
   /// At most this long until the lost tasks run elsewhere, or until DNS leaves out the lost load balancers. Also set
   /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
+  const Part* through = nullptr;  // of the entry: the state and the cause are those of this part, which it includes
 
   bool stops() const { return state >= State::may_stop; }
   bool by_choice() const { return state == State::may_stop; }
@@ -62,6 +63,9 @@ struct Outcome {
 
 /// Costs a binary search for each fixed member and branch of the part, and of the Swarm if the part depends on it.
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss);
+
+/// Makes the outcome of a part that the entry includes its own, if it is worse.
+void include(const Part& included, const Outcome& its, Outcome& entry);
 
 enum class Often { never, sometimes, always };
 

@@ -23,6 +23,9 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
     return fmt::format("{} of {} {} up, and {}", part.up, all, is_or_are(part.up), needed);
   if (outcome.cause == Cause::partition)
     return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all, needed);
+  if (outcome.by_choice() && outcome.left_at_best < part.needs && part.needs_at_best > 0)
+    return fmt::format("{} of {} may be {}, and they may hold the copies of the same data", part.up - outcome.left, all,
+                       where);
   if (outcome.by_choice() && outcome.left == 0)
     return fmt::format("all {} may be {}, and {} must stay up", all, where, part.needs);
   if (outcome.by_choice())
@@ -35,8 +38,12 @@ std::string why_a_service_stops(const Hit& hit) {
   if (part.tie == Tie::no_swarm && hit.outcome.cause != Cause::server) return "no service host is left";
   switch (hit.outcome.cause) {
     case Cause::data: return stackfile::left_behind_words(part.data);
-    case Cause::pinned: return "no other node meets its constraints";
-    case Cause::too_few: return "its restart condition is none, so Swarm does not replace its tasks";
+    case Cause::pinned:
+      return part.tie == Tie::label ? "the input shows no other node with the label that it asks for"
+                                    : "no other node meets its constraints";
+    case Cause::too_few:
+      return part.tie == Tie::sealed ? "a new task stays sealed until somebody unseals it"
+                                     : "its restart condition is none, so Swarm does not replace its tasks";
     default: return why_services_stop(hit.outcome.cause);
   }
 }
@@ -74,6 +81,8 @@ std::string parts_in_short(const std::vector<const Part*>& parts) {
   for (const Part* part : parts) {
     if (part->kind == Kind::swarm)
       names.emplace_back("the managers");
+    else if (part->kind == Kind::entry && part->members == 0)
+      continue;
     else if (part->is_hosts())
       names.emplace_back("the service hosts");
     else
@@ -94,13 +103,15 @@ std::string why_services_stop(Cause cause) {
     case Cause::room: return "the nodes that are left may have no room for a new task";
     case Cause::attempts: return "max_attempts may be used up on nodes that Swarm has not yet found dead";
     case Cause::pinned: return "no other node meets their constraints";
-    default: return "their restart condition is none, so Swarm does not replace their tasks";
+    default: return "Swarm does not replace their tasks with ones that work";
   }
 }
 
 std::string why_it_stops(const Hit& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
+  if (const Part* through = hit.outcome.through)
+    return fmt::format("requests come in through {}", through->id);
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
   if (!part.checked()) return part.not_checked;
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);

@@ -1,6 +1,8 @@
 // What a user writes down so that a part whose state is not known gets a verdict.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/analysis/application/part_fix.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
@@ -23,6 +25,8 @@ std::string label_command(const std::string& service, const std::vector<std::str
 std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part& part) {
   const model::DataQuorum& suspected = cluster.quorums[*part.suspected];
   const int needs = quorum::majority_of(part.members);
+  if (cluster.as_written)
+    return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id), fmt::format("- {}={}", model::kNeedsLabel, needs)};
   if (!cluster.live)
     return {fmt::format("[quorums.{}]", toml_key(suspected.id)),
             fmt::format("services = [\"{}\"]", fmt::join(suspected.services, "\", \"")),
@@ -33,6 +37,14 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
     lines.push_back(label_command(service, {fmt::format("{}={}", model::kQuorumLabel, suspected.id),
                                             fmt::format("{}={}", model::kNeedsLabel, needs)}));
   return lines;
+}
+
+bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
+  const std::vector<std::string> names = part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
+  return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
+    return std::ranges::count(names, service.name) > 0 &&
+           std::ranges::count(service.constraints, model::Given::at_deploy, &model::Text::how) > 0;
+  });
 }
 
 std::string outside_words(const Part& part) {
@@ -54,9 +66,11 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
       return fmt::format(
           "if {} is a cluster, declare the members that vote and how many of them must stay up. One is enough only if "
           "another takes over by itself. If its tasks are independent and may lose their data, say that with {}",
-          part.id, cluster.live ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
+          part.id, cluster.live || cluster.as_written ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
     case Cause::storage:
       return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
+    case Cause::settings:
+      return fmt::format("correct the settings of {}; swarmplan lint names those that it can see", part.id);
     case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
     case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
     case Cause::partition: return "add a link, so that the members and the managers stay on the same side";
@@ -64,6 +78,9 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
       return part.unseen > 0 ? fmt::format("declare all members of {} with their places in [quorums.NAME]", part.id)
                              : "label every node with its zone";
     default:
+      if (has_open_constraint(cluster, part))
+        return fmt::format("give the variables in the constraints of {} their values, with --env-file or --interpolate",
+                           part.id);
       return cluster.live ? "use the output of swarmplan snapshot, which shows constraints and volumes"
                           : fmt::format(
                                 "constrain {} by a label or a host name that the spec gives to its nodes, and "
@@ -75,6 +92,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
 std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::cluster) return quorum_lines(cluster, part);
   if (cause != Cause::storage || part.kind != Kind::service) return {};
+  if (cluster.as_written) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};
   return {fmt::format("[services.{}]", toml_key(part.id)), "data = \"all\""};
 }

@@ -234,7 +234,8 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               spec.is_global() ? size_of(usable.spots) + usable.away : spec.count(),
               usable.spots,
               nodes_->of(spec).undecided,
-              usable.may_grow};
+              usable.may_grow,
+              seen() ? "" : nodes_->of(spec).unseen};
   Group& group = tasks.group;
   add_restart_policy(spec, group);
   if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
@@ -243,6 +244,12 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     group.count = static_cast<int>(group.fixed.size());
     tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, group.count);
     if (group.room) group.room->at_deploy = false;
+  } else if (!tasks.unseen_labels.empty()) {
+    if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, stackfile::kNodesOfGlobalService);
+    const int nodes = size_of(tasks.eligible), limit = most_per_node(spec);
+    group.count = times_up_to(limit, nodes, tasks.wanted);
+    const int per_node = votes || nodes == 0 ? limit : (group.count + nodes - 1) / nodes;
+    if (group.count > 0) group.branches = {{tasks.eligible, per_node, 0, group.count}};
   } else if (spec.is_global()) {
     place_on_each(tasks);
   } else if (votes && tasks.wanted > 0) {

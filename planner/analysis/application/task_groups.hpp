@@ -19,6 +19,7 @@ struct Tasks {
   SetIndex eligible{};
   std::string unknown;    // a constraint because of which nothing is known about their nodes
   bool may_grow = false;  // an autoscaled pool may run them once it has a machine
+  std::string unseen_labels = {};  // as Eligible::unseen: any nodes may have these, as many as there are tasks
 };
 
 class TaskGroups {

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
+#include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/loss_choices.hpp"
 #include "planner/analysis/application/spots.hpp"
 
@@ -67,9 +69,9 @@ class Surveyor {
 };
 
 /// Keeps the losses that are worst for the part, and of those that stop it the smallest. One that stops it only because
-/// the managers stop is theirs. The levels must come from small to large.
+/// the managers stop is theirs, and one that stops the entry with a proxy is the proxy's. The levels must come from small to large.
 void Surveyor::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
-  if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers) return;
+  if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers || outcome.through) return;
   Weakness loss{{&part, outcome}, level, {id_of(application_, topology_, lost)}, lost};
   const auto [found, fresh] = weaknesses_.try_emplace(&part, loss);
   Weakness& known = found->second;
@@ -118,6 +120,13 @@ void Surveyor::survey_nodes() {
       if (part.fatal_nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
       if (const auto node = application_.spots[machine.spot].node) part.fatal_nodes.push_back(*node);
     }
+  }
+  for (Part& part : application_.parts) {
+    if (part.includes.empty()) continue;
+    std::set<model::NodeIndex> nodes(part.fatal_nodes.begin(), part.fatal_nodes.end());
+    for (const std::size_t each : part.includes)
+      nodes.insert(application_.parts[each].fatal_nodes.begin(), application_.parts[each].fatal_nodes.end());
+    part.fatal_nodes.assign(nodes.begin(), nodes.end());
   }
   verdict_.any_node = hits_of(application_, outcomes);
   verdict_.states.emplace_back(level, worst);
@@ -181,7 +190,7 @@ std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>&
     }
     for (std::size_t i = 0; i < outcomes.size(); ++i) {
       AnyOutcome& any = outcomes[i];
-      if (!covers(application_.parts[i]) || any.worst.promised()) continue;
+      if (!covers(application_.parts[i]) || any.worst.promised() || any.worst.through) continue;
       if (any.worst.cause == Cause::already) any.witness.clear();
       MissedGoal& one = result.emplace_back(MissedGoal{goal, {&application_.parts[i], any.worst}, any.witness, {}});
       for (const Losable& lost : any.witness) one.lost.push_back(id_of(application_, topology_, lost));
@@ -198,9 +207,12 @@ void Surveyor::order() {
     (stopped ? verdict_.stopped : part.checked() ? verdict_.parts : verdict_.unchecked).push_back(&part);
   }
   for (auto& [part, weakness] : weaknesses_) verdict_.weaknesses.push_back(std::move(weakness));
-  std::ranges::stable_sort(verdict_.weaknesses, {}, [](const Weakness& each) {
-    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), each.hit.part->kind == Kind::service,
-                      each.hit.outcome.by_choice());
+  const std::vector<int> users = count_users(application_);
+  std::ranges::stable_sort(verdict_.weaknesses, {}, [&](const Weakness& each) {
+    const Part& part = *each.hit.part;
+    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), part.kind == Kind::service,
+                      each.hit.outcome.by_choice(), part.kind > Kind::entry,
+                      -users[static_cast<std::size_t>(&part - application_.parts.data())], !part.store);
   });
   const auto promised = [](const auto& each) { return each.second <= State::recovers; };
   if (!verdict_.stopped.empty())
@@ -236,6 +248,8 @@ ApplicationAfter application_after(const Application& application, std::span<con
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     const Part& part = application.parts[i];
     const Outcome& outcome = outcomes[i];
+    after.tool_stops = after.tool_stops || (part.is_guarded() && part.kind == Kind::service && !part.required &&
+                                            outcome.state == State::stops);
     if (!part.required || outcome.state < after.state || outcome.state == State::works) continue;
     if (std::exchange(after.state, outcome.state) != outcome.state) after.because.clear();
     after.because.push_back(&part);

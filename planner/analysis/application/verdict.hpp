@@ -1,5 +1,6 @@
 #pragma once
 // What all single losses do to the application: its state for each level, its weakest parts, and the goals it misses.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <utility>
@@ -62,6 +63,11 @@ struct Verdict {
 
   std::vector<MissedGoal> missed_survival;     // by declared quorums
   std::vector<MissedGoal> missed_application;  // by required parts
+
+  /// True if some unchecked part may be on a node of the layout.
+  bool unknown_with_a_node() const {
+    return std::ranges::any_of(unchecked, [](const Part* part) { return part->gap != Gap::place; });
+  }
 };
 
 /// Also fills in Part::fatal and Part::fatal_nodes.
@@ -74,8 +80,9 @@ Hits hits_of_any(const Application& application, const model::Topology& topology
 struct ApplicationAfter {
   State state = State::works;        // the worst of the required parts
   std::vector<const Part*> because;  // those in that state; empty if it is State::works
+  bool tool_stops = false;           // a tool is left without a replica, and nobody has declared it optional
 
-  bool holds() const { return state < State::may_stop; }
+  bool holds() const { return state < State::may_stop && !tool_stops; }
 };
 
 /// `outcomes` are those of all parts, in their order.

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/failover.hpp"
@@ -87,8 +88,8 @@ void break_goals(const model::Cluster& cluster, const application::Application& 
   std::string quorum_lost, part_lost;
   for (const application::Part& part : parts.parts) {
     const application::Hit hit{&part, application::outcome_of(parts, part, loss)};
-    if (!part.required || hit.outcome.promised()) continue;
-    if (part_lost.empty())
+    if (!part.is_guarded() || hit.outcome.promised() || hit.outcome.through) continue;
+    if (part_lost.empty() && part.required)
       part_lost = fmt::format("the goal covers this loss, but {} {}", application::part_name(part),
                               hit.outcome.by_choice() ? "may stop"
                               : hit.outcome.stops()   ? "stops"
@@ -149,6 +150,7 @@ void add_application(const model::Cluster& cluster, const application::Applicati
     simulation.parts.push_back(outcome);
   }
   simulation.application = application::application_after(application, simulation.parts);
+  simulation.blocked_by = application::Users(application).blocked_by(simulation.parts);
   if (!cluster.goals.survive.empty() || !cluster.goals.application.empty())
     break_goals(cluster, application, failure, simulation);
 }

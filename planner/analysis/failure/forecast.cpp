@@ -226,7 +226,7 @@ const model::DataQuorum* quorum_of(const model::Cluster& cluster, const model::S
     const auto keeps_data = [&] {
       return stackfile::DataPlaces(cluster.objects.volumes, cluster.shared).of(service).may_stay_behind();
     };
-    return quorum.suspected ? !keeps_data() : quorum.needs != 1;
+    return quorum.suspected ? !keeps_data() : quorum.has_own_seats();
   });
   return found == cluster.quorums.end() ? nullptr : &*found;
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <tuple>
 
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/application/spots.hpp"
@@ -73,12 +74,13 @@ void ServiceNeeds::expect_moves() {
 void ServiceNeeds::add_view(application::Placed placed) {
   const bool first = views_.empty();
   View& view = views_.emplace_back(View{find_application(cluster_, stack_, placed)});
+  for (Part& part : view.parts.parts) part.includes.clear();  // the proxies are needs of their own
   const application::Loss before = loss_of(cluster_, view.parts, failed_);
   const std::vector<std::size_t> alike = application::first_alike(view.parts);
-  std::map<std::pair<std::size_t, bool>, std::size_t> known;
+  std::map<std::tuple<std::size_t, bool, bool>, std::size_t> known;
   for (std::size_t index = 0; index < alike.size(); ++index) {
     const Part& part = view.parts.parts[index];
-    if (!part.required || part.kind == Kind::swarm) continue;
+    if (!part.is_guarded() || part.kind == Kind::swarm || (part.checked() && part.needs == 0)) continue;
     // A task that Swarm cannot restart matters where it runs now.
     if (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))) continue;
     const State now = part.gap == application::Gap::unknown ? State::works  // but it may be on any node
@@ -87,7 +89,7 @@ void ServiceNeeds::add_view(application::Placed placed) {
     if (now > wanted && first)
       missed_.push_back((part.kind == Kind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
     if (now > State::unknown) continue;
-    const auto [found, fresh] = known.try_emplace({alike[index], part.assumed}, view.needs.size());
+    const auto [found, fresh] = known.try_emplace({alike[index], part.assumed, part.required}, view.needs.size());
     if (fresh) view.needs.push_back({{}, std::max(now, wanted)});
     view.needs[found->second].parts.push_back(index);
     if (fresh && first) add_goals(view, before, view.needs.back());
@@ -105,7 +107,8 @@ void ServiceNeeds::add_goals(const View& view, const application::Loss& before, 
   };
   for (const model::SurvivalGoal& goal : cluster_.goals.survive)
     if (part.kind == Kind::quorum && !part.assumed) add(goal, name_of(goal));
-  for (const model::SurvivalGoal& goal : cluster_.goals.application) add(goal, application_goal_name(goal));
+  for (const model::SurvivalGoal& goal : cluster_.goals.application)
+    if (part.required) add(goal, application_goal_name(goal));
 }
 
 void ServiceNeeds::mark(const application::Spot& spot, int trait) {
@@ -147,7 +150,7 @@ bool ServiceNeeds::concern(model::PlaceIndex place) const {
   return !views_.front().needs.empty() &&
          (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
           std::ranges::any_of(all.parts,
-                              [](const Part& part) { return part.unseen > 0 || (part.required && !part.checked()); }));
+                              [](const Part& part) { return part.unseen > 0 || (part.is_guarded() && !part.checked()); }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,

@@ -49,10 +49,11 @@ struct Simulation {
   std::vector<Side> sides;            // more than one if the Swarm is partitioned
   std::vector<PlaceAfter> places;     // every group, region, zone and rack
   std::vector<GoalAfter> goals;
-  // add_application fills in these three.
+  // add_application fills in these.
   std::vector<application::Outcome> parts = {};  // in the order of Application::parts
   std::vector<DataQuorumAfter> quorums = {};     // those that are checked
   application::ApplicationAfter application = {};
+  std::vector<std::vector<const application::Part*>> blocked_by = {};  // as `parts`: what each uses, and stops
 
   /// True if the managers keep their quorum, no part of the application stops, and no goal is broken.
   bool holds() const;

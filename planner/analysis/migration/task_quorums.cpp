@@ -27,8 +27,9 @@ QuorumMembers::QuorumMembers(const model::Cluster& cluster, const stackfile::Sta
   application_ = application::find_parts(cluster, stack);
   for (std::size_t i = 0; i < application_.parts.size(); ++i) {
     const application::Part& part = application_.parts[i];
-    if (part.kind != application::Kind::quorum || !part.checked() || part.needs < 2) continue;
+    if (part.kind != application::Kind::quorum || !part.checked()) continue;
     const model::DataQuorum& declared = cluster.quorums[*part.quorum];
+    if (part.needs < 2 && !declared.has_primary) continue;
     TaskQuorum quorum{part.id, part.needs, declared.unseen, {}};
     for (const application::Group& group : part.groups) quorum.others += group.services.empty() ? group.count : 0;
     for (const model::Service& service : stack.services)

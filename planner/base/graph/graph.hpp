@@ -1,5 +1,5 @@
 #pragma once
-// An undirected graph as plain data, the input of the algorithms in this folder.
+// A graph as plain data, the input of the algorithms in this folder. Only reachable.hpp gives its edges a direction.
 #include <utility>
 #include <vector>
 

@@ -11,6 +11,7 @@
 #include "planner/base/model/data_quorum.hpp"
 #include "planner/base/model/engine_group.hpp"
 #include "planner/base/model/service.hpp"
+#include "planner/base/model/service_role.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/base/text/allowances.hpp"
 
@@ -119,6 +120,16 @@ struct Live {
   std::vector<RunningTask> tasks;
 };
 
+inline constexpr std::string_view kUnknownStack = "STACK";
+
+/// Stack files that are judged as they are written, without what a plan would add to them.
+struct AsWritten {
+  std::vector<std::string> files;         // as the user named them
+  std::string stack;                      // its name in the Swarm; kUnknownStack if the input does not show it
+  bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
+  std::vector<std::string> assumed = {};  // sentences on what the input cannot show
+};
+
 struct Cluster {
   std::string name;
   Control control = Control::centralized;
@@ -149,6 +160,10 @@ struct Cluster {
   std::vector<DataQuorum> quorums = {};     // the declared ones; once the services are known, the assumed ones too
   bool services_unread = false;             // the compose files have errors, so there are no services
   std::vector<std::string> shared = {};     // paths under which all nodes see the same files
+  std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
+  std::optional<AsWritten> as_written = {};
+
+  bool has_layout() const { return !as_written || !as_written->alone; }
 };
 
 }  // namespace planner::model

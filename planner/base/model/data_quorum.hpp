@@ -1,5 +1,6 @@
 #pragma once
 // A data quorum: members of which a certain number must be up, such as the servers of etcd.
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -30,6 +31,22 @@ struct DataQuorum {
   /// The services may be a cluster of an unknown system, so `needs` is 1 only as a lower bound. `evidence` is then a
   /// clause: "its 3 tasks keep data".
   bool suspected = false;
+
+  // From the table of systems.
+  std::optional<int> tolerates = {};   // at most this many members may be down, because of the copies of its data
+  bool may_be_spared = false;          // more may be down if they happen not to hold the copies of the same data
+  bool has_primary = false;            // one member serves, and another takes over
+  std::string assumption = {};         // what the settings do not show, a clause: "each index has 2 copies"
+  std::string doubt = {};              // why nothing is promised once a member is lost, a clause
+  std::vector<std::string> bystanders = {};  // services of its cluster that count for nothing, such as observers
+  std::vector<std::string> uses = {};  // ids of the quorums without which it does not work
+
+  /// How many of so many members are enough, whichever they are.
+  int needed_of(int count) const {
+    return std::max({needs.value_or(count / 2 + 1), at_least.value_or(1), count - tolerates.value_or(count)});
+  }
+  /// False for ordinary services, of which any one is enough.
+  bool has_own_seats() const { return needs != 1 || has_primary || tolerates; }
 };
 
 }  // namespace planner::model

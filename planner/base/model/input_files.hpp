@@ -45,12 +45,21 @@ using FileSize = std::function<FileFound(const std::string& path)>;
 
 using Variables = std::map<std::string, std::string, std::less<>>;
 
+/// A stack file that the user names on the command line.
+struct GivenStack {
+  std::string name;  // for messages
+  std::string text;
+};
+
 struct InputFiles {
   FileLookup read;                     // empty: no file can be read
   std::optional<Variables> variables;  // nullopt: variables stay in the stack until deploy time
   std::string spec_from_plan = "..";   // the spec's folder, relative to the plan's
   FileSize size = {};                  // empty: sizes are unknown
   PlaceLabels places = {};             // for a dump of a running Swarm
+  /// These are judged as they are written, in place of the layout's own services. Without a layout, the first one
+  /// gives its name to the input.
+  std::vector<GivenStack> stacks = {};
 };
 
 }  // namespace planner::model

@@ -113,6 +113,7 @@ struct Service {
   std::vector<Attachment> networks{};  // empty: the stack's default network
   std::vector<Mount> volumes{};
   std::vector<FileGrant> secrets{}, configs{};
+  std::vector<std::string> depends_on{};  // services that `depends_on` and `links` name; Swarm ignores both
   /// The keys of a stack file that have no field here, such as `user` and `logging`: a mapping, or null. A key that has
   /// a field is never in it. The services of a StackFile leave it null, because the file has their keys.
   yaml::YamlValue other_keys{};
@@ -138,6 +139,7 @@ struct Service {
   bool strict_zone = false;
   bool edge = false;         // also runs at every edge
   bool placeholder = false;  // ours, because the spec has no services; never linted
+  std::optional<std::vector<Text>> uses{};  // as written, with positions; it wins over the label swarmplan.uses
 
   // Of a running Swarm that is known only in part.
   bool listed = false;             // only a table of its tasks has it: all but name, image and replicas is unknown
@@ -164,7 +166,8 @@ struct Service {
   const Text& update_order() const;
 };
 
-/// The label that says who reaches the data of a service, and its values. The key `data` of a spec sets it.
+// The labels that tell swarmplan about a service. The keys `uses`, `optional` and `data` of a spec set theirs.
+inline constexpr std::string_view kUsesLabel = "swarmplan.uses", kOptionalLabel = "swarmplan.optional";
 inline constexpr std::string_view kQuorumLabel = "swarmplan.quorum", kNeedsLabel = "swarmplan.needs";
 inline constexpr std::string_view kDataLabel = "swarmplan.data";
 inline constexpr std::string_view kDataValues[] = {"node", "zone", "region", "all", "disposable"};

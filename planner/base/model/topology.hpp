@@ -113,6 +113,7 @@ struct Topology {
   IndexedVector<DomainIndex, FailureDomain> domains;  // places in place order, then declared domains by level and id
   std::vector<std::string> levels;  // those present: group region zone rack, declared kinds by name, node
   bool as_labelled = false;         // nodes have the labels of their pool and no others, as in a running Swarm
+  bool labels_unknown = false;      // the input does not show the labels of the nodes, as in `docker node ls`
 };
 
 /// Nodes and pools of a place and all below it, and nodes of a pool.

@@ -13,6 +13,7 @@
 #include "planner/commands/pipeline/find_quorums.hpp"
 #include "planner/commands/pipeline/judge_stack.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/commands/pipeline/open_stacks.hpp"
 #include "planner/commands/pipeline/unknown_placement.hpp"
 #include "planner/input/compose/read_compose.hpp"
 #include "planner/input/intake/file_kind.hpp"
@@ -89,16 +90,21 @@ Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
   opened.compose = load_services(*opened.cluster, file, inputs);
   if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file, opened.dump->tasks.size()))
     return {std::nullopt, {std::move(*refused)}, {}};
-  add_assumed_quorums(*opened.cluster, &*opened.dump);
+  add_quorums_and_roles(*opened.cluster, file, &*opened.dump);
   return opened;
 }
 
 Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
+  if (!inputs.stacks.empty() && inputs.stacks.front().name == file) return open_stacks(std::nullopt, file, inputs);
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout))
     return {std::nullopt, {std::move(*refused)}, {}};
-  if (intake::kind_of("-", text) == intake::FileKind::dump) return open_dump(text, file, inputs);
+  if (intake::kind_of("-", text) == intake::FileKind::dump) {
+    Opened opened = open_dump(text, file, inputs);
+    return inputs.stacks.empty() ? std::move(opened) : open_stacks(std::move(opened), file, inputs);
+  }
   layout::Reading reading = layout::read_cluster(text, file);
   if (!reading.cluster) return {std::nullopt, std::move(reading.findings), {}};
+  if (!inputs.stacks.empty()) return open_stacks(Opened{std::move(reading.cluster), {}, {}}, file, inputs);
   Opened opened = open_services(std::move(*reading.cluster), file, inputs);
   if (!opened.cluster || !opened.compose.empty()) return opened;
   std::vector<text::Finding> errors = check_declared_quorums(*opened.cluster, reading.quorums, file);
@@ -115,7 +121,8 @@ Opened open_services(model::Cluster cluster, std::string_view file, const model:
   // Without the services, a quorum of services would seem to have no members.
   if (!opened.compose.empty())
     std::erase_if(opened.cluster->quorums, [](const model::DataQuorum& each) { return !each.services.empty(); });
-  add_assumed_quorums(*opened.cluster);
+  if (std::vector<text::Finding> errors = add_quorums_and_roles(*opened.cluster, file); !errors.empty())
+    return {std::nullopt, std::move(errors), {}};
   return opened;
 }
 
@@ -173,6 +180,7 @@ namespace {
 
 void find_advice(rules::Facts& facts, bool all) {
   const model::Cluster& cluster = facts.cluster;
+  if (!cluster.has_layout()) return;
   if (cluster.control == model::Control::centralized &&
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
     facts.advice.managers = distribution::advise_on_managers(cluster);
@@ -215,7 +223,12 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.findings) judge_network(facts);
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
   if (ask.findings) judge_fitting(facts);
+  if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
   if (ask.findings) find_advice(facts, ask.all_advice);
+  if (facts.cluster.as_written) {
+    report.findings = ask.linted;
+    return {std::move(report), {}, std::move(compose), 0};
+  }
   if (ask.services && facts.quorum && compose.empty()) report.services = judge_service_losses(facts);
   if (ask.findings) report.findings = rules::run_rules({.facts = &facts});  // findings only
   std::vector<rules::Allowed> allowed =

@@ -31,6 +31,7 @@ struct Ask {
   std::optional<int> within;  // largest cut sets to list; nullopt: any size
   std::string today = {};     // "2026-12-31", for comments with a last day; empty: none is over
   bool all_advice = false;    // the best layout of every quorum, also of those that need no fix
+  std::vector<text::Finding> linted = {};  // of InputFiles::stacks, which only `lint` judges as files
 };
 
 struct Opened {
@@ -38,9 +39,10 @@ struct Opened {
   std::vector<text::Finding> errors;      // why it is invalid
   std::vector<text::Finding> compose;     // errors in the compose files; the services are then unknown
   std::optional<live::Dump> dump = {};    // nullopt for a spec
+  std::vector<std::string> left_out = {};  // services of the dump that are not in the stack files given with it
 };
 
-/// Stages 1 and 2 of a spec or, if the text is JSON, of a dump.
+/// Stages 1 and 2 of a spec or, if the text is JSON, of a dump. With InputFiles::stacks, see open_stacks.hpp.
 Opened open_layout(std::string_view text, std::string_view file, const model::InputFiles& inputs);
 
 /// Stages 1 and 2 of a dump.

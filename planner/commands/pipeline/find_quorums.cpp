@@ -7,6 +7,7 @@
 #include "planner/analysis/capacity/stack_room.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
+#include "planner/input/systems/service_roles.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
 
 namespace planner::pipeline {
@@ -55,7 +56,8 @@ std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
   return layout::check_quorums(declared, cluster.services, tasks_of, file);
 }
 
-void add_assumed_quorums(model::Cluster& cluster, const live::Dump* dump) {
+std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file,
+                                                 const live::Dump* dump) {
   std::vector<systems::NamedService> services;
   if (dump != nullptr)
     for (const live::DumpedService& service : dump->services)
@@ -76,6 +78,13 @@ void add_assumed_quorums(model::Cluster& cluster, const live::Dump* dump) {
   systems::suspect_clusters(services, {cluster.objects.volumes, cluster.shared}, on_hosts, cluster.quorums);
   for (std::size_t i = declared; i < cluster.quorums.size(); ++i)
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
+  systems::Roles roles = systems::find_roles(services, cluster.quorums);
+  cluster.roles = std::move(roles.of);
+  for (text::Finding& error : roles.in_spec) {
+    error.rule = "unknown-reference";
+    error.file = file;
+  }
+  return std::move(roles.in_spec);
 }
 
 }  // namespace planner::pipeline

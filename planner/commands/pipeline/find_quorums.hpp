@@ -16,6 +16,8 @@ std::vector<text::Finding> check_declared_quorums(const model::Cluster& cluster,
                                                   std::span<const layout::QuorumSpec> declared, std::string_view file);
 
 /// `dump` is null for a spec. Recognises no system in a decentralized layout, where each host runs a stack of its own.
-void add_assumed_quorums(model::Cluster& cluster, const live::Dump* dump = nullptr);
+/// Also fills in Cluster::roles, and returns the unknown names in `uses` of the spec `file`.
+std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::string_view file,
+                                                 const live::Dump* dump = nullptr);
 
 }  // namespace planner::pipeline

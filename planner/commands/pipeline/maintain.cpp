@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/live_cluster.hpp"
@@ -93,6 +94,20 @@ changes::Maintained plan_order(const migration::Side& layout) {
   return maintained;
 }
 
+/// A script needs the real nodes, and must spare all that runs on them.
+std::optional<text::Finding> refuse_script(const Opened& opened, std::string_view file) {
+  if (opened.cluster->has_layout() && opened.left_out.empty()) return std::nullopt;
+  const bool alone = !opened.cluster->has_layout();
+  return text::Finding{
+      .rule = "invalid-value",
+      .message = alone ? "a script needs the nodes of the Swarm, and a stack file does not show them"
+                       : "a script would not spare the services that are not in the stack files: " +
+                             text::enumerate(opened.left_out),
+      .file = std::string(file),
+      .help = alone ? "name the output of docker node ls or of swarmplan snapshot in front of the stack file"
+                    : "leave the stack files out; the dump shows what runs"};
+}
+
 }  // namespace
 
 StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
@@ -100,6 +115,8 @@ StepsAnswer maintain(const NamedText& layout, const std::string& engine, const S
   const Opened opened = open_layout(layout.text, layout.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(opened, layout.name, true); !refused.empty())
     return {std::move(refused)};
+  if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
+    return {{std::move(*refused)}};
   const stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
   changes::Maintained maintained = plan_order(side);

@@ -91,7 +91,7 @@ bool is_plan_file(std::string_view name) {
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,
-              std::optional<int> within, int columns) {
+              std::optional<int> within, int columns, std::vector<text::Finding> linted) {
   const emit::Emitter& emitter = *emit::find_emitter(name);
   const std::string_view command = name.substr(0, name.find('-'));
   const intake::Wanted wanted = command == "report" ? intake::Wanted::layout : intake::Wanted::spec;
@@ -101,7 +101,9 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   if (opened.dump && live::lacks_leader(*opened.dump))
     if (std::string steps = runbook::no_leader_report(*opened.dump, opened.errors, name, columns); !steps.empty())
       return {true, std::move(steps), {}, std::move(opened.errors)};
-  Assessed assessed = assess(std::move(opened), file, inputs, ask_for(emitter.needs, within));
+  Ask ask = ask_for(emitter.needs, within);
+  ask.linted = std::move(linted);
+  Assessed assessed = assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
   if (emitter.name.starts_with("stack-") && !assessed.compose.empty())
     return {false, {}, {}, std::move(assessed.compose)};

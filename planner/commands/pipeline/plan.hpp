@@ -40,9 +40,9 @@ struct Printed {
   std::string relabel = {};             // of a stack file; as in Planned
 };
 
-/// `within`: the largest cut sets to list. `columns`: the width of a text report.
+/// `within`: the largest cut sets to list. `columns`: the width of a text report. `linted`: as in Ask.
 Printed print(std::string_view text, std::string_view file, std::string_view emitter,
               const model::InputFiles& inputs = {}, std::optional<int> within = std::nullopt,
-              int columns = text::kPageWidth);
+              int columns = text::kPageWidth, std::vector<text::Finding> linted = {});
 
 }  // namespace planner::pipeline

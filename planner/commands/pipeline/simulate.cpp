@@ -14,6 +14,7 @@
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/manager_trouble.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -39,6 +40,10 @@ void judge_services(const model::Cluster& cluster, const stackfile::Stack& stack
                     std::optional<int> seeds, report::Simulated& simulated) {
   failure::Simulation& simulation = simulated.simulation;
   if (!simulation.quorum || std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
+  if (cluster.topology.labels_unknown) {  // the scheduler needs the labels
+    stackfile::EligibleNodes nodes(cluster.topology);
+    if (std::ranges::any_of(stack.services, [&](const auto& each) { return !nodes.of(each).unseen.empty(); })) return;
+  }
   simulated.forecast = failure::forecast_services(cluster, stack, failure, simulation, seeds);
   if (simulated.forecast)
     simulated.short_networks = failure::withhold_addresses(cluster, stack, failure, *simulated.forecast);

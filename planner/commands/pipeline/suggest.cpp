@@ -203,6 +203,9 @@ Suggested suggest(std::string_view text, std::string_view file, const model::Inp
   const rules::Facts& facts = assessed.report->facts;
   if (const std::string why = facts.dump ? live::why_repair_first(*facts.dump) : ""; !why.empty())
     return refuse_suggestion(file, "no layout can be suggested before this Swarm is repaired", why);
+  if (!facts.cluster.has_layout() && request.format == "toml")
+    return refuse_suggestion(file, "--format toml prints a layout, and a stack file has none",
+                             "name a spec or the output of docker node ls in front of the stack file");
   if (facts.dump && request.write)
     return refuse_suggestion(file, "--write changes a spec, and this is a dump of a running Swarm",
                              "--format toml prints the suggested layout as a spec");

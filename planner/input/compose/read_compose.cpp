@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 #include <tuple>
 #include <utility>
 
@@ -228,6 +229,9 @@ model::Service unplaced(const model::Cluster& cluster, const model::Topology& to
   model::Service service;
   service.name = name;
   service.where = cluster.compose.front().where;
+  service.on_written = cluster.as_written.has_value();
+  service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
+  if (cluster.as_written) return service;
   service.preferences = {model::spread_over("zone", service.where)};
   const bool workers = std::ranges::any_of(
       topology.pools, [](const model::Pool& pool) { return pool.role == model::Role::worker && pool.in_swarm; });
@@ -337,6 +341,9 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
   cluster.env_passwords = std::move(conversion.env_passwords);
   cluster.has_env_values = conversion.has_env_values;
   if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster);
+  std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
+  for (const yaml::YamlField& service : services.entries)
+    depends_on.emplace(service.key, stackfile::read_depends_on(service.value));
   rewrite_services(conversion, root);
   drop_ignored_keys(conversion, root);
   check_defined(conversion, root);
@@ -346,6 +353,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
   rewrite_objects(conversion, root, objects);
   std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(root, "services"), cluster);
   if (!conversion.errors.empty()) return;
+  for (model::Service& service : result) service.depends_on = std::move(depends_on[service.name]);
   cluster.services = std::move(result);
   cluster.objects = std::move(objects);
 }

@@ -81,6 +81,7 @@ model::Service with_spec(model::Service compose, const model::Service& spec) {
   take_place(compose, spec);
   take_process(compose, spec);
   take_connections(compose, spec);
+  compose.uses = spec.uses;
   if (spec.limit) compose.limit = spec.limit;
   if (spec.reserve) compose.reserve = spec.reserve;
   if (spec.restart) compose.restart = spec.restart;

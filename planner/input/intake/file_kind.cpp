@@ -39,7 +39,8 @@ bool is_yaml(std::string_view line) {
 constexpr Content kSpec{"a spec", "swarmplan report {0} judges it, and swarmplan plan {0} writes its files",
                         Wanted::spec};
 constexpr Content kStack{"a stack file",
-                         "swarmplan lint {0} checks it; to plan with it, name it as compose under [stack] in a spec",
+                         "swarmplan report {0} judges it, and swarmplan lint {0} checks it; to plan with it, name it "
+                         "as compose under [stack] in a spec",
                          Wanted::stack};
 constexpr Content kDump{"a dump of a running Swarm",
                         "swarmplan report {0} judges it, and swarmplan import {0} makes a spec of it", Wanted::dump};

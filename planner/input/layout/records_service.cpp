@@ -250,6 +250,13 @@ const Field kServiceFields[] = {
                               "Which nodes reach the data that a task writes; disposable: it may be lost. It becomes "
                               "the label swarmplan.data.",
                               {.fallback = "what the mounts show", .choices = model::kDataValues}),
+    field<&ServiceSpec::uses>("uses", Shape::text_or_texts,
+                              "The services and quorums without which it cannot work, and \"database\" or "
+                              "\"storage\". It becomes the label swarmplan.uses.",
+                              {.fallback = "what its settings name", .grammar = &kNotEmpty}),
+    field<&ServiceSpec::optional>("optional", Shape::boolean,
+                                  "The application works without it. It becomes the label swarmplan.optional.",
+                                  {.fallback = "true for known tools that no required service uses"}),
     field<kOwn, &model::Service::secrets>("secrets", Shape::records, "Secrets that already exist in the Swarm.",
                                           {.record = &kGrantRecord, .shorthand_text = true}),
     field<kOwn, &model::Service::configs>("configs", Shape::records, "Configs that already exist in the Swarm.",

@@ -118,6 +118,26 @@ void check_grants(Decoder& decoder, const ServiceSpec& spec, const std::vector<m
                       spec.key, *grant.source, what));
 }
 
+void set_label(model::Service& service, std::string_view key, std::string value, text::SourceRange where) {
+  std::erase_if(service.labels, [&](const model::Pair& label) { return label.name == key; });
+  service.labels.push_back({{std::string(key), where}, {std::move(value), where}});
+}
+
+/// A running Swarm does not know the quorums of the spec, so the label names their services.
+void resolve_uses(const Resolver& resolver, const TextList& uses, model::Service& service) {
+  std::vector<std::string> names;
+  service.uses.emplace();
+  for (const Located<std::string>& name : uses.items) {
+    service.uses->emplace_back(name.value, name.where);
+    const auto quorum = std::ranges::find(resolver.spec.quorums, name.value, &QuorumSpec::key);
+    if (quorum == resolver.spec.quorums.end())
+      names.push_back(name.value);
+    else
+      for (const Located<std::string>& member : quorum->services) names.push_back(member.value);
+  }
+  set_label(service, model::kUsesLabel, fmt::to_string(fmt::join(names, ",")), uses.where);
+}
+
 model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
   model::Service service = spec.service;
   service.name = spec.key;
@@ -133,11 +153,10 @@ model::Service make_service(Resolver& resolver, const ServiceSpec& spec) {
   check_mounts(resolver.decoder, spec);
   check_grants(resolver.decoder, spec, service.secrets, "secret");
   check_grants(resolver.decoder, spec, service.configs, "config");
-  if (spec.data) {
-    std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });
-    service.labels.push_back(
-        {{std::string(model::kDataLabel), spec.data->where}, {spec.data->value, spec.data->where}});
-  }
+  if (spec.data) set_label(service, model::kDataLabel, spec.data->value, spec.data->where);
+  if (spec.optional)
+    set_label(service, model::kOptionalLabel, spec.optional->value ? "true" : "false", spec.optional->where);
+  if (spec.uses) resolve_uses(resolver, *spec.uses, service);
   std::ranges::stable_sort(service.labels, {}, [](const model::Pair& label) { return std::tie(*label.name); });
   return service;
 }

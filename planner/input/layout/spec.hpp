@@ -99,8 +99,8 @@ struct ServiceSpec {
   model::Service service;
   Texts on;
   Integer per_zone;
-  Flag global, strict_zone, edge;
-  std::optional<TextList> spread;
+  Flag global, strict_zone, edge, optional;
+  std::optional<TextList> spread, uses;
   Text data;
 };
 

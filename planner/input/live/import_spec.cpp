@@ -187,7 +187,9 @@ void add_policies(const model::Service& service, Entries& entries) {
 SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
   SpecServices result;
   result.stack = most_common_stack(dump);
-  std::set<std::string> names;
+  std::set<std::string> names, used;  // the spec lacks the variables that show who uses a tool
+  for (const model::ServiceRole& role : running.roles)
+    if (role.optional == model::Optional::no) used.insert(role.uses.begin(), role.uses.end());
   const std::string cluster = result.stack.empty() ? running.name : result.stack, prefix = cluster + "_";
   for (std::size_t i = 0; i < dump.services.size(); ++i) {
     const model::Service& service = running.services[i];
@@ -223,6 +225,10 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     add_policies(service, entries);
     if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
       entries.emplace_back("data", Toml::of(data));
+    if (i < running.roles.size() && running.roles[i].optional > model::Optional::tool)
+      entries.emplace_back("optional", Toml("true"));
+    if (i < running.roles.size() && running.roles[i].optional == model::Optional::tool && used.contains(service.name))
+      entries.emplace_back("optional", Toml("false"));
     result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
     result.names.emplace(service.name, name);
   }
@@ -235,7 +241,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
   for (const model::Service& service : running.services) by_name.emplace(service.name, &service);
   std::set<std::string> ids;
   for (const model::DataQuorum& quorum : running.quorums) {
-    if (quorum.suspected) continue;
+    if (quorum.suspected || !quorum.doubt.empty()) continue;
     std::vector<std::string> names;
     std::int64_t members = 0;
     for (const std::string& service : quorum.services) {
@@ -247,7 +253,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
       members += each.is_global() ? std::ranges::count_if(running.live->tasks, runs_it) : each.count();
     }
     const std::int64_t majority = members / 2 + 1;
-    const std::int64_t needs = quorum.needs.value_or(quorum.at_least.value_or(0));
+    const std::int64_t needs = quorum.needed_of(model::bounded(members));
     const std::string prefix = services.stack + "_";
     const std::string id = quorum.id.starts_with(prefix) ? quorum.id.substr(prefix.size()) : quorum.id;
     if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !docker::is_service_name(id) ||
@@ -258,7 +264,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
     }
     services.text += Toml("\n") + toml_comment("Assumed from " + quorum.evidence + ".");
     services.text += Toml("[quorums.{}]\nservices = [{}]\n", toml_text::toml_key(id), Toml::join(names, ", "));
-    if (needs > majority || (quorum.needs && needs < majority)) services.text += Toml("needs = {}\n", needs);
+    if (needs != majority) services.text += Toml("needs = {}\n", needs);
   }
 }
 

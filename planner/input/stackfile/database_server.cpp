@@ -28,6 +28,7 @@ std::string_view product_of(const model::Service& service) {
   const std::string_view name = std::string_view(image->path).substr(image->path.rfind('/') + 1);
   for (const auto& [derived, product] : kDerived)
     if (name == derived) return product;
+  if (name.starts_with("spilo") || name == "patroni" || name == "postgresql-repmgr") return "PostgreSQL";
   const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
   return engine == nullptr ? std::string_view() : engine->product;
 }
@@ -69,7 +70,7 @@ bool is_client(const model::Service& service) {
       " postgres pg_ctl patroni mysqld mysqld_safe mariadbd mongod docker-entrypoint.sh entrypoint.sh run.sh ";
   constexpr std::string_view kClients =
       " psql pg_dump pg_dumpall pg_restore pg_isready pgbench mysql mariadb mysqldump mariadb-dump mysqladmin mongo "
-      "mongos mongosh mongodump mongorestore mongoimport sleep tail cron crond ";
+      "etcd haproxy mongos mongosh mongodump mongorestore mongoimport sleep tail cron crond ";
   const std::vector<std::string> programs = programs_of(service);
   if (programs.empty() || programs.front().starts_with('-')) return false;  // options for the server
   const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };

@@ -298,6 +298,17 @@ std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs) {
   return result;
 }
 
+std::vector<std::string> read_depends_on(const yaml::YamlValue& service) {
+  std::vector<std::string> names;
+  for (const std::string_view key : {"depends_on", "links"}) {
+    const yaml::YamlValue* list = service.get(key);
+    if (list == nullptr) continue;
+    for (const yaml::YamlValue& item : list->items) names.push_back(item.text.substr(0, item.text.find(':')));
+    for (const yaml::YamlField& entry : list->entries) names.push_back(entry.key);
+  }
+  return names;
+}
+
 model::Service read_service(const yaml::YamlField& entry) {
   model::Service service;
   service.name = text::shortened(entry.key);  // many messages contain the name; deploy refuses a longer one
@@ -318,6 +329,7 @@ model::Service read_service(const yaml::YamlField& entry) {
   read_mounts(value.get("volumes"), service.volumes);
   read_grants(value.get("secrets"), service.secrets);
   read_grants(value.get("configs"), service.configs);
+  service.depends_on = read_depends_on(value);
   if (const yaml::YamlValue* deploy = value.get("deploy")) read_deploy(*deploy, service);
   if (const yaml::YamlField* restart = value.find("restart"); restart != nullptr && !service.restart)
     read_restart(*restart, service);

@@ -18,4 +18,7 @@ std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs);
 
 StackObject read_object(const yaml::YamlField& entry);
 
+/// The services that `depends_on` and `links` name, in any of their forms.
+std::vector<std::string> read_depends_on(const yaml::YamlValue& service);
+
 }  // namespace planner::stackfile

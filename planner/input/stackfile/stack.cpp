@@ -147,6 +147,7 @@ std::optional<int> underlay_mtu(const model::Cluster& cluster) {
 Stack make_stack(const model::Cluster& cluster) {
   Stack stack;
   if (!cluster.live) stack.name = cluster.name;
+  if (cluster.as_written) stack.name = cluster.as_written->stack;
   stack.mtu = underlay_mtu(cluster);
   stack.definitions = cluster.objects;
   stack.shared = cluster.shared;

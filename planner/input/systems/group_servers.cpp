@@ -11,13 +11,13 @@
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/systems/named_hosts.hpp"
 
 namespace planner::systems {
 namespace {
 
 constexpr std::string_view kDigits = "0123456789";
 constexpr std::size_t kMostInReplicaSet = 50;
-constexpr std::string_view kSlot = "{{.task.slot}}";
 
 std::string with_last_number_as(std::string name, std::string_view other) {
   const std::size_t last = name.find_last_of(kDigits);
@@ -26,14 +26,18 @@ std::string with_last_number_as(std::string name, std::string_view other) {
   return name.replace(first, last + 1 - first, other);
 }
 
+std::vector<NamedService> named_of(const std::vector<Member>& servers) {
+  std::vector<NamedService> named;
+  for (const Member& server : servers) named.push_back(*server.named);
+  return named;
+}
+
 class Groups {
  public:
-  explicit Groups(std::vector<Member> servers) : servers_(std::move(servers)), parent_(servers_.size()) {
+  explicit Groups(std::vector<Member> servers) 
+      : servers_(std::move(servers)), parent_(servers_.size()), names_(named_of(servers_)) {
     std::iota(parent_.begin(), parent_.end(), std::size_t{0});
-    for (std::size_t i = 0; i < servers_.size(); ++i) {
-      clusters_.push_back(servers_[i].seat.cluster);
-      add_names(i);
-    }
+    for (const Member& server : servers_) clusters_.push_back(server.seat.cluster);
   }
 
   /// Joins each server with those that it names, and with those that name the same address.
@@ -42,7 +46,7 @@ class Groups {
     for (std::size_t i = 0; i < servers_.size(); ++i)
       for (const std::string& address : servers_[i].seat.peers) {
         const std::string& stack = servers_[i].named->stack;
-        const std::span<const std::size_t> named = resolve(address, stack);
+        const std::span<const std::size_t> named = names_.resolve(address, stack);
         // All servers may share one alias: it is followed once.
         const auto [first, fresh] = followed.emplace(std::pair(named.data(), servers_[i].seat.cluster), i);
         for (const std::size_t other : fresh || named.empty() ? named : std::span<const std::size_t>(&first->second, 1))
@@ -50,7 +54,7 @@ class Groups {
         if (!named.empty()) placed_.insert(i);
         const bool itself = contains_any(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
         const bool everywhere = contains_any(address, {"."}) && !address.starts_with("tasks.");
-        if (named.empty() && !itself && !is_replicated(i)) meet((everywhere ? "" : stack) + " at " + address, i);
+        if (named.empty() && !itself && (!is_replicated(i) || servers_[i].seat.weight == 0)) meet((everywhere ? "" : stack) + " at " + address, i);
       }
   }
 
@@ -61,9 +65,11 @@ class Groups {
     for (const std::string& part : split_at(text, "{}"))
       for (const std::string& address : addresses_in(part)) {
         if (script && !contains_any(address, {":"})) continue;
-        const std::span<const std::size_t> named = resolve(address, stack);
+        const std::span<const std::size_t> named = names_.resolve(address, stack);
         for (const std::size_t i : named.first(std::min(named.size(), kMostInReplicaSet))) {
           if (contains_any(part, {"votes: 0", "votes:0", "votes\": 0", "votes\":0"})) servers_[i].seat.weight = 0;
+          if (contains_any(part, {"arbiteronly: true", "arbiteronly:true", "arbiteronly\": true", "arbiteronly\":true"}))
+            servers_[i].seat.holds_data = false;
           if (first && *first != i) join_listed(*first, i, replica_set);
           if (!first) first = i;
           listed_.insert(i);
@@ -71,12 +77,15 @@ class Groups {
       }
   }
 
-  void join_siblings() {
+  /// With `by_name`, the name of a cluster is all that its servers know of each other.
+  void join_siblings(bool by_name) {
     std::map<std::string, std::vector<std::size_t>> unlisted;  // by the name of their cluster
     for (std::size_t i = 0; i < servers_.size(); ++i) {
       const Member& server = servers_[i];
       if (placed_.contains(i) || server.seat.listed == 1 || server.seat.sign.empty()) continue;
-      if (is_replicated(i) && server.seat.cluster.empty()) continue;
+      if (server.seat.by_file && met_.contains(i)) continue;
+      if (by_name && !server.seat.cluster.empty()) meet(server.named->stack + " named", i);
+      if (is_replicated(i) && server.seat.cluster.empty() && !server.seat.by_file) continue;
       const std::string cluster = server.named->stack + " " + server.seat.cluster;
       // Sentinels that watch different hosts, or etcd members that list different ones, are not siblings.
       if (!server.seat.peers.empty() && (met_.contains(i) || is_replicated(i))) continue;
@@ -138,31 +147,6 @@ class Groups {
       servers_[one].seat.sign = "a list of the members of its replica set";
   }
 
-  void add_names(std::size_t i) {
-    const NamedService& named = *servers_[i].named;
-    std::set<std::string> names{text::lower_case(named.service->name), short_name(named), named.hostname};
-    names.insert(text::lower_case(named.service->part_of));
-    for (const model::Attachment& network : named.service->networks)
-      for (const model::Text& alias : network.aliases) names.insert(plain_text(alias));
-    for (const std::string& name : names)
-      if (!name.empty()) names_[name][named.stack].push_back(i);
-  }
-
-  /// The servers that have this host name: those of the same stack, else those of the only stack that has any.
-  std::span<const std::size_t> resolve(const std::string& address, const std::string& stack) const {
-    std::string host = address.substr(0, address.find(':'));
-    if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
-    const std::string label = host.substr(0, host.find('.'));
-    for (const std::string& name : {host, label, with_last_number_as(host, kSlot), with_last_number_as(label, kSlot),
-                                    stack.empty() ? label.substr(label.find('_') + 1) : label}) {
-      const auto found = names_.find(name);
-      if (found == names_.end()) continue;
-      if (const auto own = found->second.find(stack); own != found->second.end()) return own->second;
-      if (found->second.size() == 1) return found->second.begin()->second;
-    }
-    return {};
-  }
-
   std::size_t root(std::size_t i) {
     while (parent_[i] != i) i = parent_[i] = parent_[parent_[i]];
     return i;
@@ -184,7 +168,7 @@ class Groups {
   std::vector<Member> servers_;
   std::vector<std::size_t> parent_;    // a forest; the root of a group is its first server
   std::vector<std::string> clusters_;  // the name of each root's cluster
-  std::map<std::string, std::map<std::string, std::vector<std::size_t>>> names_;  // by host name, then by stack
+  ServiceNames names_;
   std::map<std::string, std::size_t> first_with_;
   std::set<std::size_t> placed_;  // its own settings name a server
   std::set<std::size_t> listed_;  // a connection string names it
@@ -200,6 +184,8 @@ void follow_lists(Groups& groups, const NamedService& named) {
     for (const model::Text& word : service.healthcheck->test) texts.push_back(plain_text(word));
   for (const model::Pair& variable : service.env) texts.push_back(plain_text(variable.value));
   for (const std::string& text : texts) {
+    for (std::string_view rest = after(text, "rs.addarb("); !rest.empty(); rest = after(rest, "rs.addarb("))
+      groups.follow_list(std::string(rest.substr(0, rest.find(')'))) + " arbiteronly:true", named.stack, false);
     if (contains_any(text, {"rs.initiate", "rs.add"})) {
       // A script may set up several replica sets.
       for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
@@ -216,13 +202,14 @@ void follow_lists(Groups& groups, const NamedService& named) {
 
 }  // namespace
 
-std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all) {
+std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all,
+                                               bool by_name) {
   const bool several = servers.size() > 1;
   Groups groups(std::move(servers));
   groups.follow_peers();
   if (several)
     for (const NamedService& named : all) follow_lists(groups, named);
-  groups.join_siblings();
+  groups.join_siblings(by_name);
   groups.adopt_siblings();
   groups.join_plain();
   return groups.take();

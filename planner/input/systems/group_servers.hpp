@@ -21,8 +21,10 @@ struct Member {
   Seat seat = {};
 };
 
-/// `servers` are of one system, `all` are all services. Each server is in one group; the order is kept.
-std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all);
+/// `servers` are of one system, `all` are all services. Each server is in one group; the order is kept. With
+/// `by_name`, all servers that give their cluster the same name are one.
+std::vector<std::vector<Member>> group_servers(std::vector<Member> servers, std::span<const NamedService> all,
+                                               bool by_name);
 
 /// The name inside its stack, in lower case.
 std::string short_name(const NamedService& named);

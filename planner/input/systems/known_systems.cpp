@@ -1,292 +1,252 @@
-// The table of systems, and for each one a function that reads its settings.
+// The table of systems. A service belongs to the first row that takes it. CONTRIBUTING.md says how to add a row.
 #include "planner/input/systems/known_systems.hpp"
 
 #include <algorithm>
-#include <set>
 
-#include "planner/base/text/ascii.hpp"
+#include "planner/input/systems/read_settings.hpp"
 
 namespace planner::systems {
 namespace {
 
-using Found = std::optional<Seat>;
-
-std::string name_of(const Setting* setting) { return setting == nullptr ? std::string() : setting->written; }
-
-bool is_on(const Setting* setting) { return setting != nullptr && !setting->is_off(); }
-
-/// What follows the first `word`; empty if there is none.
-std::string_view after(std::string_view text, std::string_view word) {
-  const std::size_t at = text.find(word);
-  return at == std::string_view::npos ? std::string_view() : text.substr(at + word.size());
-}
-
-/// The value of a key in JSON or HCL: a word, or the content of a list.
-std::string_view configured(std::string_view text, std::string_view key) {
-  std::string_view rest = after(text, key);
-  rest.remove_prefix(std::min(rest.find_first_not_of(" \\\"':="), rest.size()));
-  return rest.substr(0, rest.starts_with('[') ? rest.find(']') : rest.find_first_of(" \\\"',}\n"));
-}
-
-/// The entries of a list of voters that have `mark`. None if a variable may hold further ones.
-std::vector<std::string> entries_of(std::string_view list, std::string_view mark) {
-  std::vector<std::string> entries;
-  for (std::string& entry : split_at(list, ", ;\t\r\n")) {
-    if (contains_any(entry, {mark}))
-      entries.push_back(std::move(entry));
-    else if (entry.starts_with('$'))
-      return {};
-  }
-  return entries;
-}
-
-Found etcd(const ProgramSettings& in, std::string_view, std::string_view) {
-  if (in.runs({"grpc-proxy", "gateway"}) || contains_any(in.all({"proxy"}), {"on ", "readonly "})) return {};
-  const std::string list = in.value({"initial_cluster"});
-  std::set<std::string> names;  // a member with two addresses is listed twice
-  for (const std::string& entry : entries_of(list, "=")) names.insert(entry.substr(0, entry.find('=')));
-  return Seat{.sign = name_of(in.find(
-                  {"initial_cluster", "discovery", "discovery_srv", "discovery_token", "cluster_size", "config_file"})),
-              .cluster = in.value({"discovery", "discovery_srv", "discovery_token", "initial_cluster_token"}),
-              .peers = addresses_in(list),
-              .listed = static_cast<int>(names.size()),
-              .plain = true};
-}
-
-Found zookeeper(const ProgramSettings& in, std::string_view, std::string_view) {
-  const Setting *servers = in.find({"zoo_servers", "zookeeper_servers"}), *id = in.find({"my_id", "server_id", "myid"});
-  Seat seat{.sign = name_of(servers != nullptr || !contains_any(in.files, {".cfg"}) ? servers : id), .plain = true};
-  if (in.value({"peer_type"}) == "observer" || contains_any(in.text, {"peertype=observer"})) seat.weight = 0;
-  int position = 0;
-  for (const std::string& entry : entries_of(servers == nullptr ? "" : servers->value, ":")) {
-    if (std::ranges::count(entry, ':') < 2) continue;  // the address for clients
-    const int number = number_in(after(entry, entry.starts_with("server.") ? "server." : "::"), ++position);
-    const bool observer = contains_any(entry, {":observer"});
-    if (observer && id != nullptr && number_in(id->value, -1) == number) seat.weight = 0;
-    if (!observer) ++seat.listed;
-    for (std::string& address : addresses_in(entry)) seat.peers.push_back(std::move(address));
-  }
-  return seat;
-}
-
-Found consul(const ProgramSettings& in, std::string_view, std::string_view name) {
-  const Setting *expect = in.find({"bootstrap_expect"}), *config = in.find({"local_config"});
-  const auto flag = std::ranges::find(in.settings, "server", &Setting::key);
-  const bool client = in.value({"agent_mode"}) == "client" || configured(in.text, "\"server\"") == "false" ||
-                      (flag != in.settings.end() && flag->is_off());
-  const bool by_file = contains_any(name, {"server"}) && contains_any(in.files, {"config", ".json", ".hcl"});
-  const int expected = number_in(expect != nullptr ? expect->value : configured(in.text, "bootstrap_expect"));
-  const bool server = flag != in.settings.end() || expect != nullptr || expected > 0 || by_file ||
-                      configured(in.text, "\"server\"") == "true" || in.value({"agent_mode"}) == "server";
-  if (client || !server || in.runs({"-dev"})) return {};
-  const Setting* join = in.find({"join", "join_address"});
-  const std::string joined = std::string(configured(in.text, "retry_join\"")) + in.all({"join", "join_address"});
-  const bool votes =
-      !is_on(in.find({"non_voting_member", "read_replica"})) && configured(in.text, "read_replica\"") != "true";
-  Seat seat{.cluster = in.value({"datacenter", "dc"}), .peers = addresses_in(joined), .expected = expected};
-  if (seat.cluster.empty()) seat.cluster = configured(in.text, "\"datacenter\"");
-  if (expected > 1 || join != nullptr || !seat.peers.empty() || (expect != nullptr && expected == 0))
-    seat.sign = name_of(expect != nullptr ? expect : join != nullptr ? join : config);
-  if (seat.sign.empty() && (expected > 1 || (by_file && expected == 0))) seat.sign = "the configuration of a server";
-  seat.weight = votes ? 1 : 0;
-  return seat;
-}
-
-Found vault(const ProgramSettings& in, std::string_view, std::string_view) {
-  const Setting* sign = in.find({"raft_node_id", "raft_path"});
-  if (sign == nullptr && contains_any(in.text, {"\"raft\""})) sign = in.find({"local_config"});
-  if (in.runs({"-dev", "agent", "proxy"})) return {};
-  if (sign == nullptr && !contains_any(in.files + in.text, {"raft"})) {
-    // Only with Raft does each of several servers keep data of its own.
-    const bool keeps_data = contains_any(in.files, {"/vault/file", "/vault/data"});
-    if (!in.runs({"server"}) || !keeps_data || in.find({"local_config"}) != nullptr) return {};
-    return Seat{.plain = true};
-  }
-  Seat seat{.sign = sign == nullptr ? "its Raft storage" : sign->written};
-  for (std::string_view rest = in.text; !configured(rest, "leader_api_addr").empty();
-       rest = after(rest, "leader_api_addr"))
-    for (std::string& peer : addresses_in(configured(rest, "leader_api_addr"))) seat.peers.push_back(std::move(peer));
-  if (is_on(in.find({"join_as_non_voter"})) || configured(in.text, "join_as_non_voter") == "true") seat.weight = 0;
-  return seat;
-}
-
-Found galera(const ProgramSettings& in, std::string_view image, std::string_view) {
-  const Words joins{"cluster_address", "cluster_join", "db_service_name"};
-  const Words names{"wsrep_cluster_name", "galera_cluster_name", "cluster_name", "group"};
-  const Setting* sign = in.find({"wsrep_cluster_address", "galera_cluster_address", "wsrep_new_cluster"});
-  const bool own_image = contains_any(image, {"galera", "xtradb-cluster", "pxc", "garb", "mariadb-cluster"});
-  const bool by_file = contains_any(in.files, {"galera", "wsrep"}) && contains_any(in.files, {".cnf", "conf.d"});
-  if (in.value({"wsrep_on"}) == "off" || in.value({"wsrep_on"}) == "0") return {};
-  Seat seat{.sign = name_of(sign != nullptr ? sign : in.find(joins)), .cluster = in.value(names)};
-  if (sign == nullptr && !own_image && !by_file && !contains_any(in.text, {"gcomm://"})) return {};
-  seat.by_image = seat.sign.empty() && !by_file;
-  if (seat.sign.empty()) seat.sign = by_file ? "its configuration file" : "its name";
-  const std::string_view url = after(in.text, "gcomm://");
-  seat.peers = addresses_in(in.all(joins) + std::string(url.substr(0, url.find_first_of(" \n\"'?"))));
-  if (const auto node = std::ranges::find(in.words, "node"); node != in.words.end() && node + 1 != in.words.end())
-    seat.peers = addresses_in(node[1]);  // mariadb-galera-swarm: "node tasks.seed,tasks.node"
-  seat.weight = number_in(after(in.text, "pc.weight"), 1);
-  return seat;
-}
-
-Found sentinel(const ProgramSettings& in, std::string_view image, std::string_view name) {
-  const Setting* quorum = in.find({"sentinel_quorum", "quorum"});
-  const auto is_script = [](const std::string& word) {
-    return word.ends_with(".sh") && contains_any(word, {"sentinel"});
-  };
-  const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel"}) ||
-                       (contains_any(name, {"sentinel"}) && std::ranges::any_of(in.words, is_script));
-  if (!program && !contains_any(image, {"sentinel"}) && quorum == nullptr) return {};
-  if (!program && !contains_any(image, {"sentinel"}) && in.runs({"redis-server", "valkey-server"})) return {};
-  Seat seat{.sign = quorum != nullptr ? quorum->written
-                    : program         ? "its command"
-                                      : "its name",
-            .cluster = in.value({"master_set", "primary_set", "master_name"}),
-            .peers = addresses_in(in.value({"master_host", "primary_host"})),
-            .at_least = quorum == nullptr ? 0 : number_in(quorum->value)};
-  seat.by_image = quorum == nullptr && !program;
-  // sentinel monitor NAME HOST PORT QUORUM
-  const std::vector<std::string> monitor = split_at(after(in.text, "sentinel monitor "), " \t\r\n\\\"';>");
-  if (monitor.size() < 4) return seat;
-  if (!contains_any(monitor[0], {"$"})) seat.cluster = monitor[0];
-  if (!contains_any(monitor[1], {"$", "%"})) seat.peers = {monitor[1]};
-  seat.at_least = number_in(monitor[3], seat.at_least);
-  return seat;
-}
-
-Found mongodb(const ProgramSettings& in, std::string_view, std::string_view) {
-  if (in.runs({"mongos"}) || in.value({"sharding_mode"}) == "mongos") return {};
-  return Seat{.sign = name_of(in.find({"replset", "replica_set_mode", "replica_set_name"})),
-              .cluster = in.value({"replset", "replica_set_name"}),
-              .peers = addresses_in(in.value({"primary_host"}))};
-}
-
-Found rabbitmq(const ProgramSettings& in, std::string_view, std::string_view) {
-  const Words joins{"cluster_node_name", "join_cluster_host", "cluster_with", "cluster_nodes", "cluster_node"};
-  const Setting* sign = in.find(joins);
-  Seat seat{.sign = name_of(sign != nullptr ? sign : in.find({"erlang_cookie", "erl_cookie", "erlang_cookie_file"})),
-            .peers = addresses_in(in.all(joins))};
-  for (std::string& peer : addresses_in(configured(in.text, "join_cluster "))) seat.peers.push_back(std::move(peer));
-  if (seat.sign.empty() && contains_any(in.text, {"join_cluster", "cluster_formation", "cluster_nodes", "setcookie"}))
-    seat.sign = "its settings for a cluster";
-  if (seat.sign.empty() && contains_any(in.files, {"cookie"})) seat.sign = "its Erlang cookie";
-  return seat;
-}
-
-Found kafka(const ProgramSettings& in, std::string_view, std::string_view name) {
-  const Setting* roles = in.find({"process_roles"});
-  if (roles == nullptr && in.find({"quorum_voters"}) == nullptr) return {};  // some images have a default for the roles
-  const bool unknown = roles == nullptr || roles->value.empty() || roles->value.starts_with('$');
-  if (!unknown && !contains_any(roles->value, {"controller"})) return {};
-  const Words lists{"quorum_voters", "initial_controllers", "quorum_bootstrap_servers"};
-  const std::vector<std::string> voters = entries_of(in.value({"quorum_voters"}), "@");
-  const int id = number_in(in.value({"node_id", "broker_id"}), -1);
-  const auto is_own = [&](const std::string& voter) { return number_in(voter, id) == id; };
-  return Seat{.sign = name_of(in.find(lists)),
-              .cluster = in.value({"cluster_id"}),
-              .peers = addresses_in(in.all(lists)),
-              .listed = static_cast<int>(voters.size()),
-              .weight = id < 0 || voters.empty() || std::ranges::any_of(voters, is_own) ? 1 : 0,
-              .guessed = unknown && !contains_any(name, {"controller"})};
-}
-
-Found nats(const ProgramSettings& in, std::string_view, std::string_view) {
-  const bool streams = is_on(in.find({"js", "jetstream"}));
-  const Setting* sign = in.find({"routes", "cluster_name", "cluster"});
-  const bool by_file = streams && sign == nullptr && contains_any(in.text + in.files, {"cluster.conf"});
-  return Seat{.sign = by_file                  ? "its configuration file"
-                      : streams && is_on(sign) ? sign->written
-                                               : "",
-              .cluster = in.value({"cluster_name"}),
-              .peers = addresses_in(in.all({"routes"})),
-              .weight = streams ? 1 : 0};
-}
-
-Found cockroachdb(const ProgramSettings& in, std::string_view, std::string_view) {
-  if (!in.runs({"start"})) return {};
-  return Seat{.sign = name_of(in.find({"join"})),
-              .cluster = in.value({"cluster_name"}),
-              .peers = addresses_in(in.all({"join"})),
-              .locality = in.value({"locality"})};
-}
+constexpr std::string_view kMySqlClients = "mysql mariadb mysqldump mariadb-dump mariabackup xtrabackup mysqlsh";
+constexpr std::string_view kRedisClients = "redis-cli valkey-cli";
+constexpr std::string_view kPostgresClients = "psql pg_dump haproxy patronictl pgbouncer";
 
 constexpr System kSystems[] = {
-    {"etcd", "etcd", "etcd", "etcdctl etcdutl", "A majority of the members. Proxies and gateways do not vote.",
-     "takes no writes", "https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance", etcd},
-    {"ZooKeeper", "zookeeper zk", "zkserver.sh zookeeper-server-start.sh", "zkcli.sh zookeeper-shell",
-     "A majority of the servers. Observers do not vote.", "serves no clients",
-     "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_zkMulitServerSetup", zookeeper},
-    {"Consul", "consul", "consul", "",
-     "A majority of the servers of a datacenter. Clients and read replicas do not vote.", "takes no writes",
-     "https://developer.hashicorp.com/consul/docs/architecture/consensus", consul},
-    {"Vault", "vault openbao", "server", "operator",
-     "With Raft storage, a majority of the servers. Non-voters and agents do not vote.", "serves no clients",
-     "https://developer.hashicorp.com/vault/docs/internals/integrated-storage", vault},
-    {"Galera", "galera mariadb mysql percona pxc garb garbd", "mysqld mariadbd garbd",
-     "mysql mariadb mysqldump mariadb-dump mariabackup xtrabackup",
-     "More than half of the members, by pc.weight. The arbitrator garbd votes.", "refuses queries",
-     "https://galeracluster.com/library/documentation/weighted-quorum.html", galera},
-    {"Redis Sentinel", "redis valkey sentinel", "redis-sentinel valkey-sentinel --sentinel", "redis-cli valkey-cli",
-     "A majority of the Sentinels, and at least their configured quorum.", "cannot fail over",
-     "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/", sentinel},
-    {"MongoDB", "mongo mongodb", "mongod --replset", "mongo mongosh mongodump mongorestore mongoimport",
-     "A majority of the voting members of a replica set, which are at most 7. Arbiters vote, routers do not.",
-     "takes no writes", "https://www.mongodb.com/docs/manual/core/replica-set-elections/", mongodb, 7},
-    {"RabbitMQ", "rabbitmq", "rabbitmq-server", "rabbitmqctl rabbitmqadmin",
-     "A majority of the nodes, for quorum queues, streams and the metadata store Khepri.", "stops its quorum queues",
-     "https://www.rabbitmq.com/docs/quorum-queues#availability", rabbitmq},
-    {"Kafka", "kafka cp-server confluent-local", "kafka-server-start.sh kafka-server-start run run.sh",
-     "kafka-topics kafka-topics.sh kafka-configs kafka-configs.sh",
-     "A majority of the KRaft controllers. Brokers do not vote.", "elects no partition leaders",
-     "https://kafka.apache.org/documentation/#kraft_voter", kafka},
-    {"NATS JetStream", "nats", "nats-server", "", "A majority of the servers that have JetStream enabled.",
-     "cannot create or move streams",
-     "https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering", nats},
-    {"CockroachDB", "cockroach cockroachdb", "cockroach cockroach.sh", "",
-     "Two of the three replicas of each range: all nodes but one, or with three localities a majority.",
-     "refuses queries", "https://www.cockroachlabs.com/docs/stable/architecture/replication-layer", cockroachdb, 3},
+    {.name = "etcd",
+     .images = "etcd",
+     .servers = "etcd",
+     .clients = "etcdctl etcdutl",
+     .rule = "A majority of the members. Proxies and gateways do not vote.",
+     .without = "takes no writes",
+     .source = "https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance",
+     .read = read::etcd,
+     .peer_checks = "endpoint health,/health,/readyz,etcd/healthcheck.sh",
+     .own_check = "etcdctl endpoint status",
+     .identity = "etcd_name name"},
+    {.name = "ZooKeeper",
+     .images = "zookeeper zk",
+     .servers = "zkserver.sh zookeeper-server-start.sh",
+     .clients = "zkcli.sh zookeeper-shell",
+     .rule = "A majority of the servers, by their weights. Observers do not vote.",
+     .without = "serves no clients",
+     .source = "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_zkMulitServerSetup",
+     .read = read::zookeeper,
+     .peer_checks = "zkserver.sh status,grep mode,zkcli.sh,zookeeper-shell,zk-ready",
+     .own_check = "echo ruok | nc localhost 2181"},
+    {.name = "Consul",
+     .images = "consul",
+     .servers = "consul",
+     .rule = "A majority of the servers of a datacenter. Clients and read replicas do not vote.",
+     .without = "takes no writes",
+     .source = "https://developer.hashicorp.com/consul/docs/architecture/consensus",
+     .read = read::consul,
+     .peer_checks = "operator raft,catalog services,consul kv",
+     .own_check = "consul members",
+     .announce = "consul_bind_interface bind bind_addr advertise advertise_addr"},
+    {.name = "Vault",
+     .images = "vault openbao",
+     .servers = "server",
+     .clients = "operator",
+     .rule = "With Raft storage, a majority of the servers. Non-voters and agents do not vote.",
+     .without = "serves no clients",
+     .source = "https://developer.hashicorp.com/vault/docs/internals/integrated-storage",
+     .read = read::vault,
+     .identity = "raft_node_id"},
+    {.name = "Galera",
+     .images = "galera mariadb mysql percona pxc garb garbd",
+     .servers = "mysqld mariadbd garbd",
+     .clients = kMySqlClients,
+     .rule = "More than half of the members, by pc.weight; with pc.ignore_sb any one. The arbitrator garbd votes.",
+     .without = "refuses queries",
+     .source = "https://galeracluster.com/library/documentation/weighted-quorum.html",
+     .read = read::galera},
+    {.name = "MySQL group replication",
+     .images = "mysql percona",
+     .servers = "mysqld",
+     .clients = kMySqlClients,
+     .rule = "A majority of the members.",
+     .without = "takes no writes",
+     .source = "https://dev.mysql.com/doc/refman/8.4/en/group-replication-fault-tolerance.html",
+     .peers = "group_replication_group_seeds",
+     .signs = "group_replication_group_name",
+     .cluster = "group_replication_group_name",
+     .identity = "report_host"},
+    {.name = "repmgr",
+     .images = "repmgr",
+     .clients = kPostgresClients,
+     .rule = "The primary, or more than half of its standbys. A witness is not counted.",
+     .without = "takes no writes",
+     .source = "https://www.repmgr.org/docs/current/repmgrd-automatic-failover.html",
+     .peers = "repmgr_partner_nodes",
+     .signs = "repmgr_primary_host",
+     .read = read::repmgr,
+     .voting = Voting::standbys,
+     .identity = "repmgr_node_name"},
+    {.name = "Stolon",
+     .images = "stolon",
+     .servers = "stolon-keeper",
+     .clients = "stolonctl",
+     .rule = "Any one keeper, while its store has a quorum.",
+     .without = "takes no writes",
+     .source = "https://github.com/sorintlab/stolon/blob/master/doc/architecture.md",
+     .cluster = "cluster_name",
+     .read = read::stolon,
+     .voting = Voting::primary,
+     .uses = "etcd,Consul",
+     .identity = "uid"},
+    {.name = "Patroni",
+     .images = "patroni spilo postgres postgresql postgis timescaledb",
+     .servers = "patroni",
+     .clients = kPostgresClients,
+     .rule = "Any one member, while its etcd, Consul or ZooKeeper has a quorum. Spilo is Patroni.",
+     .without = "takes no writes",
+     .source = "https://patroni.readthedocs.io/en/latest/faq.html",
+     .cluster = "scope",
+     .read = read::patroni,
+     .voting = Voting::primary,
+     .uses = "etcd,Consul,ZooKeeper",
+     .identity = "patroni_name"},
+    {.name = "Redis Sentinel",
+     .images = "redis valkey sentinel",
+     .servers = "redis-sentinel valkey-sentinel --sentinel",
+     .clients = kRedisClients,
+     .rule = "A majority of the Sentinels, and at least their configured quorum.",
+     .without = "cannot fail over",
+     .source = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+     .read = read::sentinel,
+     .peer_checks = "ckquorum",
+     .own_check = "redis-cli -p 26379 ping"},
+    {.name = "Redis Cluster",
+     .images = "redis valkey",
+     .servers = "redis-server valkey-server",
+     .clients = kRedisClients,
+     .rule = "One copy of each shard, and a majority of the primaries.",
+     .without = "refuses commands",
+     .source = "https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/#availability",
+     .read = read::redis_cluster,
+     .voting = Voting::none,
+     .copies = {.of = "shard", .assumed = 2},
+     .peer_checks = "cluster_state,--cluster check",
+     .own_check = "redis-cli ping",
+     .announce = "cluster_announce_ip"},
+    {.name = "Redis",
+     .images = "redis valkey",
+     .servers = "redis-server valkey-server",
+     .clients = kRedisClients,
+     .rule = "Any one server, if Sentinels watch them and have a quorum.",
+     .without = "takes no writes",
+     .source = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
+     .read = read::redis,
+     .voting = Voting::primary,
+     .uses = "Redis Sentinel"},
+    {.name = "MongoDB",
+     .images = "mongo mongodb",
+     .servers = "mongod --replset",
+     .clients = "mongo mongosh mongodump mongorestore mongoimport",
+     .rule = "A majority of the voters of a replica set, which are at most 7. Arbiters vote, but confirm no write.",
+     .without = "takes no writes",
+     .source = "https://www.mongodb.com/docs/manual/reference/mongodb-defaults/",
+     .read = read::mongodb,
+     .most_voters = 7,
+     .peer_checks = "rs.status,rs.initiate,replsetgetstatus",
+     .own_check = "mongosh --eval 'db.adminCommand({ping: 1})'"},
+    {.name = "RabbitMQ",
+     .images = "rabbitmq",
+     .servers = "rabbitmq-server",
+     .clients = "rabbitmqctl rabbitmqadmin",
+     .rule = "A majority of the nodes, and of the members of each quorum queue. Before 3.8 any one node.",
+     .without = "stops its quorum queues",
+     .source = "https://www.rabbitmq.com/docs/quorum-queues#availability",
+     .read = read::rabbitmq,
+     .copies = {"queue", 3, "the default for quorum queues; a classic queue has one", "initial_cluster_size", true},
+     .peer_checks = "await_online_nodes",
+     .own_check = "rabbitmq-diagnostics ping"},
+    {.name = "Kafka",
+     .images = "kafka cp-server confluent-local",
+     .servers = "kafka-server-start.sh kafka-server-start run run.sh",
+     .clients = "kafka-topics kafka-topics.sh kafka-configs kafka-configs.sh",
+     .rule = "A majority of the KRaft controllers, and min.insync.replicas of the brokers that have a partition.",
+     .without = "does not serve all partitions",
+     .source = "https://kafka.apache.org/documentation/#replication",
+     .read = read::kafka,
+     .copies = {"topic", 3, "Kafka's own default is 1",
+                "default_replication_factor offsets_topic_replication_factor"},
+     .uses = "ZooKeeper",
+     .peer_checks = "kafka-topics,kafka-broker-api-versions,kafka-metadata-quorum,kafka-cluster",
+     .own_check = "nc -z localhost 9093",
+     .identity = "log_dirs"},
+    {.name = "Redpanda",
+     .images = "redpanda",
+     .servers = "start",
+     .clients = "topic cluster",
+     .rule = "A majority of the brokers, and of the replicas of each partition.",
+     .without = "does not serve all partitions",
+     .source = "https://docs.redpanda.com/current/get-started/architecture/",
+     .peers = "seeds",
+     .copies = {"topic", 3, "Redpanda's own default is 1", "default_topic_replications", true},
+     .peer_checks = "cluster health,cluster info",
+     .own_check = "curl -f localhost:9644/v1/status/ready"},
+    {.name = "NATS JetStream",
+     .images = "nats",
+     .servers = "nats-server",
+     .rule = "A majority of the servers that have JetStream enabled, and of the replicas of each stream.",
+     .without = "cannot create or move streams",
+     .source = "https://docs.nats.io/running-a-nats-service/configuration/clustering/jetstream_clustering",
+     .read = read::nats,
+     .copies = {.of = "stream", .assumed = 3, .basis = "JetStream's own default is 1", .majority = true},
+     .peer_checks = "/healthz",
+     .own_check = "wget -qO- 'localhost:8222/healthz?js-enabled-only=true'",
+     .identity = "server_name name"},
+    {.name = "CockroachDB",
+     .images = "cockroach cockroachdb",
+     .servers = "cockroach cockroach.sh",
+     .rule = "Two of the three replicas of each range: all nodes but one, or with three zones as localities a majority.",
+     .without = "refuses queries",
+     .source = "https://www.cockroachlabs.com/docs/stable/architecture/replication-layer",
+     .read = read::cockroachdb,
+     .copies = {.of = "range", .assumed = 3, .basis = "the default", .majority = true},
+     .peer_checks = "ready=1,cockroach sql,node status",
+     .own_check = "curl -f localhost:8080/health"},
+    {.name = "Elasticsearch",
+     .images = "elasticsearch opensearch opendistro-for-elasticsearch",
+     .servers = "elasticsearch opensearch",
+     .clients = "curl elasticsearch-certutil",
+     .rule = "A majority of the master-eligible nodes, and one copy of each shard. OpenSearch is the same.",
+     .without = "does not serve all indexes",
+     .source = "https://www.elastic.co/docs/deploy-manage/production-guidance/availability-and-resilience",
+     .peers = "seed_hosts unicast_hosts initial_master_nodes initial_cluster_manager_nodes",
+     .cluster = "cluster_name",
+     .read = read::elasticsearch,
+     .copies = {.of = "index", .assumed = 2, .basis = "the default"},
+     .peer_checks = "_cluster/health,_cat/health,_cat/nodes",
+     .own_check = "curl -f localhost:9200",
+     .announce = "publish_host transport_host network_host",
+     .identity = "node_name"},
+    {.name = "MinIO",
+     .images = "minio",
+     .servers = "minio",
+     .clients = "mc",
+     .rule = "In each erasure set, all drives but the parity, and more than half.",
+     .without = "takes no writes",
+     .source = "https://docs.min.io/community/minio-object-store/operations/concepts/erasure-coding.html",
+     .read = read::minio,
+     .voting = Voting::none,
+     .peer_checks = "health/cluster,mc ready",
+     .own_check = "curl -f localhost:9000/minio/health/live"},
+    {.name = "Cassandra",
+     .images = "cassandra scylla",
+     .servers = "cassandra scylla",
+     .clients = "cqlsh nodetool",
+     .rule = "A majority of the replicas of each row. Scylla is the same.",
+     .without = "refuses queries with QUORUM",
+     .source = "https://cassandra.apache.org/doc/latest/cassandra/architecture/dynamo.html",
+     .peers = "seeds",
+     .cluster = "cluster_name",
+     .voting = Voting::none,
+     .copies = {.of = "keyspace", .assumed = 3, .basis = "clients ask for QUORUM", .majority = true},
+     .announce = "broadcast_address listen_address listen_interface cassandra_host"},
 };
-
-/// Images that have the name of a system in theirs, and do not run its server.
-constexpr std::string_view kTools =
-    "exporter ui gui web admin manager console browser viewer keeper navigator express commander insight cli client "
-    "box backup operator proxy proxysql haproxy maxscale router template registrator connect rest init setup tools "
-    "surveyor streaming dashboard";
-
-/// True if one of the words in `list` is in `text`, which has a space on both sides of each word.
-bool has_one_of(std::string_view text, std::string_view list) {
-  for (std::size_t begin = 0, end = 0; begin < list.size(); begin = end + 1) {
-    end = std::min(list.find(' ', begin), list.size());
-    const std::string_view word = list.substr(begin, end - begin);
-    for (std::size_t at = text.find(word, 1); at != std::string_view::npos; at = text.find(word, at + 1))
-      if (!text::is_ascii_alnum(text[at - 1]) && (text[at + word.size()] < 'a' || text[at + word.size()] > 'z'))
-        return true;
-  }
-  return false;
-}
-
-/// True for "etcd-watcher": the last word of a name says what the thing is. False for "cp-zookeeper" and "etcd-arm64".
-bool names_another_program(std::string_view image, const System& system) {
-  constexpr std::string_view kNeutral =
-      "server cluster swarm docker node xtradb arbitrator amd arm aarch alpine debian ubuntu fips custom";
-  bool another = false;
-  for (const std::string& word : split_at(image, "-_.0123456789"))
-    if (has_one_of(" " + word + " ", system.images))
-      another = false;
-    else if (word.size() > 3 && !has_one_of(" " + word + " ", kNeutral))
-      another = true;
-  return another;
-}
-
-/// For a service that may be no server: its image alone then shows no cluster.
-void ask_for_settings(Seat& seat) {
-  seat.plain = false;
-  if (seat.by_image) seat.sign.clear();
-}
-
-bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
-  return std::ranges::any_of(split_at(list, " "), [&](const std::string& name) { return settings.runs({name}); });
-}
 
 }  // namespace
 
@@ -295,34 +255,6 @@ std::span<const System> known_systems() { return kSystems; }
 const System* find_system(std::string_view name) {
   const System* found = std::ranges::find(kSystems, name, &System::name);
   return found == std::ranges::end(kSystems) ? nullptr : found;
-}
-
-std::optional<Server> server_of(const model::Service& service) {
-  if (service.is_job() || service.placeholder) return {};
-  const std::string name = text::lower_case(service.declared_name());
-  std::string image = image_word(service);
-  if (image.empty()) image = name;  // it is built from a Dockerfile
-  const std::string words = " " + image + " " + (image.starts_with('$') ? name + " " : "");
-  if (has_one_of(words, kTools)) return {};
-  std::optional<ProgramSettings> settings;
-  for (const System& system : kSystems) {
-    const bool by_image = has_one_of(words, system.images);
-    if (!by_image && service.command.empty() && service.entrypoint.empty()) continue;
-    if (!settings) settings = settings_of(service);
-    const bool started = runs_one_of(*settings, system.servers);
-    if (!started && (!by_image || runs_one_of(*settings, system.clients))) continue;
-    // In an image of another name, only the first word of the command counts, and only if it names the system.
-    const bool first = !settings->words.empty() && has_one_of(" " + settings->words.front() + " ", system.images);
-    const bool unmistakable = settings->runs({"mongod", "garbd", "zkserver.sh", "zookeeper-server-start.sh"}) ||
-                              (system.seat == etcd && settings->find({"initial_cluster"}) != nullptr);
-    if (!by_image && !first && !unmistakable) continue;
-    Found seat = system.seat(*settings, by_image ? image : "", name);
-    if (!seat) continue;
-    if (!started && !image.starts_with('$') && names_another_program(image_word(service), system))
-      ask_for_settings(*seat);
-    return Server{&system, std::move(*seat)};
-  }
-  return {};
 }
 
 }  // namespace planner::systems

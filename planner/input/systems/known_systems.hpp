@@ -1,14 +1,24 @@
 #pragma once
-// The systems that keep a quorum of their own: how each one votes, and how a service shows that it is a member.
+// The table of systems whose servers replicate each other: how a service shows that it is a member, how many members
+// must be up, and what keeps such a cluster from forming on Swarm.
 #include <optional>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/service_role.hpp"
 #include "planner/input/systems/program_settings.hpp"
 
 namespace planner::systems {
+
+enum class Voting {
+  majority,  // more than half of the members, by their weights
+  primary,   // one member serves, and any other can take over
+  standbys,  // the same, but more than half of the standbys must agree
+  any_one,   // each member serves by itself
+  none,      // only the copies of the data count
+};
 
 /// What the settings of one server say about its cluster.
 struct Seat {
@@ -23,19 +33,53 @@ struct Seat {
   bool guessed = false;                 // the value that says whether it votes is not known
   bool by_image = false;                // the name of its image is the only sign
   bool plain = false;  // several such servers are a cluster even without a sign: nobody runs them separately
+  bool by_file = false;               // a file that swarmplan does not read is the only sign
+  bool holds_data = true;             // it keeps copies: it is not an arbiter or a controller
+  int copies = 0;                     // of each piece of data; 0: not shown
+  int copies_needed = 0;              // for a write, if a setting raises that number
+  bool named_by_host = false;         // its identity is its host name, unless a setting of System::identity says more
+  std::optional<int> tolerates = {};  // members that may be down, if its settings say it
+  std::optional<Voting> voting = {};  // in place of System::voting
+  std::string assumption = {};        // as in model::DataQuorum
+  std::string doubt = {};             // the same
 };
 
+/// For a system that keeps each piece of its data on only some of its members.
+struct Copies {
+  std::string_view of = {};    // "topic"; empty: every member has all data
+  int assumed = 0;             // unless a setting shows the number
+  std::string_view basis = {}; // how that number compares with the default of the system: "which is the default"
+  std::string_view keys = {};  // settings with the number; the least counts
+  bool majority = false;       // a piece needs more than half of its copies; otherwise one
+};
+
+/// One row of the table. Lists have spaces between their words. A key is the end of the name of a variable or a flag,
+/// in lower case and with underscores: "seed_hosts" is discovery.seed_hosts, --seed-hosts and ES_SEED_HOSTS.
 struct System {
-  std::string_view name;     // "ZooKeeper"
-  std::string_view images;   // words, one of which is in the name of its image
-  std::string_view servers;  // programs that start a server
-  std::string_view clients;  // programs in the same image that do not
-  std::string_view rule;     // who votes, and how many are needed
-  std::string_view without;  // what happens without a quorum: "takes no writes"
-  std::string_view source;   // of the rule
-  /// Nullopt if the service is not a server that could vote. `name` is that of the service, in lower case.
-  std::optional<Seat> (*seat)(const ProgramSettings& settings, std::string_view image, std::string_view name);
+  std::string_view name;          // "ZooKeeper"
+  std::string_view images;        // words, one of which is in the name of its image
+  std::string_view servers = {};  // programs that start a server
+  std::string_view clients = {};  // programs in the same image that do not
+  std::string_view rule;          // who votes, and how many are needed
+  std::string_view without;       // what happens without a quorum: "takes no writes"
+  std::string_view source;        // of the rule
+
+  std::string_view peers = {};    // keys with the addresses of other members; each shows that it is in a cluster
+  std::string_view signs = {};    // further keys that show this
+  std::string_view cluster = {};  // keys with the name of its cluster
+  /// For settings that these columns cannot describe: see read_settings.hpp. The columns fill in what it leaves empty.
+  std::optional<Seat> (*read)(const ProgramSettings& settings, std::string_view image, std::string_view name) = nullptr;
+
+  Voting voting = Voting::majority;
   int most_voters = 0;  // of any number of servers, only this many vote; 0: all
+  Copies copies = {};
+  std::string_view uses = {};  // the systems in which it elects its primary, with commas between them
+
+  // What keeps the cluster from forming on Swarm: see traps.hpp.
+  std::string_view peer_checks = {};  // parts of health checks that pass only with peers, with commas between them
+  std::string_view own_check = {};    // one that asks only this member
+  std::string_view announce = {};     // keys with the address that it tells its peers; without one it picks any
+  std::string_view identity = {};     // keys with the name under which the cluster knows a member and its data
 };
 
 std::span<const System> known_systems();
@@ -50,5 +94,11 @@ struct Server {
 
 /// Nullopt for a service that is no server of a known system: a client, an exporter, a job, anything else.
 std::optional<Server> server_of(const model::Service& service);
+
+/// True for the server of a database, a cache or a queue, also if the table does not have its system.
+bool is_store(const model::Service& service);
+
+/// Of a server of Vault or OpenBao.
+model::Sealed sealed_of(const model::Service& service);
 
 }  // namespace planner::systems

@@ -69,6 +69,12 @@ const Setting* ProgramSettings::find(Words keys) const {
   return nullptr;
 }
 
+const Setting* ProgramSettings::find_listed(std::string_view keys) const {
+  for (const std::string& key : split_at(keys, " "))
+    if (const Setting* setting = find({key})) return setting;
+  return nullptr;
+}
+
 std::string ProgramSettings::all(Words keys) const {
   std::string values;
   for (const Setting& setting : settings)
@@ -88,8 +94,11 @@ bool ProgramSettings::runs(Words names) const {
 
 ProgramSettings settings_of(const model::Service& service) {
   ProgramSettings result;
+  result.image = plain_text(service.image);
+  if (result.image.starts_with("docker.io/")) result.image.erase(0, result.image.find('/') + 1);
   for (const auto* texts : {&service.entrypoint, &service.command})
     for (const model::Text& each : *texts) result.text += as_written(each) + " ";
+  result.command = text::lower_case(result.text);
   for (const std::string& word : add_flags(result.text, result.settings))
     if (word.find_first_of(":=") == std::string::npos)
       result.words.push_back(text::lower_case(word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1)));
@@ -129,6 +138,11 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
 
 bool contains_any(std::string_view text, Words parts) {
   return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+}
+
+std::string_view after(std::string_view text, std::string_view word) {
+  const std::size_t at = text.find(word);
+  return at == std::string_view::npos ? std::string_view() : text.substr(at + word.size());
 }
 
 int number_in(std::string_view text, int otherwise) {

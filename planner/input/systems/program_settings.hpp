@@ -22,11 +22,15 @@ struct Setting {
 struct ProgramSettings {
   std::vector<Setting> settings;   // flags first, because they win over variables
   std::vector<std::string> words;  // of the entrypoint and the command; of a path, its last part
+  std::string command;             // the entrypoint and the command
   std::string text;                // the entrypoint, the command and the values of all variables
+  std::string image;               // with its tag, and without the registry docker.io
   std::string files;               // names of what is mounted: volumes, configs and secrets
 
   /// The first setting whose key is one of `keys` or ends in one after an underscore. Null if there is none.
   const Setting* find(Words keys) const;
+  /// The same for keys with spaces between them, as the table of systems has them.
+  const Setting* find_listed(std::string_view keys) const;
   /// The same for all of them, with their values joined by spaces.
   std::string all(Words keys) const;
   /// The value of what `find` returns; empty if there is none.
@@ -47,6 +51,9 @@ std::string image_word(const model::Service& service);
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);
 
 bool contains_any(std::string_view text, Words parts);
+
+/// What follows the first `word`; empty if there is none.
+std::string_view after(std::string_view text, std::string_view word);
 
 /// The number at the start of the text, after quotes and signs of assignment; `otherwise` if there is none.
 int number_in(std::string_view text, int otherwise = 0);

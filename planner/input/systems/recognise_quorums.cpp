@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 #include <set>
 
 #include "planner/base/docker/names.hpp"
@@ -13,68 +12,12 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/input/systems/count_members.hpp"
+#include "planner/input/systems/named_hosts.hpp"
+#include "planner/input/systems/traps.hpp"
 
 namespace planner::systems {
 namespace {
-
-/// What the settings of all servers of a group say together.
-struct Tally {
-  std::vector<int> weights;  // of each task whose number is known
-  bool open = false;         // the number of tasks depends on the nodes or on a variable
-  int stopped = 0;           // services with no replicas
-  int listed = 0, expected = 0, at_least = 0;
-  std::set<std::string> localities;
-};
-
-Tally tally_of(const std::vector<Member>& group) {
-  constexpr int kMostTasks = 1000;  // of one service; more are counted like those of a global one
-  Tally tally;
-  for (const auto& [named, seat] : group) {
-    const model::Service& service = *named->service;
-    tally.listed = std::max(tally.listed, seat.listed);
-    tally.expected = std::max(tally.expected, seat.expected);
-    tally.at_least = std::max(tally.at_least, seat.at_least);
-    if (seat.weight == 0) continue;
-    if (!seat.locality.empty()) tally.localities.insert(seat.locality);
-    if (service.is_global() || service.per_zone || service.replicas.how() == model::Given::at_deploy ||
-        service.count() > kMostTasks)
-      tally.open = true;
-    else if (service.count() == 0)
-      ++tally.stopped;
-    else
-      tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), seat.weight);
-  }
-  return tally;
-}
-
-/// The fewest members that have more than half of the weight, whichever they are.
-int enough_of(std::vector<int> weights) {
-  std::ranges::sort(weights);
-  const long total = std::accumulate(weights.begin(), weights.end(), 0L);
-  int count = 0;
-  for (long sum = 0; 2 * sum <= total; ++count) sum += weights[static_cast<std::size_t>(count)];
-  return count;
-}
-
-/// Sets `needs`, `at_least` and `unseen`. Returns false if there is only one voter.
-bool count_votes(const System& system, const Tally& tally, model::DataQuorum& quorum) {
-  if (tally.listed == 1 || quorum.services.empty()) return false;
-  if (tally.at_least > 0) quorum.at_least = tally.at_least;
-  if (tally.open) return true;
-  const int tasks = static_cast<int>(tally.weights.size());
-  quorum.unseen = std::max({0, tally.listed - tasks - tally.stopped, tally.expected - tasks - tally.stopped});
-  const int members = tasks + quorum.unseen;
-  if (tally.listed > members) quorum.at_least = tally.listed / 2 + 1;  // a stopped member still counts
-  if (members < 2 && tally.listed < 2) return false;
-  // Where only some of the members vote, it is not known which: the quorum tolerates as many losses as these do.
-  const bool spread = tally.localities.size() >= 3 || std::ranges::any_of(tally.localities, [](const auto& each) {
-                        return contains_any(each, {"{{"});
-                      });
-  const int voters = tally.listed > 0 ? tally.listed : system.most_voters > 0 && !spread ? system.most_voters : members;
-  const int needs = voters < members ? members - (voters - 1) / 2 : quorum.unseen == 0 ? enough_of(tally.weights) : 0;
-  if (needs > members / 2 + 1) quorum.needs = needs;
-  return true;
-}
 
 /// The server that shows that the group is a cluster; null if none does. Two services without settings show nothing.
 const Member* proof_of(const std::vector<Member>& group) {
@@ -92,11 +35,15 @@ std::string evidence_of(const Member& member) {
 }
 
 /// The name of its only service, else what their names have in common, else that of its system.
-std::string id_of(const model::DataQuorum& quorum, const Seat& seat, const std::set<std::string>& taken) {
+std::string id_of(const model::DataQuorum& quorum, const Seat& seat, std::string_view suffix,
+                  const std::set<std::string>& taken) {
   std::string id = quorum.services.size() == 1 ? quorum.services.front() : stem_of(quorum.services.front());
   const auto shares = [&](const std::string& service) { return service.starts_with(id); };
   if (id.empty() || !std::ranges::all_of(quorum.services, shares))
-    id = text::lower_case(split_at(quorum.system, " ").back());
+    id = text::lower_case(quorum.system.starts_with("Redis C") ? "redis-cluster"
+                          : quorum.system.starts_with("MySQL") ? "mysql"
+                                                               : split_at(quorum.system, " ").back());
+  if (taken.contains(id) && !suffix.empty()) id += fmt::format("-{}", suffix);
   const auto is_plain = [](char c) { return text::is_ascii_alnum(c) || c == '-' || c == '_'; };
   if (taken.contains(id) && !seat.cluster.empty() && std::ranges::all_of(seat.cluster, is_plain))
     id += "-" + text::shortened(seat.cluster);
@@ -115,8 +62,9 @@ std::map<const System*, std::vector<Member>> servers_among(std::span<const Named
   for (auto& [system, members] : servers) {
     std::set<std::string> sure;  // stacks in which some server is known to vote
     for (const Member& member : members)
-      if (!member.seat.guessed) sure.insert(member.named->stack);
-    std::erase_if(members, [&](const Member& each) { return each.seat.guessed && sure.contains(each.named->stack); });
+      if (!member.seat.guessed && member.seat.weight > 0) sure.insert(member.named->stack);
+    for (Member& member : members)
+      if (member.seat.guessed && sure.contains(member.named->stack)) member.seat.weight = 0;
   }
   return servers;
 }
@@ -165,6 +113,95 @@ void add_labelled(std::span<const NamedService> services, std::vector<model::Dat
   }
 }
 
+/// Makes the quorums of one cluster after another, in the order of the table.
+class Recogniser {
+ public:
+  Recogniser(std::span<const NamedService> services, std::set<std::string> ids)
+      : services_(services), names_(services), ids_(std::move(ids)) {}
+
+  void add(const System& system, std::vector<Member> group, const std::vector<model::DataQuorum>& declared);
+  std::multimap<const NamedService*, model::DataQuorum> take() { return std::move(assumed_); }
+
+ private:
+  struct Cluster {
+    std::string id;
+    std::vector<Member> group;
+  };
+
+  std::vector<std::string> used_by(const System& system, const std::vector<Member>& group) const;
+  bool watches(const std::vector<Member>& sentinels, const std::vector<Member>& servers) const;
+  int shard_copies(const std::string& stack);
+
+  std::span<const NamedService> services_;
+  ServiceNames names_;
+  std::set<std::string> ids_;
+  std::map<std::pair<std::string_view, std::string>, std::vector<Cluster>> clusters_;  // by system and stack
+  std::map<std::string, int> shard_copies_;                                            // by stack
+  std::multimap<const NamedService*, model::DataQuorum> assumed_;                      // by the first service
+};
+
+/// Sentinels whose settings name no service of the stack may watch any.
+bool Recogniser::watches(const std::vector<Member>& sentinels, const std::vector<Member>& servers) const {
+  bool names_any = false;
+  for (const Member& sentinel : sentinels)
+    for (const std::string& host : sentinel.seat.peers)
+      for (const std::size_t watched : names_.resolve(host, sentinel.named->stack)) {
+        if (std::ranges::count(servers, &services_[watched], &Member::named) > 0) return true;
+        names_any = true;
+      }
+  return !names_any;
+}
+
+/// Of several clusters that it may use, its settings name the right one.
+std::vector<std::string> Recogniser::used_by(const System& system, const std::vector<Member>& group) const {
+  std::vector<std::string> ids;
+  for (const std::string& name : split_at(system.uses, ","))
+    if (const auto found = clusters_.find({name, group.front().named->stack}); found != clusters_.end())
+      for (const Cluster& cluster : found->second)
+        if (system.name != "Redis" || watches(cluster.group, group)) ids.push_back(cluster.id);
+  return ids.size() == 1 ? ids : std::vector<std::string>();
+}
+
+/// The command that creates a Redis Cluster is often in another service. 0 if none shows the number.
+int Recogniser::shard_copies(const std::string& stack) {
+  const auto [found, fresh] = shard_copies_.try_emplace(stack, 0);
+  for (const NamedService& named : fresh ? services_ : std::span<const NamedService>()) {
+    const int copies = named.stack == stack ? number_in(settings_of(*named.service).value({"cluster_replicas"}), -1) + 1 : 0;
+    if (copies > 0 && (found->second == 0 || copies < found->second)) found->second = copies;
+  }
+  return found->second;
+}
+
+void Recogniser::add(const System& system, std::vector<Member> group, const std::vector<model::DataQuorum>& declared) {
+  const Member* shown = proof_of(group);
+  if (shown == nullptr) return;
+  const std::vector<std::string> used = used_by(system, group);
+  const bool sentinels = std::ranges::count(declared, "Redis Sentinel", &model::DataQuorum::system) > 0;
+  if (system.name == "Redis" && used.empty() && !sentinels) return;  // nothing promotes a replica
+  if (system.copies.of == "shard") group.front().seat.copies = shard_copies(group.front().named->stack);
+  std::vector<Counted> counted = count_members(system, group);
+  if (counted.empty()) return;
+  const std::string trap = why_it_may_not_form(system, group, services_, names_);
+  for (auto& [quorum, suffix] : counted) {
+    quorum.system = system.name;
+    quorum.assumed = true;
+    quorum.evidence = evidence_of(*shown);
+    quorum.id = *ids_.insert(id_of(quorum, shown->seat, &quorum == &counted[0].quorum ? "" : suffix, ids_)).first;
+    quorum.uses = used;
+    if (quorum.doubt.empty()) quorum.doubt = trap;
+  }
+  for (std::size_t i = 0; counted.size() > 1 && i < counted.size(); ++i)
+    counted[i].quorum.uses.push_back(counted[(i + 1) % counted.size()].quorum.id);
+  std::set<std::string_view> members;
+  for (const Counted& each : counted) members.insert(each.quorum.services.begin(), each.quorum.services.end());
+  for (const Member& member : group)
+    if (!members.contains(member.named->service->name))
+      counted.front().quorum.bystanders.push_back(member.named->service->name);
+  const NamedService* first = group.front().named;
+  clusters_[{system.name, first->stack}].push_back({counted.front().quorum.id, std::move(group)});
+  for (Counted& each : counted) assumed_.emplace(first, std::move(each.quorum));
+}
+
 }  // namespace
 
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack) {
@@ -180,25 +217,11 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
     ids.insert(quorum.id);
     for (const std::string& service : quorum.services) by_service.emplace(service, &quorum);
   }
-  std::map<const NamedService*, model::DataQuorum> assumed;  // by the first service
+  Recogniser recogniser(services, std::move(ids));
   for (auto& [system, servers] : servers_among(services))
-    for (const std::vector<Member>& group : group_servers(std::move(servers), services)) {
-      const Member* shown = proof_of(group);
-      if (is_declared(group, *system, by_service) || shown == nullptr) continue;
-      model::DataQuorum quorum;
-      for (const auto& [named, seat] : group) {
-        if (seat.weight == 0 || (!named->service->is_global() && named->service->count() == 0)) continue;
-        if (quorum.services.empty()) quorum.where = named->service->where;
-        quorum.services.push_back(named->service->name);
-      }
-      if (!count_votes(*system, tally_of(group), quorum)) continue;
-      quorum.system = system->name;
-      quorum.assumed = true;
-      quorum.evidence = evidence_of(*shown);
-      quorum.id = *ids.insert(id_of(quorum, shown->seat, ids)).first;
-      assumed.emplace(group.front().named, std::move(quorum));
-    }
-  for (auto& [first, quorum] : assumed) declared.push_back(std::move(quorum));
+    for (std::vector<Member>& group : group_servers(std::move(servers), services, system->voting == Voting::primary))
+      if (!is_declared(group, *system, by_service)) recogniser.add(*system, std::move(group), declared);
+  for (auto& [first, quorum] : recogniser.take()) declared.push_back(std::move(quorum));
   return declared;
 }
 

@@ -8,30 +8,19 @@
 #include <map>
 #include <set>
 
+#include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/database_server.hpp"
 
 namespace planner::systems {
 namespace {
 
 using Siblings = std::vector<const NamedService*>;
 
-/// These keep data in the container or in memory if they have no volume.
-bool is_store(const model::Service& service) {
-  constexpr std::string_view kStores =
-      " redis valkey keydb dragonfly redis-cluster redis-stack-server elasticsearch elasticsearch-oss opensearch minio "
-      "garage cassandra scylla spilo patroni stolon postgresql-repmgr clickhouse-server clickhouse kafka cp-kafka "
-      "redpanda rabbitmq couchdb couchbase neo4j arangodb rethinkdb yugabyte tikv influxdb solr qdrant hazelcast emqx "
-      "vernemq rqlite crate mariadb-galera ";
-  return !stackfile::database_served(service).empty() ||
-         (kStores.find(" " + image_word(service) + " ") != std::string_view::npos &&
-          !settings_of(service).runs(
-              {"redis-cli", "valkey-cli", "cqlsh", "gateway", "stolon-proxy", "stolon-sentinel"}));
-}
-
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
   if (service.listed) return false;  // the judge doubts these in any case
+  if (catalogue::is_proxy_image(plain_text(service.image)) && !contains_any(image_word(service), {"nginx", "openresty"}))
+    return false;  // each task gets its own certificates
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
     return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
   const auto is_of_slot = [&](const model::Mount& mount) {

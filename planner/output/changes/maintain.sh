@@ -218,6 +218,7 @@ begin_batch() {
     choose_nodes
     ((${#ids[@]})) || return 1
     read_tasks "${ids[@]}" || die "$trouble"
+    [[ -z ${written[*]-} ]] || find_stack
     protect
   fi
   for key in "${!noted[@]}"; do
@@ -251,6 +252,26 @@ turn_of() {
     Leader) echo 3 ;;
     *) echo 2 ;;
   esac
+}
+## [find_stack] follows the data of stack files, which do not show the name of their stack.
+
+# Puts the name of the one stack that has all `written` services in the place of `stack`.
+find_stack() {
+  local name service found=()
+  for name in "${!wanted[@]}"; do
+    [[ $name == *_"${written[0]}" ]] || continue
+    name=${name%_"${written[0]}"}
+    for service in "${written[@]}"; do [[ ${wanted[${name}_$service]-} ]] || continue 2; done
+    found+=("$name")
+  done
+  ((${#found[@]} == 1)) ||
+    die "${#found[@]} stacks have all services of the stack files, and one must: print this script from a snapshot"
+  name=${found[0]}
+  keeping_data=("${keeping_data[@]/#"$stack"_/${name}_}") quorums=("${quorums[@]// "$stack"_/ ${name}_}")
+  [[ $name == "$stack" ]] || for service in "${!update_order[@]}"; do
+    update_order[${name}_${service#"$stack"_}]=${update_order[$service]} && unset "update_order[$service]"
+  done
+  stack=$name
 }
 ## [main] follows the data.
 

@@ -40,6 +40,13 @@ Shell emit_maintenance_script(const Maintained& maintained) {
   script += Shell("\n# What a batch must not stop.\nkeeping_data=({})\n",
                   Shell::join(maintained.risks.value_or(failure::StopRisks()).data_left, " "));
   script += quorum_lines(layout.cluster, layout.stack);
+  if (layout.cluster.as_written) {
+    std::vector<std::string> names;
+    for (const model::Service& service : layout.stack.services)
+      if (!service.is_job()) names.push_back(service.name);
+    script += Shell("stack={} written=({})\n", layout.stack.name, Shell::join(names, " "));
+    script += embedded::maintain_sh::find_stack;
+  }
   script += Shell("\nrelease={}\n", maintained.upgrade ? maintained.upgrade->target : "");
   for (const failure::RebootBatch& batch : maintained.order.batches) script += batch_line(maintained, batch);
   for (const failure::ForceUpdate& update : maintained.order.spread_again)

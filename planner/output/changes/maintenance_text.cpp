@@ -130,7 +130,7 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
     notes.emplace_back("Autoscaled nodes and machines outside the Swarm are not in this order.");
   std::vector<std::string> quorums;
   for (const model::DataQuorum& quorum : cluster.quorums)
-    if (quorum.needs != 1) quorums.push_back(quorum.id);
+    if (quorum.has_own_seats()) quorums.push_back(quorum.id);
   add(quorums, "Swarm sees that a member of {} runs, but not that it has caught up. Give the members a health check");
   if (!maintained.risks) {
     notes.emplace_back(
@@ -165,13 +165,19 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
                       risks_section("While the releases are mixed", upgrade->mixed, upgrade->found_mixed, true),
                       risks_section("New with " + upgrade->target, upgrade->after, upgrade->found_after, false)};
   story.sections.push_back(batches_section(maintained));
+  const model::Cluster& cluster = maintained.layout.cluster;
   story.sections.push_back(routine_section(maintained));
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
-  story.sections.push_back({"",
-                            {plain("This prints a script that checks the Swarm before each batch:"),
-                             report::Command{maintained.command + " --format sh >maintain.sh", 0}}});
+  if (cluster.as_written) story.sections.push_back(report::assumed_section(cluster, maintained.application));
+  if (!cluster.has_layout())
+    story.sections.push_back({"", {plain("For a script, name the output of `docker node ls` in front of the stack file.")}});
+  else
+    story.sections.push_back({"",
+                              {plain("This prints a script that checks the Swarm before each batch:"),
+                               report::Command{maintained.command + " --format sh >maintain.sh", 0}}});
+  std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
   return terminal_lines(report::story_text(story));
 }
 

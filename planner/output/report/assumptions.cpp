@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <set>
 
@@ -19,6 +20,12 @@ bool is_absent(const model::Cluster& cluster, const application::Part& part) {
          (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
 }
 
+/// A stack may have a database of its own.
+std::string outside_name(const model::Cluster& cluster, const application::Part& part) {
+  if (!has_application(cluster)) return part.id;
+  return part.kind == application::Kind::database ? "outside databases" : "outside storage";
+}
+
 struct Unchecked {
   std::vector<std::string> absent;                      // topics that the input does not describe
   std::map<std::string, std::vector<std::string>> why;  // the others, by their reason
@@ -29,7 +36,7 @@ void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
     list.absent.emplace_back("services");
   for (const application::Part& part : facts.application.parts) {
     if (is_absent(facts.cluster, part))
-      list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers" : part.id);
+      list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers" : outside_name(facts.cluster, part));
     else if (!part.checked() && part.gap != application::Gap::idle && (!part.required || part.stands_for_all))
       list.why[part.not_checked].push_back(part_name(part));
   }
@@ -59,8 +66,15 @@ void add_unchecked_topics(const Report& report, Unchecked& list) {
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
   if (!part.assumed || !part.checked() || !part.quorum || part.suspected) return "";
-  return fmt::format("{} is a quorum that needs {} of its {}, going by {}.", part.id, part.needs,
-                     text::counted(part.members, "member"), cluster.quorums[*part.quorum].evidence);
+  const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
+  std::vector<std::string> assumed{quorum.assumption};
+  if (quorum.has_primary && quorum.system != "MongoDB")
+    assumed.emplace_back("it fails over by itself, and its clients or the proxy in front of it find the new primary");
+  std::erase(assumed, "");
+  return fmt::format("{} is a {} that needs {} of its {}, going by {}.{}", part.id,
+                     quorum.has_primary || quorum.needs == 1 ? "cluster" : "quorum", part.needs,
+                     text::counted(part.members, "member"), quorum.evidence,
+                     assumed.empty() ? "" : fmt::format(" This assumes that {}.", fmt::join(assumed, ", and that ")));
 }
 
 std::vector<std::string> assumed_storage(const application::Application& application) {
@@ -76,33 +90,44 @@ std::vector<std::string> assumed_storage(const application::Application& applica
   return sentences;
 }
 
-Section assumed_section(const rules::Facts& facts) {
-  Section section{"Assumed", {}};
-  for (const application::Part& part : facts.application.parts)
-    if (const std::string words = assumed_words(facts.cluster, part); !words.empty())
-      section.blocks.emplace_back(Paragraph{words, "", "-", 0});
-  if (!section.blocks.empty())
-    section.blocks.emplace_back(Paragraph{
-        fmt::format(
-            "To correct a quorum, declare it in [quorums.NAME] of {} spec; `needs = 1` says that it is not one.",
-            facts.cluster.live ? "a" : "the"),
-        "", "-", 0});
-  for (const application::Part& part : facts.application.parts)
+Section assumed_section(const model::Cluster& cluster, const application::Application& application,
+                        const stackfile::Stack* planned) {
+  std::vector<std::string> sentences, empty;
+  for (const application::Part& part : application.parts) sentences.push_back(assumed_words(cluster, part));
+  std::erase(sentences, "");
+  if (!sentences.empty())
+    sentences.push_back(
+        cluster.as_written || cluster.live
+            ? "To correct a cluster, give its services the labels swarmplan.quorum=NAME and swarmplan.needs=N."
+            : "To correct a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` says that one member is enough.");
+  for (const application::Part& part : application.parts) {
     if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
-      section.blocks.emplace_back(
-          Paragraph{text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".", "", "-", 0});
+      sentences.push_back(text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".");
+    if (part.required && part.store && part.kind == application::Kind::service && part.checked() && !part.suspected &&
+        part.tie == application::Tie::none && part.data.reach == stackfile::Reach::none && part.data.what.empty())
+      empty.push_back(part.id);
+  }
+  if (!empty.empty())
+    sentences.push_back(text::enumerate(empty) + (empty.size() == 1 ? " has no volume, so it may come back empty."
+                                                                    : " have no volume, so they may come back empty."));
   const auto gets_spread = [](const model::Service& service) {
     return !service.spread_written && !service.preferences.empty() && service.count() > 1;
   };
-  if (!facts.cluster.compose.empty() && facts.quorum && std::ranges::any_of(facts.stack.services, gets_spread))
-    section.blocks.emplace_back(Paragraph{
-        "You deploy the output of `swarmplan stack`, which adds a spread to services without one.", "", "-", 0});
-  for (const std::string& words : assumed_storage(facts.application))
-    section.blocks.emplace_back(Paragraph{words, "", "-", 0});
+  if (!cluster.compose.empty() && planned != nullptr && std::ranges::any_of(planned->services, gets_spread))
+    sentences.emplace_back("You deploy the output of `swarmplan stack`, which adds a spread to services without one.");
+  std::ranges::move(assumed_storage(application), std::back_inserter(sentences));
+  if (cluster.as_written) std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));
+  Section section{"Assumed", {}};
+  for (std::string& sentence : sentences) section.blocks.emplace_back(Paragraph{std::move(sentence), "", "-", 0});
   return section;
 }
 
 Section not_checked_section(const Report& report) {
+  if (!report.facts.cluster.has_layout())
+    return {"",
+            {Paragraph{"the managers, zones, and whatever runs outside the stack. Save the output of `docker node ls` as "
+                       "nodes.txt, or write a spec.",
+                       "Not checked:", "", 0}}};
   Unchecked list;
   add_unchecked_parts(report.facts, list);
   add_unchecked_topics(report, list);
@@ -113,7 +138,7 @@ Section not_checked_section(const Report& report) {
   if (!list.absent.empty())
     section.blocks.emplace_back(
         Paragraph{fmt::format("{}. The {} does not describe {}.", text::join(list.absent, " and "),
-                              report.facts.cluster.live ? "dump" : "spec", list.absent.size() == 1 ? "this" : "them"),
+                              report.facts.cluster.as_written ? "input" : report.facts.cluster.live ? "dump" : "spec", list.absent.size() == 1 ? "this" : "them"),
                   "Not checked:", "", 0});
   return section;
 }

@@ -40,7 +40,7 @@ std::string fix_of_many(application::Cause cause, const std::vector<std::string>
     return fmt::format("Keep the data of {} on storage that does not depend on one node.", names);
   if (cause == application::Cause::partition)
     return fmt::format("Add a link, so that no loss cuts the nodes of {} off from the managers.", names);
-  return fmt::format("Set the restart condition of {} to any.", names);
+  return fmt::format("Let Swarm replace the tasks of {}: set the restart condition to any.", names);
 }
 
 /// Empty if nothing about the managers is wrong, or only that one place holds every node.
@@ -94,7 +94,8 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
     if (said.size() == kSettledAtMost || !said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
     if (!lines.empty())
-      words += cluster.live ? " To declare it, adapt and run:" : " To declare it, adapt this and add it to the spec:";
+      words += cluster.as_written ? " To declare it, adapt this and add it to deploy.labels of each of its services:"
+               : cluster.live     ? " To declare it, adapt and run:" : " To declare it, adapt this and add it to the spec:";
     advice.push_back({std::move(words), std::move(lines)});
   };
   for (const Weakness& weak : survey.verdict.weaknesses)
@@ -102,6 +103,22 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
       add(*weak.hit.part, weak.hit.outcome.cause);
   for (const application::Part* part : survey.verdict.unchecked)
     if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
+}
+
+/// Only the user knows which services matter.
+std::string optional_hint(const Survey& survey) {
+  const application::Application& all = survey.facts.application;
+  const auto weak = std::ranges::find_if(survey.verdict.weaknesses, [&](const Weakness& each) {
+    return each.hit.part->kind == application::Kind::service && !each.hit.part->stands_for_all && !each.hit.part->store;
+  });
+  if (weak == survey.verdict.weaknesses.end()) return "";
+  const bool labels = survey.facts.cluster.live || survey.facts.cluster.as_written;
+  if (why_it_matters(all, *weak->hit.part).empty())
+    return fmt::format("If the application works without {}, say so with {}.", weak->hit.part->id,
+                       labels ? "the label swarmplan.optional=true" : "`optional = true`");
+  if (weak->hit.outcome.cause != application::Cause::data) return "";
+  return fmt::format("If {} may lose its data, such as certificates that it can fetch again, say so with {}.",
+                     weak->hit.part->id, labels ? "the label swarmplan.data=disposable" : "`data = \"disposable\"`");
 }
 
 /// A path may be network storage that its name does not show.
@@ -112,7 +129,7 @@ std::string shared_hint(const Survey& survey) {
   const auto weak = std::ranges::find_if(survey.verdict.weaknesses, on_path);
   if (weak == survey.verdict.weaknesses.end()) return "";
   return fmt::format("If all nodes share {}, name it {}with --shared.", weak->hit.part->data.path,
-                     survey.facts.cluster.live ? "" : "in `shared` of [stack], or ");
+                     survey.facts.cluster.live || survey.facts.cluster.as_written ? "" : "in `shared` of [stack], or ");
 }
 
 }  // namespace
@@ -135,6 +152,7 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
     section.blocks.emplace_back(Paragraph{words, "", fixes.size() == 1 ? "" : fmt::format("{}.", ++number), 0});
     for (const std::string& line : lines) section.blocks.emplace_back(Command{line, fixes.size() == 1 ? 0 : 1});
   }
+  if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
   if (const std::string hint = shared_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
   return section;
 }

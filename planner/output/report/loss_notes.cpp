@@ -32,7 +32,7 @@ std::string spare_note(const Outlook& outlook) {
 }
 
 std::string restart_note(const Survey& survey) {
-  if (!survey.managers) return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
+  if (survey.facts.cluster.control == model::Control::decentralized) return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
   const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
   std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise
@@ -79,13 +79,18 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const auto may_stop = [&](const std::vector<State>& row) {  // the cell of the managers counts the cases
     return std::count(row.begin() + (survey.managers && !row.empty() ? 1 : 0), row.end(), State::may_stop) > 0;
   };
-  if (table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
+  const bool by_node = has_application(facts.cluster) && survey.verdict.levels.empty();
+  const application::Part* entry = application::find_part(facts.application, application::Kind::entry);
+  if (!by_node && table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
     legend.emplace_back("The numbers say how many are left.");
-  if (std::ranges::count(survey.verdict.parts, application::Kind::entry, &application::Part::kind) > 0)
-    legend.emplace_back("The entry is the load balancers.");
-  if (std::ranges::any_of(table.fates, may_stop))
+  if (!by_node && std::ranges::count(survey.verdict.parts, entry) > 0 && entry->members > 0)
+    legend.emplace_back(entry->includes.empty() ? "The entry is the load balancers."
+                                                : "The entry is the load balancers and the services behind them.");
+  if (!by_node && std::ranges::any_of(table.fates, may_stop))
     legend.emplace_back("\"May stop\" depends on which ones you lose, or on where Swarm has put the tasks.");
   notes.push_back(fmt::to_string(fmt::join(legend, " ")));
+  notes.push_back(flow_words(facts.application));
+  notes.push_back(unneeded_words(facts.application));
   std::vector<std::string> whole;
   for (const model::DomainIndex index : survey.verdict.whole)
     if (const model::FailureDomain& domain = facts.cluster.topology.domains[index]; domain.level == "region")
@@ -99,8 +104,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   if (survey.managers && (!survey.managers->cases.empty() || !survey.managers->parting.empty()))
     notes.emplace_back(
         "When the managers stop, the containers keep serving, but Swarm restarts, moves and deploys nothing.");
-  notes.push_back(restart_note(survey));
-  const application::Part* entry = application::find_part(facts.application, application::Kind::entry);
+  if (!by_node) notes.push_back(restart_note(survey));
   if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
     notes.push_back(
         fmt::format("DNS stops sending clients to a lost load balancer within {:g} s.", *facts.application.failover_s));

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/analysis/application/part_words.hpp"
+#include "planner/output/report/application_words.hpp"
 #include "planner/output/report/outlook.hpp"
 #include "planner/output/report/story.hpp"
 
@@ -37,6 +38,12 @@ Section verdict_section(const Survey& survey, std::vector<Block> down);
 
 /// Sentences that explain the table of losses, and say what recovers by itself and after how long.
 std::vector<std::string> loss_notes(const Survey& survey, const Table& table);
+
+/// "may stop"
+std::string_view word_for(State state);
+
+/// In place of the table of parts, for an application on a layout without places.
+Table node_loss_table(const Survey& survey);
 
 /// The table of losses against parts, and what recovers by itself.
 Section losses_section(const Survey& survey);

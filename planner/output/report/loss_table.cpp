@@ -35,6 +35,7 @@ std::vector<PartColumn> part_columns(const Survey& survey) {
   std::vector<PartColumn> columns;
   for (const application::Part* part : survey.verdict.parts) {
     const bool quorum = part->kind == application::Kind::quorum;
+    if (part->kind == application::Kind::entry && part->members == 0) continue;  // it is only its proxies
     if (quorum ? own_columns : part->kind != application::Kind::service || part->is_hosts())
       columns.push_back({part->kind == application::Kind::swarm ? "managers" : part->id, part->kind, part});
     else if (columns.empty() || columns.back().kind != part->kind)
@@ -52,6 +53,8 @@ std::string stop_word(const application::Part& part) {
 std::string cell_of_one(const Hit& hit, bool numbers) {
   const application::Part& part = *hit.part;
   const application::Outcome& outcome = hit.outcome;
+  if (outcome.through != nullptr && outcome.stops())
+    return fmt::format("{} with {}", word_for(outcome.state), outcome.through->id);
   numbers = numbers && part.kind != application::Kind::database && part.kind != application::Kind::storage;
   switch (hit.outcome.state) {
     case State::works:
@@ -218,12 +221,27 @@ Table loss_table(const Survey& survey) {
   return table;
 }
 
+/// The worst of each row, and of the parts that have no column.
+void add_application_column(const application::Verdict& verdict, Table& table) {
+  table.head.insert(table.head.begin() + 1, "application");
+  for (std::size_t row = 0; row < table.rows.size(); ++row) {
+    State state = !verdict.stopped.empty()                                                   ? State::stops
+                  : (row == 0 ? verdict.unknown_with_a_node() : !verdict.unchecked.empty()) ? State::unknown
+                                                                                             : State::works;
+    for (const State each : table.fates[row]) state = std::max(state, each);
+    table.rows[row].emplace(table.rows[row].begin() + 1, word_for(state));
+    table.fates[row].insert(table.fates[row].begin(), state);
+  }
+}
+
 }  // namespace
 
 Section losses_section(const Survey& survey) {
   if (survey.verdict.parts.empty() || model::count_roles(survey.facts.cluster.topology).total() == 1) return {};
-  Table table = loss_table(survey);
+  const bool whole = has_application(survey.facts.cluster), by_node = whole && survey.verdict.levels.empty();
+  Table table = by_node ? node_loss_table(survey) : loss_table(survey);
   const std::vector<std::string> notes = loss_notes(survey, table);
+  if (whole && !by_node) add_application_column(survey.verdict, table);
   Section section{"", {std::move(table)}, Purpose::losses};
   for (const std::string& note : notes) section.blocks.emplace_back(plain(note));
   return section;

@@ -218,7 +218,7 @@ Section largest_section(const Simulated& simulated) {
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
         simulated.stop && !simulated.stop->allowed() ? "NOT MET AFTERWARDS:" : "NOT MET EVEN NOW:", "", 0});
   std::vector<std::string> kept{quorums_kept(simulated)};
-  if (most.with_services && application::find_part(simulated.application, application::Kind::entry)->checked() &&
+  if (most.with_services && application::find_part(simulated.application, application::Kind::entry)->members > 0 &&
       !has_stopped(simulated, "entry"))
     kept.emplace_back("a load balancer is left");
   if (most.services && most.room) kept.emplace_back("every task has a node");

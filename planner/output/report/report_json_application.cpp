@@ -2,14 +2,22 @@
 // survival.
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/output/report/report_json.hpp"
+#include "planner/output/report/story.hpp"
 
 namespace planner::report {
 namespace {
 
-Json json_part(const model::Topology& topology, const application::Part& part) {
+Json json_ids(const application::Application& all, const std::set<std::size_t>& parts) {
+  Json ids = Json::array();
+  for (const std::size_t part : parts) ids.push_back(all.parts[part].id);
+  return ids;
+}
+
+Json json_part(const model::Topology& topology, const application::Application& all, const application::Part& part) {
   std::vector<std::string> domains, nodes;
   for (const model::DomainIndex domain : part.fatal) domains.push_back(topology.domains[domain].id);
   for (const model::NodeIndex node : part.fatal_nodes) nodes.push_back(topology.nodes[node].id);
@@ -19,6 +27,11 @@ Json json_part(const model::Topology& topology, const application::Part& part) {
                {"assumed", part.assumed}, {"fatal", domains},
                {"fatal_nodes", nodes},    {"members", part.members},
                {"up", part.up},           {"needs", part.needs}};
+  std::set<std::size_t> uses(part.routes.begin(), part.routes.end());
+  if (!uses.empty()) json["routes"] = json_ids(all, uses);
+  uses.insert(part.uses.begin(), part.uses.end());
+  json["optional"] = part.optional != model::Optional::no;
+  json["uses"] = json_ids(all, uses);
   if (!part.note.empty()) json["note"] = part.note;
   return json;
 }
@@ -29,12 +42,16 @@ Json json_application(const rules::Facts& facts) {
   const application::Application& all = facts.application;
   Json parts = Json::array(), not_checked = Json::array(), missed = Json::array();
   for (const application::Part& part : all.parts) {
+    if (part.kind == application::Kind::swarm && !facts.cluster.has_layout()) {
+      not_checked.push_back({{"id", part.id}, {"kind", "swarm"}, {"why", "stack files do not show the managers"}});
+      continue;
+    }
     if (!part.checked()) {
       not_checked.push_back(
           {{"id", part.id}, {"kind", std::string(application::name_of(part.kind))}, {"why", part.not_checked}});
       continue;
     }
-    parts.push_back(json_part(facts.cluster.topology, part));
+    parts.push_back(json_part(facts.cluster.topology, all, part));
     if (part.is_member()) parts.back()["member_of"] = facts.cluster.quorums[*part.quorum].id;
   }
   for (const application::MissedGoal& goal : facts.verdict.missed_survival)
@@ -50,12 +67,16 @@ Json json_application(const rules::Facts& facts) {
     goals[goal.goal]["met"] = false;
     goals[goal.goal]["because"].push_back(goal.hit.part->id);
   }
+  Json assumed = Json::array();
+  const Section section = assumed_section(facts.cluster, all, facts.quorum ? &facts.stack : nullptr);
+  for (const Block& block : section.blocks) assumed.push_back(std::get<Paragraph>(block).text);
   return {{"verdict", std::move(verdict)},
           {"weakest", facts.verdict.weakest == nullptr ? Json(nullptr) : Json(facts.verdict.weakest->id)},
           {"parts", std::move(parts)},
           {"not_checked", std::move(not_checked)},
           {"missed_goals", std::move(missed)},
-          {"goals", std::move(goals)}};
+          {"goals", std::move(goals)},
+          {"assumed", std::move(assumed)}};
 }
 
 }  // namespace planner::report

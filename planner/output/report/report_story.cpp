@@ -61,7 +61,8 @@ std::vector<Section> no_managers_sections(const model::Cluster& cluster) {
 /// What is down in a running Swarm comes first, and so do the steps for it.
 std::vector<Section> main_sections(const Report& report) {
   const rules::Facts& facts = report.facts;
-  if (facts.cluster.control == model::Control::centralized && !facts.quorum) return no_managers_sections(facts.cluster);
+  if (facts.cluster.control == model::Control::centralized && !facts.quorum && facts.cluster.has_layout())
+    return no_managers_sections(facts.cluster);
   const Survey survey(facts);
   std::vector<Section> sections = facts.now ? damaged_sections(report) : std::vector<Section>(1);
   sections.front() = verdict_section(survey, std::move(sections.front().blocks));
@@ -90,8 +91,11 @@ Section pointers_section(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
   const std::string input = input_words(facts);
   Pointers pointers;
-  if (!report.findings.empty()) pointers.lines.emplace_back(count_findings(report.findings), "swarmplan lint " + input);
-  if (!details) pointers.lines.emplace_back("All details", fmt::format("swarmplan report {} --details", input));
+  if (!report.findings.empty())
+    pointers.lines.emplace_back(count_findings(report.findings), "swarmplan lint " + input_words(facts, true));
+  if (!details && facts.cluster.has_layout()) pointers.lines.emplace_back("All details", fmt::format("swarmplan report {} --details", input));
+  if (!facts.cluster.has_layout()) pointers.lines.emplace_back("On your nodes", "swarmplan report nodes.txt " + input);
+  if (!facts.cluster.has_layout()) return {"", {std::move(pointers)}, Purpose::pointers};
   pointers.lines.emplace_back("In an outage", facts.cluster.live ? "swarmplan explain quorum-lost"
                                               : facts.quorum
                                                   ? "swarmplan explain quorum-lost, or RUNBOOK.md of the plan"
@@ -101,9 +105,21 @@ Section pointers_section(const Report& report, bool details) {
 
 }  // namespace
 
-std::string input_words(const rules::Facts& facts) {
+std::string input_words(const rules::Facts& facts, bool lint) {
+  const auto typed = [](const std::string& file) { return file == "<stdin>" ? "-" : text::shell_word(file); };
   if (facts.cluster.live && facts.file == "swarm") return "--live";
-  return facts.file == "<stdin>" ? "-" : text::shell_word(facts.file);
+  std::vector<std::string> words;
+  if (facts.cluster.has_layout()) words.push_back(typed(facts.file));
+  if (const std::optional<model::AsWritten>& written = facts.cluster.as_written)
+    for (const std::string& file : written->files)
+      words.push_back((lint && written->files.size() > 1 ? "-c " : "") + typed(file));
+  return fmt::to_string(fmt::join(words, " "));
+}
+
+std::string files_words(const model::Cluster& cluster, const std::string& file) {
+  std::vector<std::string> files = cluster.as_written ? cluster.as_written->files : std::vector<std::string>();
+  if (cluster.has_layout()) files.insert(files.begin(), file == "-" ? "standard input" : file);
+  return fmt::to_string(fmt::join(files, ", "));
 }
 
 std::string layout_sentence(const model::Topology& topology) {
@@ -124,12 +140,11 @@ std::string layout_sentence(const model::Topology& topology) {
 
 Story report_story(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
-  Story story{facts.cluster.name, "",   facts.file == "-" ? "standard input" : facts.file, main_sections(report),
-              report.columns,     false};
+  Story story{facts.cluster.name, "", files_words(facts.cluster, facts.file), main_sections(report), report.columns, false};
   story.sections.push_back(other_goals_section(facts));
-  if (details) append(story.sections, detail_sections(report));
+  if (details && facts.cluster.has_layout()) append(story.sections, detail_sections(report));
   story.sections.push_back(appwrite_limits_section(facts));
-  story.sections.push_back(assumed_section(facts));
+  story.sections.push_back(assumed_section(facts.cluster, facts.application, facts.quorum ? &facts.stack : nullptr));
   if (facts.dump) {
     story.sections.insert(story.sections.begin(), repair_section(report));
     story.sections.push_back(places_section(facts));

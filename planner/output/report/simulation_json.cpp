@@ -165,11 +165,23 @@ Json json_parts_after(const Simulated& simulated) {
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
     const application::Outcome& outcome = simulated.simulation.parts[i];
-    if (part.checked())
+    const auto ids = [&](const std::vector<std::size_t>& parts) {
+      std::vector<std::string> names;
+      for (const std::size_t each : parts) names.push_back(simulated.application.parts[each].id);
+      return names;
+    };
+    std::vector<std::size_t> uses;
+    std::ranges::set_union(part.uses, part.routes, std::back_inserter(uses));
+    std::vector<std::string> blocked_by;
+    for (const application::Part* each : simulated.simulation.blocked_by[i]) blocked_by.push_back(each->id);
+    if (part.checked() && (part.kind != application::Kind::swarm || simulated.cluster.has_layout()))
       json.push_back({{"id", part.id},
                       {"kind", std::string(name_of(part.kind))},
                       {"state", std::string(name_of(outcome.state))},
-                      {"left", outcome.left}});
+                      {"left", outcome.left},
+                      {"optional", part.optional != model::Optional::no},
+                      {"uses", ids(uses)},
+                      {"blocked_by", blocked_by}});
   }
   return json;
 }
@@ -194,7 +206,7 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
   const model::Topology& topology = simulated.cluster.topology;
   Json json = {{"failed", simulation.asked.fail}, {"drained", simulation.asked.drain}, {"cut", simulation.asked.cut}};
-  json["quorum"] = json_quorum_after(topology, simulation);
+  json["quorum"] = simulated.cluster.has_layout() ? json_quorum_after(topology, simulation) : Json(nullptr);
   json["quorums"] = json_data_quorums(simulated);
   json["parts"] = json_parts_after(simulated);
   json["application"] = {{"state", std::string(name_of(simulation.application.state))}, {"because", Json::array()}};

@@ -36,6 +36,7 @@ bool hit(const failure::PlaceAfter& after) { return after.left.total() != after.
 /// Lists the places that lost nodes. Leaves out places inside a place that lost all its nodes.
 Section places_section(const Simulated& simulated) {
   const model::Topology& topology = simulated.cluster.topology;
+  if (!simulated.cluster.has_layout()) return {};
   Table table{{"left in", "managers", "load balancers", "workers", "service hosts"}, {}, {}};
   std::size_t more = 0;
   for (const failure::PlaceAfter& after : simulated.simulation.places) {
@@ -193,6 +194,10 @@ Section limits_section(const Simulated& simulated) {
       section.blocks.emplace_back(Paragraph{words, "Assumed:", "", 0});
   for (const std::string& words : assumed_storage(simulated.application))
     section.blocks.emplace_back(Paragraph{words, "Assumed:", "", 0});
+  if (simulated.cluster.as_written)
+    for (const std::string& words : simulated.cluster.as_written->assumed)
+      section.blocks.emplace_back(Paragraph{words, "Assumed:", "", 0});
+  if (!simulated.cluster.has_layout()) topics.insert(topics.begin(), "the managers");
   if (!topics.empty()) section.blocks.emplace_back(Paragraph{text::enumerate(topics) + ".", "Not checked:", "", 0});
   return section;
 }
@@ -206,7 +211,7 @@ bool Simulated::holds() const {
 
 Story simulation_story(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
-  Story story{simulated.cluster.name, what_happens(simulation.asked), simulated.file, {}};
+  Story story{simulated.cluster.name, what_happens(simulation.asked), files_words(simulated.cluster, simulated.file), {}};
   if (simulated.maintenance) {
     story = maintenance_story(simulated);
   } else {

@@ -85,7 +85,8 @@ Hits hits_after(const Simulated& simulated) {
   Hits hits;
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
-    if (part.required && part.kind != application::Kind::swarm) hits.push_back({&part, simulated.simulation.parts[i]});
+    if (part.required && part.kind != application::Kind::swarm && simulated.simulation.parts[i].through == nullptr)
+      hits.push_back({&part, simulated.simulation.parts[i]});
   }
   return hits;
 }
@@ -122,12 +123,14 @@ void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
          why);
 }
 
-void add_interrupted(const Hits& hits, std::vector<Block>& blocks) {
+void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   std::vector<std::string> names;
+  std::string matters;
   double seconds = 0;
   bool certain = true;
   for (const Hit& hit : hits) {
     if (hit.outcome.state != State::recovers) continue;
+    matters = names.empty() ? why_it_matters(simulated.application, *hit.part) : "";
     names.push_back(hit.part->id);
     seconds = std::max(seconds, hit.outcome.seconds.value_or(0));
     certain = certain && hit.outcome.left_at_best < hit.part->needs;
@@ -138,7 +141,82 @@ void add_interrupted(const Hits& hits, std::vector<Block>& blocks) {
                      !certain            ? "MAY BE"
                      : names.size() == 1 ? "IS"
                                          : "ARE"),
-         fmt::format("Swarm restarts the tasks on other nodes within {:.0f} s", std::ceil(seconds)));
+         fmt::format("Swarm restarts the tasks on other nodes within {:.0f} s{}", std::ceil(seconds),
+                     matters.empty() ? "" : "; " + matters));
+}
+
+/// The first sentence: the stopped part that most others depend on.
+void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
+  const std::vector<int> users = application::count_users(simulated.application);
+  const auto weight = [&](const Hit& hit) {
+    return std::pair(hit.outcome.state, users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
+  };
+  if (hits.empty() || !has_application(simulated.cluster)) return;
+  const Hit& worst = *std::ranges::max_element(hits, {}, weight);
+  if (!worst.outcome.stops()) return;
+  const std::string matters = why_it_matters(simulated.application, *worst.part);
+  const bool lost = simulated.simulation.quorum && !simulated.simulation.quorum->kept;
+  blocks.insert(blocks.begin() + (lost ? 1 : 0),
+                Paragraph{fmt::format("{} {}{}.", part_name(*worst.part), worst.outcome.by_choice() ? "may stop" : "stops",
+                                      matters.empty() ? "" : ", and " + matters),
+                          worst.outcome.by_choice() ? "THE APPLICATION MAY STOP:" : "THE APPLICATION STOPS:", "", 0});
+}
+
+/// Parts that run, and use one that stops.
+void add_blocked(const Simulated& simulated, std::vector<Block>& blocks) {
+  const failure::Simulation& simulation = simulated.simulation;
+  const std::vector<application::Part>& parts = simulated.application.parts;
+  std::map<std::vector<const application::Part*>, std::vector<std::string>> groups;
+  for (std::size_t i = 0; i < parts.size(); ++i)
+    if (!simulation.blocked_by[i].empty() && !simulation.parts[i].stops() && !parts[i].is_member() &&
+        parts[i].kind != application::Kind::entry && parts[i].optional != model::Optional::job)
+      groups[simulation.blocked_by[i]].push_back(parts[i].id);
+  std::vector<std::string> others;
+  std::size_t told = 0;
+  for (const auto& [stopped, names] : groups) {
+    const bool certain = std::ranges::any_of(stopped, [&](const application::Part* part) {
+      return simulation.parts[static_cast<std::size_t>(part - parts.data())].state == State::stops;
+    });
+    if (++told > kOwnSentencesAtMost)
+      others.insert(others.end(), names.begin(), names.end());
+    else
+      tell(blocks, "",
+           fmt::format("{} {}, but {} work without {}", any_of_names(names, " and "), names.size() == 1 ? "runs" : "run",
+                       certain ? "cannot" : "may not", any_of_names(part_names(stopped), " and ")));
+  }
+  if (!others.empty()) tell(blocks, "", "What stops also affects " + any_of_names(others, " and "));
+}
+
+void add_unneeded(const Simulated& simulated, std::vector<Block>& blocks) {
+  std::vector<std::string> certain, possible;
+  for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
+    const application::Part& part = simulated.application.parts[i];
+    const application::Outcome& outcome = simulated.simulation.parts[i];
+    if (part.optional != model::Optional::no && part.optional != model::Optional::job && !part.is_member() &&
+        outcome.stops())
+      (outcome.by_choice() ? possible : certain).push_back(part.id);
+  }
+  for (const std::vector<std::string>* names : {&certain, &possible})
+    if (const bool one = names->size() == 1; !names->empty())
+      tell(blocks, "",
+           fmt::format("{} {}, but the application does not need {}", text::enumerate(*names),
+                       names == &possible ? "may stop" : one ? "stops" : "stop", one ? "it" : "them"));
+  if (const application::ApplicationAfter& all = simulated.simulation.application;
+      all.tool_stops && all.state < State::may_stop)
+    tell(blocks, "", "The exit code is 1 unless a service that stops is declared optional");
+}
+
+/// Swarm cannot stop a task on a node that it does not reach.
+void add_running_twice(const Simulated& simulated, std::vector<Block>& blocks) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < simulated.simulation.parts.size() && !simulated.simulation.asked.cut.empty(); ++i)
+    if (const application::Part& part = simulated.application.parts[i];
+        part.kind == application::Kind::service && part.members == 1 && part.data.reach == stackfile::Reach::all &&
+        simulated.simulation.parts[i].state == State::recovers)
+      names.push_back(part.id);
+  if (!names.empty())
+    tell(blocks, text::enumerate(names) + " MAY RUN TWICE:",
+         "the old task goes on behind the cut. If it still reaches the shared storage, two tasks write the same files");
 }
 
 void add_working(const Hits& hits, std::vector<Block>& blocks) {
@@ -178,19 +256,25 @@ Section simulation_verdict(const Simulated& simulated) {
   for (const failure::GoalAfter& goal : simulated.simulation.goals)
     if (!goal.met) tell(blocks, "GOAL BROKEN:", fmt::format("{}: {}", goal.goal, goal.why));
   const Hits hits = hits_after(simulated);
+  add_application_stops(simulated, hits, blocks);
+  if (simulated.simulation.application.state >= State::may_stop) add_blocked(simulated, blocks);
   add_unknown(hits, blocks);
-  add_interrupted(hits, blocks);
+  add_interrupted(simulated, hits, blocks);
+  add_running_twice(simulated, blocks);
   if (!managers && simulated.cluster.control == model::Control::centralized && blocks.empty())
     tell(blocks, "THE APPLICATION STOPS:", "it has no manager");
   if (blocks.empty() && (!hits.empty() || !managers)) {
     std::vector<const application::Part*> parts;
-    if (managers) parts.push_back(&simulated.application.parts.front());
+    if (managers && simulated.cluster.has_layout()) parts.push_back(&simulated.application.parts.front());
     for (const Hit& hit : hits) parts.push_back(hit.part);
     tell(blocks,
-         "EVERY CHECKED PART KEEPS WORKING:", managers ? parts_in_short(parts) : "the remaining hosts carry the load");
+         has_application(simulated.cluster) ? "THE APPLICATION KEEPS WORKING:" : "EVERY CHECKED PART KEEPS WORKING:",
+         managers ? parts_in_short(parts) : "the remaining hosts carry the load");
   }
+  add_unneeded(simulated, blocks);
+  if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);
-  if (managers && managers->kept && !doubt) add_quorum_kept(simulated, blocks);
+  if (managers && managers->kept && !doubt && simulated.cluster.has_layout()) add_quorum_kept(simulated, blocks);
   add_working(hits, blocks);
   return {"", std::move(blocks), Purpose::verdict};
 }

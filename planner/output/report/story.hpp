@@ -37,7 +37,7 @@ struct Names {
 struct Table {
   std::vector<std::string> head;
   std::vector<std::vector<std::string>> rows;  // each has as many cells as the head
-  /// Only in the table of losses: by row, for each cell after the first.
+  /// Only in the table of losses: by row, for the cells after the first that give a verdict.
   std::vector<std::vector<application::State>> fates = {};
 };
 
@@ -129,8 +129,9 @@ Section appwrite_limits_section(const rules::Facts& facts);
 /// The errors because of which the services are not known. Empty if there are none.
 Section unread_section(const rules::Facts& facts);
 
-/// What the verdict takes for granted, and how to correct it.
-Section assumed_section(const rules::Facts& facts);
+/// What the verdict takes for granted, and how to correct it. `planned`: the stack that a plan deploys in a Swarm.
+Section assumed_section(const model::Cluster& cluster, const application::Application& application,
+                        const stackfile::Stack* planned = nullptr);
 
 /// "etcd is a quorum of 3 members …"; empty for a part that is not an assumed quorum.
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part);
@@ -140,8 +141,11 @@ std::vector<std::string> assumed_storage(const application::Application& applica
 
 Section not_checked_section(const Report& report);
 
-/// How a command names the same input: "cluster.toml", "--live".
-std::string input_words(const rules::Facts& facts);
+/// How a command names the same input: "cluster.toml", "--live". `lint` merges stack files only after -c.
+std::string input_words(const rules::Facts& facts, bool lint = false);
+
+/// The files of the input, for the title of a story.
+std::string files_words(const model::Cluster& cluster, const std::string& file);
 
 /// "The layout has 2 groups, 4 regions, 8 zones and 100 nodes."
 std::string layout_sentence(const model::Topology& topology);

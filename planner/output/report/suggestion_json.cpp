@@ -4,6 +4,7 @@
 
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/outlook.hpp"
+#include "planner/output/report/report_json.hpp"
 #include "planner/output/report/suggestion.hpp"
 
 namespace planner::report {
@@ -46,6 +47,7 @@ JsonText suggestion_json(const Suggestion& suggestion) {
     add_advice(quorum, topology, advice, "members");
     json["quorums"].push_back(std::move(quorum));
   }
+  if (facts.cluster.as_written) json["application"] = json_application(facts);
   return json_text(json) + JsonText("\n");
 }
 

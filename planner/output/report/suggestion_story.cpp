@@ -7,7 +7,7 @@
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/output/report/outlook.hpp"
+#include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/suggestion.hpp"
 #include "planner/rules/placement_fix.hpp"
 
@@ -192,18 +192,28 @@ Section next_commands_section(const Suggestion& suggestion) {
 
 Story suggestion_story(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
-  Story story{facts.cluster.name, "", facts.file, {}};
+  Story story{facts.cluster.name, "", files_words(facts.cluster, facts.file), {}};
   story.capital_titles = false;
-  if (facts.advice.managers) {
-    story.sections = managers_advice_sections(facts);
+  if (facts.cluster.as_written) {
+    const Survey survey(facts);
+    story.sections = {unread_section(facts), verdict_section(survey, {}), changes_section(survey, {})};
+  }
+  if (!facts.cluster.has_layout()) {
+    story.sections.push_back(assumed_section(facts.cluster, facts.application));
+    story.sections.push_back({"", {plain("To place the managers and the members of clusters, name a spec or the output "
+                                         "of `docker node ls` in front of the stack file.")}});
+  } else if (facts.advice.managers) {
+    for (Section& section : managers_advice_sections(facts)) story.sections.push_back(std::move(section));
     story.sections.push_back(machines_section(suggestion));
     story.sections.push_back(new_findings_section(suggestion));
   } else {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});
   }
   for (const application::Part& part : facts.application.parts)
-    if (part.kind == application::Kind::quorum && part.needs > 1)
+    if (part.kind == application::Kind::quorum && part.needs > 1 && facts.cluster.has_layout())
       story.sections.push_back(quorum_advice_section(facts, part));
+  if (facts.cluster.as_written && facts.cluster.has_layout())
+    story.sections.push_back(assumed_section(facts.cluster, facts.application));
   story.sections.push_back(next_commands_section(suggestion));
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;

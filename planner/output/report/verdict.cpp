@@ -90,17 +90,36 @@ void add_headline(const std::vector<const Weakness*>& group, Section& section) {
           : why_services_stop(first.hit.outcome.cause));
 }
 
+/// The weakest part of the application, with the chain that makes it matter.
+void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
+  const bool named = !weak.hit.outcome.by_choice() && (weak.level != "node" || weak.lost.size() <= kNodesNamed);
+  const std::string matters = why_it_matters(survey.facts.application, *weak.hit.part);
+  say(section,
+      fmt::format("LOSING {} THE APPLICATION:", named ? any_of_names(weak.lost, " OR ") + " STOPS"
+                                                      : fmt::format("ONE {} CAN STOP", text::upper(weak.level))),
+      fmt::format("{} {}, because {}{}", part_name(*weak.hit.part), named ? "stops" : "can stop",
+                  why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
+                  matters.empty() ? "" : "; " + matters));
+}
+
 void add_weaknesses(const Survey& survey, Section& section) {
   std::vector<std::vector<const Weakness*>> groups;
+  const Weakness* first = nullptr;
   for (const Weakness& each : survey.verdict.weaknesses) {
     if (!each.hit.outcome.stops()) continue;
+    if (first == nullptr && each.hit.part->kind != application::Kind::swarm && has_application(survey.facts.cluster)) {
+      groups.push_back({first = &each});
+      continue;
+    }
     const auto group =
-        std::ranges::find_if(groups, [&](const auto& of) { return share_a_headline(*of.front(), each); });
+        std::ranges::find_if(groups, [&](const auto& of) { return of.front() != first && share_a_headline(*of.front(), each); });
     (group == groups.end() ? groups.emplace_back() : *group).push_back(&each);
   }
   std::vector<std::string> others;
   for (std::size_t i = 0; i < groups.size(); ++i) {
-    if (i < kHeadlinesAtMost || groups[i].front()->hit.part->kind == application::Kind::swarm)
+    if (groups[i].front() == first)
+      add_first_headline(survey, *first, section);
+    else if (i < kHeadlinesAtMost || groups[i].front()->hit.part->kind == application::Kind::swarm)
       add_headline(groups[i], section);
     else
       for (const Weakness* each : groups[i]) others.push_back(part_name(*each->hit.part));
@@ -180,6 +199,17 @@ std::string largest_losses(const Survey& survey) {
 /// No single loss stops any part.
 void add_all_clear(const Survey& survey, bool first, Section& section) {
   const std::string loss = largest_losses(survey);
+  std::vector<const application::Part*> interrupted;
+  double seconds = 0;
+  for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
+    interrupted.push_back(part);
+    seconds = std::max(seconds, longest);
+  }
+  const std::string matters = interrupted.size() == 1 ? why_it_matters(survey.facts.application, *interrupted[0]) : "";
+  const std::string down =
+      interrupted.empty() ? ""
+                          : fmt::format("it may be down for up to {:.0f} s while Swarm restarts {}{}", std::ceil(seconds),
+                                        any_of_names(part_names(interrupted), " or "), matters.empty() ? "" : "; " + matters);
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   if (!first)
     say(section,
@@ -188,21 +218,13 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
   else if (only_managers)
     say(section, fmt::format("THE SWARM SURVIVES THE LOSS OF ANY {}.", text::upper(loss)),
         "Only the managers were checked, not the application");
+  else if (has_application(survey.facts.cluster))
+    say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
+        down.empty() ? "it keeps working, with " + parts_in_short(survey.verdict.parts) : down);
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         parts_in_short(survey.verdict.parts));
-  std::vector<std::string> interrupted;
-  double seconds = 0;
-  for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
-    interrupted.push_back(part->id);
-    seconds = std::max(seconds, longest);
-  }
-  std::ranges::sort(interrupted);
-  if (!interrupted.empty())
-    say(section, fmt::format("After such a loss, {} may be down for up to {:.0f} s",
-                             interrupted.size() > 2 ? fmt::format("{} services", interrupted.size())
-                                                    : text::join(interrupted, " and "),
-                             std::ceil(seconds)));
+  if (!first && !down.empty()) say(section, "After such a loss, " + down);
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
     say(section, "The managers survive the loss of " + survived.words);
 }
@@ -250,7 +272,7 @@ std::map<const application::Part*, double> interrupted_parts(const application::
   std::map<const application::Part*, double> parts;
   const auto collect = [&](const Hits& hits) {
     for (const Hit& hit : hits)
-      if (hit.outcome.state == State::recovers)
+      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr)
         parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
   };
   collect(verdict.any_node);

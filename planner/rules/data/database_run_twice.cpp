@@ -13,7 +13,8 @@ namespace {
 
 /// Settings of a group of servers: replication mode, replica set, Galera.
 bool replicates(const model::Service& service) {
-  constexpr std::array<std::string_view, 6> signs{"galera", "replica", "replset", "repmgr", "wsrep", "cluster"};
+  constexpr std::array<std::string_view, 8> signs{"galera", "replica", "replset", "repmgr",
+                                                  "wsrep",  "cluster", "patroni", "spilo"};
   return std::ranges::any_of(words_of(service), [&](const std::string& word) {
     return std::ranges::any_of(signs, [&](std::string_view sign) { return word.find(sign) != std::string::npos; });
   });

@@ -1,0 +1,49 @@
+#include "cli/judged_input.hpp"
+
+#include <utility>
+
+#include "cli/commands.hpp"
+#include "cli/input_files.hpp"
+#include "cli/input_text.hpp"
+
+namespace cli {
+namespace {
+
+/// Of the kinds that are told by their content, only a stack file is wanted as one and refused as a layout.
+bool is_stack_file(const std::string& name, const std::string& text) {
+  using planner::intake::refuse_kind;
+  using planner::intake::Wanted;
+  return refuse_kind(text, name, Wanted::layout) && !refuse_kind(text, name, Wanted::stack);
+}
+
+}  // namespace
+
+planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, const VariableArguments& variables,
+                                              const planner::model::PlaceLabels& places,
+                                              const std::string& root) const {
+  planner::model::InputFiles result = input_files(read, variables, places, bounds_of(root));
+  result.stacks = stacks;
+  read[layout.name] = layout.text;
+  for (const planner::model::GivenStack& stack : stacks) read[stack.name] = stack.text;
+  return result;
+}
+
+JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams) {
+  if (swarm.asked()) return {read_layout(first, swarm, streams)};
+  JudgedInput input;
+  std::vector<std::string> names{first};
+  names.insert(names.end(), swarm.parts.begin(), swarm.parts.end());
+  std::vector<NamedInput> parts;
+  for (const std::string& name : names) {
+    std::string text = read_text(name, streams);
+    if (is_stack_file(name, text))
+      input.stacks.push_back({shown_name(name), std::move(text)});
+    else
+      parts.push_back({name, std::move(text)});
+  }
+  input.layout.name = parts.empty() ? input.stacks.front().name : shown_name(parts.front().name);
+  if (!parts.empty()) input.layout.text = join_parts(std::move(parts));
+  return input;
+}
+
+}  // namespace cli

@@ -1,0 +1,24 @@
+#pragma once
+// The input of the commands that give a verdict: a spec or a dump, stack files, or both.
+#include <string>
+#include <vector>
+
+#include "cli/ask_swarm.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/base/text/sources.hpp"
+
+namespace cli {
+
+struct JudgedInput {
+  LayoutText layout;  // with stack files alone: the name of the first one, and no text
+  std::vector<planner::model::GivenStack> stacks = {};
+
+  /// As input_files, with the stack files. Adds the texts of this input to `read`.
+  planner::model::InputFiles files(planner::text::Sources& read, const VariableArguments& variables,
+                                   const planner::model::PlaceLabels& places, const std::string& root) const;
+};
+
+/// As read_layout, but any of the files may be a stack file.
+JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams);
+
+}  // namespace cli

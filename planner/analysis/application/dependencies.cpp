@@ -1,0 +1,202 @@
+// Question: which parts must work for the application to work, and which running parts fail with a stopped one?
+// Model: every part is required, unless it is declared optional or is a tool or a job. A tool or a job is required too
+// if a required part uses it, also through others. Parts may use each other in a cycle.
+// Idea: both questions are searches in the graph of uses, the first along its edges and the second against them.
+//
+// Example: traefik routes to web and grafana, web uses db, and grafana uses prometheus. traefik, web and db are
+// required. If db stops, web runs but cannot work, and traefik is not affected.
+//
+// Cost: linear in parts and uses, for the second question once for each part that stops. Source: own.
+#include "planner/analysis/application/dependencies.hpp"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+#include <unordered_map>
+
+namespace planner::application {
+namespace {
+
+using model::Optional;
+
+void sort_without(std::vector<std::size_t>& parts, std::size_t own) {
+  std::ranges::sort(parts);
+  parts.erase(std::unique(parts.begin(), parts.end()), parts.end());
+  std::erase(parts, own);
+}
+
+/// Nobody stops with a part that is declared optional.
+graph::Graph graph_of_uses(const Application& application, bool reversed) {
+  graph::Graph uses{static_cast<int>(application.parts.size()), {}};
+  for (int user = 0; user < uses.vertices; ++user)
+    for (const std::size_t used : application.parts[at(user)].uses) {
+      if (application.parts[used].optional == Optional::declared) continue;
+      uses.edges.emplace_back(user, static_cast<int>(used));
+      if (reversed) std::swap(uses.edges.back().first, uses.edges.back().second);
+    }
+  return uses;
+}
+
+class PartLinker {
+ public:
+  PartLinker(const model::Cluster& cluster, Application& application)
+      : cluster_(cluster), application_(application), parts_(application.parts), roles_(parts_.size(), nullptr) {}
+
+  void link() {
+    name_parts();
+    add_edges();
+    choose_optional();
+    add_entry();
+  }
+
+ private:
+  void name_parts();
+  void add_named(const std::vector<std::string>& names, std::vector<std::size_t>& to) const;
+  void add_edges();
+  Optional asked_for(std::size_t part) const;
+  void choose_optional();
+  void add_entry();
+  std::size_t standing_for(std::size_t part) const {
+    return parts_[part].is_member() ? of_quorum_.at(*parts_[part].quorum) : part;
+  }
+
+  const model::Cluster& cluster_;
+  Application& application_;
+  std::vector<Part>& parts_;
+  std::vector<const model::ServiceRole*> roles_;  // by part; null unless it is a service
+  std::unordered_map<std::string_view, std::size_t> services_, others_;
+  std::map<std::size_t, std::size_t> of_quorum_;  // by the index in Cluster::quorums
+};
+
+void PartLinker::name_parts() {
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    (parts_[i].kind == Kind::service ? services_ : others_).emplace(parts_[i].id, i);
+    if (parts_[i].kind == Kind::quorum) of_quorum_.emplace(*parts_[i].quorum, i);
+  }
+  for (std::size_t i = 0; i < cluster_.roles.size(); ++i)
+    if (const auto part = services_.find(cluster_.services[i].name); part != services_.end())
+      roles_[part->second] = &cluster_.roles[i];
+}
+
+/// Jobs of Swarm and services without replicas are no parts.
+void PartLinker::add_named(const std::vector<std::string>& names, std::vector<std::size_t>& to) const {
+  for (const std::string& name : names)
+    if (const auto service = services_.find(name); service != services_.end())
+      to.push_back(standing_for(service->second));
+    else if (const auto other = others_.find(name); other != others_.end())
+      to.push_back(other->second);
+}
+
+void PartLinker::add_edges() {
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (roles_[i] == nullptr) continue;
+    for (const std::size_t part : {i, standing_for(i)}) {
+      add_named(roles_[i]->uses, parts_[part].uses);
+      add_named(roles_[i]->routes, parts_[part].routes);
+      parts_[part].store = parts_[part].store || roles_[i]->store;
+      if (!roles_[i]->doubt.empty()) parts_[part].always = {Cause::settings, roles_[i]->doubt};
+    }
+  }
+  for (const auto& [quorum, part] : of_quorum_) add_named(cluster_.quorums[quorum].uses, parts_[part].uses);
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    sort_without(parts_[i].uses, standing_for(i));
+    sort_without(parts_[i].routes, standing_for(i));
+  }
+}
+
+/// A quorum is optional if all its members are.
+Optional PartLinker::asked_for(std::size_t part) const {
+  if (parts_[part].kind != Kind::quorum) return roles_[part] == nullptr ? Optional::no : roles_[part]->optional;
+  const model::DataQuorum& quorum = cluster_.quorums[*parts_[part].quorum];
+  Optional all = quorum.services.empty() || !quorum.members.empty() ? Optional::no : Optional::declared;
+  for (const std::string& name : quorum.services)
+    if (const auto member = services_.find(name); member != services_.end())
+      all = std::min(all, asked_for(member->second));
+  return all;
+}
+
+/// Where tools are all that runs behind the proxies, they are the application.
+void PartLinker::choose_optional() {
+  bool has_own = false, has_tools = false;
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    Part& part = parts_[i];
+    if (!part.required || (part.kind != Kind::service && part.kind != Kind::quorum)) continue;
+    part.optional = asked_for(i);
+    has_own = has_own || (part.optional == Optional::no && (roles_[i] == nullptr || !roles_[i]->proxy));
+    has_tools = has_tools || part.optional == Optional::tool || part.optional == Optional::no;
+  }
+  std::vector<int> needed;
+  for (std::size_t i = 0; i < parts_.size(); ++i)
+    if (const Optional own = parts_[i].optional;
+        parts_[i].required &&
+        (own == Optional::no || (own == Optional::tool && !has_own) || (own == Optional::job && !has_tools)))
+      needed.push_back(static_cast<int>(i));
+  const std::vector<int> user = graph::DirectedGraph(graph_of_uses(application_, false)).search_from(needed);
+  for (std::size_t i = 0; i < parts_.size(); ++i) {
+    if (user[i] >= 0) parts_[i].optional = Optional::no;
+    if (parts_[i].optional != Optional::no) parts_[i].required = false;
+    parts_[i].optional = parts_[standing_for(i)].optional;  // quorums come before services
+  }
+}
+
+/// Stores often publish a port for their administrators, so they count only if nothing else has one.
+void PartLinker::add_entry() {
+  std::vector<std::size_t> proxies, servers, stores;
+  for (std::size_t i = 0; i < parts_.size(); ++i)
+    if (roles_[i] != nullptr && roles_[i]->published && parts_[standing_for(i)].required)
+      (roles_[i]->proxy ? proxies : roles_[i]->store ? stores : servers).push_back(standing_for(i));
+  const std::size_t index = others_.at("entry");
+  Part& entry = parts_[index];
+  entry.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
+  sort_without(entry.includes, index);
+  entry.uses = entry.includes;
+  if (entry.includes.empty() || entry.gap != Gap::absent) return;
+  entry.gap = Gap::none;
+  entry.not_checked.clear();
+  entry.required = true;
+  entry.needs = 0;
+  entry.note = "something sends clients to a node that is left";
+}
+
+}  // namespace
+
+void link_parts(const model::Cluster& cluster, Application& application) {
+  if (!cluster.roles.empty()) PartLinker(cluster, application).link();
+}
+
+Users::Users(const Application& application) : application_(application), used_by_(graph_of_uses(application, true)) {}
+
+Users::Of Users::of(const Part& part) const {
+  const int used = static_cast<int>(&part - application_.parts.data());
+  const std::vector<int> through = used_by_.search_from(std::span(&used, 1));
+  Of users;
+  for (std::size_t i = 0; i < through.size(); ++i)
+    if (const Part& user = application_.parts[i];
+        through[i] >= 0 && &user != &part && !user.is_member() && user.kind != Kind::entry)
+      (through[i] == used ? users.direct : users.further).push_back(&user);
+  return users;
+}
+
+std::vector<std::vector<const Part*>> Users::blocked_by(std::span<const Outcome> outcomes) const {
+  const std::vector<Part>& parts = application_.parts;
+  std::vector<std::vector<const Part*>> blocked(parts.size());
+  for (int used = 0; used < std::ssize(parts); ++used) {
+    if (!outcomes[at(used)].stops()) continue;
+    const std::vector<int> through = used_by_.search_from(std::span(&used, 1));
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      const bool own_quorum = parts[i].is_member() && parts[i].quorum == parts[at(used)].quorum;
+      if (i != at(used) && (through[i] >= 0 || (own_quorum && parts[at(used)].kind == Kind::quorum)))
+        blocked[i].push_back(&parts[at(used)]);
+    }
+  }
+  return blocked;
+}
+
+std::vector<int> count_users(const Application& application) {
+  std::vector<int> users(application.parts.size(), 0);
+  for (const Part& part : application.parts)
+    for (const std::size_t used : part.uses) users[used] += part.required && part.kind != Kind::entry ? 1 : 0;
+  return users;
+}
+
+}  // namespace planner::application

@@ -1,0 +1,16 @@
+#pragma once
+// Tells proxies, and tools that an application does not need, by their images.
+#include <string_view>
+
+namespace planner::catalogue {
+
+/// `image` is in lower case, and may have a registry, a tag and a digest.
+bool is_proxy_image(std::string_view image);
+
+/// A proxy that opens the connection to its clients' network itself, so it publishes no port.
+bool is_tunnel_image(std::string_view image);
+
+/// A dashboard, an exporter, a log shipper, or a program that looks after the Swarm.
+bool is_tool_image(std::string_view image);
+
+}  // namespace planner::catalogue

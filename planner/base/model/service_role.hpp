@@ -1,0 +1,29 @@
+#pragma once
+// What a service is to the application: whom it uses, and whether the application can do without it.
+#include <string>
+#include <vector>
+
+namespace planner::model {
+
+enum class Optional {
+  no,
+  tool,      // a known dashboard, exporter or log shipper, or an observer; required if a required service uses it
+  job,       // it runs once; the same
+  declared,  // by the user
+};
+
+/// Whether a new task serves only after somebody has unsealed it.
+enum class Sealed { no, maybe, yes };
+
+struct ServiceRole {
+  std::vector<std::string> uses = {};    // names of services and quorums, "database", "storage"
+  std::vector<std::string> routes = {};  // of a proxy: the services to which it passes requests
+  Optional optional = Optional::no;
+  bool proxy = false;
+  bool published = false;  // clients outside the Swarm reach it
+  bool store = false;      // a database, a cache or a queue
+  Sealed sealed = Sealed::no;
+  std::string doubt = {};  // why its labels cannot be followed, a clause; may be empty
+};
+
+}  // namespace planner::model

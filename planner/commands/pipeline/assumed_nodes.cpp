@@ -1,0 +1,226 @@
+// Question: on which nodes would this stack run? Model: three managers, enough workers that every task finds another
+// node, and nodes of their own for each host name and each set of labels that constraints ask for. A set of labels is on
+// as many nodes as its largest service has replicas, so a single task that asks for a label cannot move.
+//
+// Example: db asks for db=true, and web has 3 replicas. The nodes are db-node, manager-1 to 3 and worker-1 to 3.
+//
+// Cost: each distinct set of labels is compared with the nodes that have its rarest label. Source: own.
+#include "planner/commands/pipeline/assumed_nodes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "planner/analysis/application/crowding.hpp"
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/layout/engine_groups.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
+#include "planner/input/systems/known_systems.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+constexpr int kPlainNodes = 3;           // of each role, at least
+constexpr int kMostNodesAssumed = 1000;  // for one set of constraints
+constexpr std::size_t kMostSetsNamed = 6;
+
+/// What constraints with == ask of a node, by their keys.
+struct Wish {
+  std::string host;
+  bool manager = false, worker = false;
+  std::set<std::pair<std::string, std::string>> values;  // of labels and of the platform
+
+  friend auto operator<=>(const Wish&, const Wish&) = default;
+};
+
+std::string as_name(std::string_view text) {
+  std::string name;
+  for (const char c : text)
+    if (text::is_ascii_alnum(c) || c == '-' || c == '_' || c == '.') name += c;
+  return name;
+}
+
+/// Ids and addresses name one node each, as host names do.
+void name_nodes(model::Text& text) {
+  const std::size_t sign = text->find("==");
+  if (sign == std::string::npos) return;
+  std::string key = text->substr(0, sign), value = text->substr(sign + 2);
+  const std::string kind = text::lower_case(as_name(key));
+  const bool names_one = kind == "node.id" || kind == "node.ip";
+  const bool open = !text && (kind == "node.hostname" || kind.find(".labels.") != std::string::npos);
+  if (!names_one && !open) return;
+  value = as_name(value);
+  text = {(names_one ? "node.hostname" : as_name(key)) + " == " + value, text.where};
+}
+
+Wish wish_of(const model::Service& service) {
+  Wish wish;
+  for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints) {
+    const std::string key = text::lower_case(each.key);
+    if (key == "node.role")
+      (text::same_word(each.value, "manager") == each.equal ? wish.manager : wish.worker) = true;
+    else if (each.equal && key == "node.hostname")
+      wish.host = text::lower_case(each.value);
+    else if (each.equal && !(key == "node.platform.os" && text::same_word(each.value, "linux")))
+      wish.values.emplace(each.key, text::lower_case(each.value));
+  }
+  return wish;
+}
+
+/// A global service with a label is also a way to pin a single database.
+int tasks_of(const model::Service& service) {
+  if (!service.is_global()) return std::min(service.count(), kMostNodesAssumed);
+  const std::optional<systems::Server> server = systems::server_of(service);
+  if (server && !server->seat.sign.empty() && !server->seat.by_file)
+    return std::max({stackfile::kNodesOfGlobalService, server->seat.listed, server->seat.expected});
+  return systems::is_store(service) ? 1 : stackfile::kNodesOfGlobalService;
+}
+
+bool is_label(std::string_view key) { return text::lower_case(key).find(".labels.") != std::string::npos; }
+
+std::string label_name(const std::string& key) { return key.substr(key.find('.', key.find('.') + 1) + 1); }
+
+class NodeMaker {
+ public:
+  explicit NodeMaker(const std::vector<model::Service>& services);
+
+  model::Topology topology() const;
+  std::vector<std::string> sentences() const;
+
+ private:
+  void add_labelled(const Wish& wish, int count);
+  void add_node(std::string name, const Wish& wish);
+  std::string free_name(const std::string& stem, bool numbered);
+
+  std::vector<std::pair<std::string, Wish>> nodes_;
+  std::set<std::string> names_;
+  std::map<std::string, int> numbers_;                                          // the last one after each stem
+  std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> with_;  // the nodes with each value
+  std::vector<std::string> hosts_, labelled_;                                     // for the sentences
+};
+
+NodeMaker::NodeMaker(const std::vector<model::Service>& services) {
+  std::map<Wish, int> wanted;
+  std::map<std::pair<Wish, std::string>, int> on_port;  // tasks that take the same port of a node
+  std::map<std::string, Wish> hosts;
+  for (const model::Service& service : services) {
+    const Wish wish = wish_of(service);
+    const std::string port = service.is_global() ? "" : application::host_port_of(service);
+    int tasks = port.empty() ? tasks_of(service) : on_port[{wish, port}] += tasks_of(service);
+    if (wish.values.empty() && port.empty())
+      tasks = service.max_per_node.value_or(0) > 0 ? model::bounded((tasks - 1) / *service.max_per_node + 1) : 1;
+    if (wish.host.empty()) {
+      wanted[wish] = std::max(wanted[wish], std::min(tasks, kMostNodesAssumed));
+      continue;
+    }
+    Wish& host = hosts[wish.host];
+    host.manager = host.manager || wish.manager;
+    host.values.insert(wish.values.begin(), wish.values.end());
+  }
+  for (const auto& [name, wish] : hosts) add_node(hosts_.emplace_back(name), wish);
+  std::vector<std::pair<Wish, int>> sets(wanted.begin(), wanted.end());
+  std::ranges::stable_sort(sets, std::greater<>(), [](const auto& each) {
+    return std::tuple(each.first.values.size(), each.first.manager || each.first.worker);
+  });
+  int managers = kPlainNodes, workers = kPlainNodes;
+  for (const auto& [wish, count] : sets) {
+    if (!wish.values.empty()) add_labelled(wish, count);
+    if (wish.values.empty() && wish.manager) managers = std::max(managers, count);
+    if (wish.values.empty() && !wish.manager) workers = std::max(workers, count + 1);
+  }
+  for (const auto& [name, wish] : nodes_) managers -= wish.manager ? 1 : 0;
+  for (int i = 0; i < managers; ++i) add_node(free_name("manager", true), {"", true, false, {}});
+  for (int i = 0; i < workers; ++i) add_node(free_name("worker", true), {});
+}
+
+std::string NodeMaker::free_name(const std::string& stem, bool numbered) {
+  std::string name = stem;
+  while (std::exchange(numbered, false) || names_.contains(name)) name = fmt::format("{}-{}", stem, ++numbers_[stem]);
+  return name;
+}
+
+void NodeMaker::add_node(std::string name, const Wish& wish) {
+  for (const auto& value : wish.values) with_[value].push_back(nodes_.size());
+  names_.insert(name);
+  nodes_.emplace_back(std::move(name), wish);
+}
+
+/// Nodes that have these labels among others count too.
+void NodeMaker::add_labelled(const Wish& wish, int count) {
+  const auto rarest = std::ranges::min(wish.values, {}, [&](const auto& value) { return with_[value].size(); });
+  std::vector<std::string> names, labels;
+  for (const std::size_t node : with_[rarest])
+    if (const Wish& has = nodes_[node].second;
+        std::ranges::includes(has.values, wish.values) && (has.manager ? !wish.worker : !wish.manager))
+      names.push_back(nodes_[node].first);
+  std::string stem;
+  for (const auto& [key, value] : wish.values) {
+    const std::string label = is_label(key) ? label_name(key) : key;
+    labels.push_back(fmt::format("{}={}", label, value));
+    stem += as_name(value == "true" || value == "yes" ? label : label + "-" + value) + "-";
+    if (!is_label(key)) count = std::max(count, kPlainNodes);  // a platform is not a pin
+  }
+  while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);
+  labelled_.push_back(fmt::format("Only {} {} {}.", text::enumerate(names), names.size() == 1 ? "has" : "have",
+                                  text::join(labels, " and ")));
+}
+
+model::Topology NodeMaker::topology() const {
+  model::Topology topology;
+  topology.as_labelled = true;
+  topology.levels = {std::string(model::name_of(model::Level::node))};
+  for (const auto& [name, wish] : nodes_) {
+    model::Pool pool;
+    pool.role = wish.manager ? model::Role::manager : model::Role::worker;
+    pool.count = pool.node_count = 1;
+    pool.first_node = topology.nodes.next();
+    pool.engine_labels.emplace();
+    for (const auto& [key, value] : wish.values) {
+      const std::string kind = text::lower_case(key);
+      if (is_label(key))
+        (kind.starts_with("engine.") ? *pool.engine_labels : pool.labels).emplace_back(label_name(key), value);
+      else if (kind.starts_with("node.platform."))
+        (kind.ends_with(".os") ? pool.os : pool.arch) = value;
+    }
+    std::ranges::sort(pool.labels);
+    topology.nodes.push_back({name, topology.pools.push_back(std::move(pool)), "", ""});
+  }
+  model::Place place;
+  place.id = place.name = "unplaced";
+  place.level = model::Level::node;
+  place.node_count = place.pool_count = static_cast<int>(nodes_.size());
+  topology.places.push_back(std::move(place));
+  return topology;
+}
+
+std::vector<std::string> NodeMaker::sentences() const {
+  std::vector<std::string> all{
+      "The Swarm has at least three managers that run tasks, and a spare worker. All nodes have enough room."};
+  if (!hosts_.empty())
+    all.push_back(fmt::format("{} {}.", text::enumerate(hosts_), hosts_.size() == 1 ? "is a node" : "are different nodes"));
+  all.insert(all.end(), labelled_.begin(),
+             labelled_.begin() + static_cast<std::ptrdiff_t>(std::min(labelled_.size(), kMostSetsNamed)));
+  if (labelled_.size() > kMostSetsNamed)
+    all.push_back(fmt::format("{} more sets of labels have nodes of their own.", labelled_.size() - kMostSetsNamed));
+  if (!labelled_.empty()) all.emplace_back("swarmplan made up these nodes. Different labels are on different nodes.");
+  return all;
+}
+
+}  // namespace
+
+void assume_nodes(model::Cluster& cluster) {
+  for (model::Service& service : cluster.services)
+    for (model::Text& constraint : service.constraints) name_nodes(constraint);
+  const NodeMaker maker(cluster.services);
+  cluster.topology = maker.topology();
+  cluster.engines = layout::engines_of(cluster.topology, "", {});
+  cluster.network.address_pools = {"10.0.0.0/8"};  // Swarm's default
+  cluster.as_written->assumed = maker.sentences();
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,150 @@
+#include "planner/commands/pipeline/open_stacks.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/assumed_nodes.hpp"
+#include "planner/commands/pipeline/find_quorums.hpp"
+#include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/input/compose/read_compose.hpp"
+#include "planner/input/layout/place_names.hpp"
+#include "planner/input/live/free_resources.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+/// Returns the errors. Paths in the files begin next to the first one.
+std::vector<text::Finding> read_stacks(model::Cluster& cluster, model::InputFiles inputs) {
+  model::AsWritten& written = cluster.as_written.emplace(model::AsWritten{{}, std::string(model::kUnknownStack)});
+  std::map<std::string, std::string> texts;
+  cluster.compose.clear();
+  for (model::GivenStack& stack : inputs.stacks) {
+    written.files.push_back(stack.name);
+    cluster.compose.push_back({stack.name, {}});
+    texts.emplace(text::path_from("", stack.name), std::move(stack.text));
+  }
+  inputs.read = [&texts, read = inputs.read](const std::string& path) -> model::FileReading {
+    if (const auto found = texts.find(path); found != texts.end()) return {found->second, {}};
+    return read ? read(path) : model::FileReading{{}, "it is not available"};
+  };
+  cluster.shared.insert(cluster.shared.end(), inputs.places.shared.begin(), inputs.places.shared.end());
+  std::vector<text::Finding> errors = compose::read_compose(cluster, "", inputs);
+  cluster.services_unread = !errors.empty();
+  return errors;
+}
+
+std::set<std::string> names_of(const std::vector<model::Service>& services) {
+  std::set<std::string> names;
+  for (const model::Service& service : services) names.insert(service.name);
+  return names;
+}
+
+void follow_spec(const std::vector<model::Service>& of_spec, model::Cluster& cluster) {
+  std::map<std::string_view, model::Service*> by_name;
+  for (model::Service& service : cluster.services) by_name.emplace(service.name, &service);
+  for (const model::Service& declared : of_spec) {
+    const auto found = by_name.find(declared.name);
+    if (found == by_name.end()) continue;
+    found->second->uses = declared.uses;
+    for (const model::Pair& label : declared.labels)
+      if (label.name->starts_with("swarmplan.")) found->second->labels.insert(found->second->labels.begin(), label);
+  }
+  std::erase_if(cluster.quorums, [&](const model::DataQuorum& quorum) {
+    return !std::ranges::all_of(quorum.services, [&](const std::string& name) { return by_name.contains(name); });
+  });
+  cluster.as_written->stack = cluster.name;
+}
+
+/// The stack gets the room that the other tasks have not reserved, as in `lint`.
+void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
+  model::Cluster& cluster = *opened.cluster;
+  const std::set<std::string> names = names_of(cluster.services);
+  const std::string stack = live::stack_with(dump, names);
+  if (!stack.empty()) cluster.as_written->stack = stack;
+  for (const live::DumpedService& service : dump.services)
+    if (const std::size_t prefix = stack.empty() ? service.name.find('_') + 1 : stack.size() + 1;
+        (!stack.empty() && !service.name.starts_with(stack + "_")) || !names.contains(service.name.substr(prefix)))
+      opened.left_out.push_back(service.name);
+  if (!opened.left_out.empty())
+    cluster.as_written->assumed.push_back(
+        fmt::format("The application does not need the other services that run: {}.", text::enumerate(opened.left_out)));
+  if (!dump.tasks.empty()) {
+    const live::Dump rest = live::with_free_resources(dump, stack, names);
+    cluster.topology = live::make_cluster(rest, live::find_places(rest, inputs.places)).topology;
+  }
+  cluster.topology.labels_unknown = dump.nodes.front().source != live::NodeSource::inspect;
+  cluster.live->tasks.clear();
+  dump.services.clear();
+  dump.tasks.clear();
+  dump.counts.clear();
+  if (cluster.topology.labels_unknown && dump.nodes.back().source == live::NodeSource::node_ls) dump.not_shown.clear();
+}
+
+void tell_unseen_labels(model::Cluster& cluster) {
+  if (!cluster.topology.labels_unknown) return;
+  stackfile::EligibleNodes nodes(cluster.topology);
+  std::set<std::string> labels;
+  for (const model::Service& service : cluster.services)
+    if (const std::string& unseen = nodes.of(service).unseen; !unseen.empty()) labels.insert(unseen);
+  if (labels.empty()) return;
+  cluster.as_written->assumed.push_back(fmt::format(
+      "The list of nodes does not show who has {}. Any node may, and only as many do as the service has replicas ({} "
+      "for a global one). Members of a cluster that ask for different labels are on different nodes. `swarmplan "
+      "snapshot` shows the labels.",
+      text::enumerate({labels.begin(), labels.end()}), text::number_word(stackfile::kNodesOfGlobalService)));
+}
+
+void tell_open_values(model::Cluster& cluster) {
+  std::vector<std::string> names;
+  for (const model::Service& service : cluster.services)
+    if (service.replicas.how() == model::Given::at_deploy) names.push_back(service.name);
+  if (!names.empty())
+    cluster.as_written->assumed.push_back(fmt::format(
+        "{} {} one replica, because the number is a variable. --env-file or --interpolate gives its value.",
+        text::enumerate(names), names.size() == 1 ? "has" : "have"));
+}
+
+}  // namespace
+
+Opened open_stacks(std::optional<Opened> layout, std::string_view file, const model::InputFiles& inputs) {
+  if (layout && !layout->cluster) return std::move(*layout);
+  if (layout && layout->cluster->control == model::Control::decentralized)
+    return {std::nullopt,
+            {{.rule = "invalid-value",
+              .message = "this layout is decentralized, so it has no Swarm on which a stack file could be judged",
+              .file = std::string(file),
+              .help = "name the file as compose under [stack] in the spec"}},
+            {}};
+  Opened opened = layout ? std::move(*layout) : Opened{model::Cluster(), {}, {}};
+  model::Cluster& cluster = *opened.cluster;
+  if (!layout || opened.dump) cluster.name = layout::name_from_file(inputs.stacks.front().name);
+  const std::vector<model::Service> own = std::exchange(cluster.services, {});
+  if (opened.dump) cluster.quorums.clear();
+  cluster.objects = {};
+  opened.compose = read_stacks(cluster, inputs);
+  if (std::ranges::any_of(opened.compose, [](const text::Finding& each) { return each.rule != "invalid-compose"; }))
+    return {std::nullopt, std::move(opened.compose), {}};  // it is not YAML, or too large
+  cluster.as_written->alone = !layout;
+  if (!layout)
+    assume_nodes(cluster);
+  else if (opened.dump)
+    follow_dump(*opened.dump, inputs, opened);
+  else
+    follow_spec(own, cluster);
+  if (std::optional<text::Finding> refused = refuse_large_cluster(cluster, file))
+    return {std::nullopt, {std::move(*refused)}, {}};
+  tell_unseen_labels(cluster);
+  tell_open_values(cluster);
+  if (std::vector<text::Finding> errors = add_quorums_and_roles(cluster, file); !errors.empty())
+    return {std::nullopt, std::move(errors), {}};
+  return opened;
+}
+
+}  // namespace planner::pipeline

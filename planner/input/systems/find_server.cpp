@@ -1,0 +1,121 @@
+// Finds the row of the table of systems that a service belongs to, and reads its settings by the columns of that row.
+#include <algorithm>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/systems/known_systems.hpp"
+
+namespace planner::systems {
+namespace {
+
+/// Images that have the name of a system in theirs, and do not run its server.
+constexpr std::string_view kTools =
+    "exporter ui gui web admin manager console browser viewer keeper navigator express commander insight cli client "
+    "box backup operator proxy proxysql haproxy maxscale router template registrator connect rest init setup tools "
+    "surveyor streaming dashboard";
+
+/// True if one of the words in `list` is in `text`, which has a space on both sides of each word.
+bool has_one_of(std::string_view text, std::string_view list) {
+  for (std::size_t begin = 0, end = 0; begin < list.size(); begin = end + 1) {
+    end = std::min(list.find(' ', begin), list.size());
+    const std::string_view word = list.substr(begin, end - begin);
+    for (std::size_t at = text.find(word, 1); at != std::string_view::npos; at = text.find(word, at + 1))
+      if (!text::is_ascii_alnum(text[at - 1]) && (text[at + word.size()] < 'a' || text[at + word.size()] > 'z'))
+        return true;
+  }
+  return false;
+}
+
+/// True for "etcd-watcher": the last word of a name says what the thing is. False for "cp-zookeeper" and "etcd-arm64".
+bool names_another_program(std::string_view image, const System& system) {
+  constexpr std::string_view kNeutral =
+      "server cluster swarm docker node xtradb arbitrator amd arm aarch alpine debian ubuntu fips custom "
+      "basic slave master";
+  bool another = false;
+  for (const std::string& word : split_at(image, "-_.0123456789"))
+    if (has_one_of(" " + word + " ", system.images))
+      another = false;
+    else if (word.size() > 3 && !has_one_of(" " + word + " ", kNeutral))
+      another = true;
+  return another;
+}
+
+/// For a service that may be no server: its image alone then shows no cluster.
+void ask_for_settings(Seat& seat) {
+  seat.plain = false;
+  if (seat.by_image) seat.sign.clear();
+}
+
+bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
+  return std::ranges::any_of(split_at(list, " "), [&](const std::string& name) { return settings.runs({name}); });
+}
+
+void read_columns(const System& system, const ProgramSettings& settings, Seat& seat) {
+  for (const std::string& key : split_at(system.peers, " "))
+    for (std::string& address : addresses_in(settings.all({key}))) seat.peers.push_back(std::move(address));
+  const Setting* sign = settings.find_listed(system.peers);
+  if (sign == nullptr) sign = settings.find_listed(system.signs);
+  if (sign != nullptr && seat.sign.empty()) seat.sign = sign->written;
+  if (const Setting* name = settings.find_listed(system.cluster); name != nullptr && seat.cluster.empty())
+    seat.cluster = name->value;
+  for (const std::string& key : split_at(system.copies.keys, " "))
+    if (const int copies = number_in(settings.value({key})); copies > 0 && (seat.copies == 0 || copies < seat.copies))
+      seat.copies = copies;
+}
+
+}  // namespace
+
+bool is_store(const model::Service& service) {
+  constexpr std::string_view kStores =
+      " redis valkey keydb dragonfly redis-cluster redis-stack-server elasticsearch elasticsearch-oss opensearch minio "
+      "garage cassandra scylla spilo patroni stolon postgresql-repmgr clickhouse-server clickhouse kafka cp-kafka "
+      "redpanda rabbitmq couchdb couchbase neo4j arangodb rethinkdb yugabyte tikv influxdb solr qdrant hazelcast emqx "
+      "vernemq rqlite crate mariadb-galera ";
+  return !stackfile::database_served(service).empty() ||
+         (kStores.find(" " + image_word(service) + " ") != std::string_view::npos &&
+          !settings_of(service).runs(
+              {"redis-cli", "valkey-cli", "cqlsh", "gateway", "stolon-proxy", "stolon-sentinel"}));
+}
+
+/// Without a command the images start a server for development, which unseals itself.
+model::Sealed sealed_of(const model::Service& service) {
+  const std::string image = image_word(service);
+  if (image != "vault" && image != "vault-enterprise" && image != "openbao") return model::Sealed::no;
+  const ProgramSettings settings = settings_of(service);
+  if (!settings.runs({"server"}) || settings.runs({"-dev"}) || settings.find({"seal_type"}) != nullptr ||
+      contains_any(settings.text, {"\"seal\"", "seal \"", "unseal"}))
+    return model::Sealed::no;
+  const bool shown = !settings.value({"local_config"}).empty() && !contains_any(settings.files, {"config", ".hcl"});
+  return shown ? model::Sealed::yes : model::Sealed::maybe;
+}
+
+std::optional<Server> server_of(const model::Service& service) {
+  if (service.is_job() || service.placeholder) return {};
+  const std::string name = text::lower_case(service.declared_name());
+  std::string image = image_word(service);
+  if (image.empty()) image = name;  // it is built from a Dockerfile
+  const std::string words = " " + image + " " + (image.starts_with('$') ? name + " " : "");
+  if (has_one_of(words, kTools)) return {};
+  std::optional<ProgramSettings> settings;
+  for (const System& system : known_systems()) {
+    const bool by_image = has_one_of(words, system.images);
+    if (!by_image && service.command.empty() && service.entrypoint.empty()) continue;
+    if (!settings) settings = settings_of(service);
+    const bool started = runs_one_of(*settings, system.servers);
+    if (!started && (!by_image || runs_one_of(*settings, system.clients))) continue;
+    // In an image of another name, only the first word of the command counts, and only if it names the system.
+    const bool first = !settings->words.empty() && has_one_of(" " + settings->words.front() + " ", system.images);
+    const bool unmistakable = settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
+                              (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);
+    if (!by_image && !first && !unmistakable) continue;
+    std::optional<Seat> seat = system.read == nullptr ? Seat() : system.read(*settings, by_image ? image : "", name);
+    if (!seat) continue;
+    read_columns(system, *settings, *seat);
+    if (!started && !image.starts_with('$') && names_another_program(image_word(service), system))
+      ask_for_settings(*seat);
+    return Server{&system, std::move(*seat)};
+  }
+  return {};
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,109 @@
+// A word is a host where it has the place of one in an address, or where it is the value of a setting whose name does
+// not say that it is something else. In "postgres://shop@db:5432/web" only db is, and in POSTGRES_USER=web nothing.
+#include "planner/input/systems/named_hosts.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::systems {
+namespace {
+
+constexpr std::string_view kBetweenAddresses = ", ;|&\t\r\n\\\"'[]()<>";
+
+std::string with_slot_for_number(std::string name) {
+  const std::size_t last = name.find_last_of("0123456789");
+  if (last == std::string::npos) return name;
+  const std::size_t first = name.find_last_not_of("0123456789", last) + 1;
+  return name.replace(first, last + 1 - first, "{{.task.slot}}");
+}
+
+/// The hosts of "scheme://user@host/path", "host:port", "1:host:port" and "tasks.host".
+void add_addresses(std::string_view all, std::vector<HostWord>& words) {
+  for (std::string entry : split_at(all, kBetweenAddresses)) {
+    entry.erase(std::min(entry.find('?'), entry.size()));
+    const std::size_t scheme = entry.find("://");
+    entry.erase(0, scheme == std::string::npos ? entry.rfind('=') + 1 : scheme + 3);
+    const std::size_t user = entry.rfind('@');
+    entry.erase(0, user + 1);
+    const std::vector<std::string> parts = split_at(entry.substr(0, entry.find('/')), ":");
+    for (std::size_t i = 0; i < parts.size(); ++i) {
+      const bool port = i + 1 < parts.size() && (text::is_digit(parts[i + 1].front()) || parts[i + 1].front() == '$');
+      if (port || (i == 0 && scheme != std::string::npos) || parts[i].starts_with("tasks."))
+        words.push_back({parts[i], true});
+    }
+  }
+}
+
+bool ends_in_one_of(const std::string& key, std::string_view list) {
+  return list.find(" " + key.substr(key.rfind('_') + 1) + " ") != std::string_view::npos;
+}
+
+void add_value(const Setting& setting, std::vector<HostWord>& words) {
+  constexpr std::string_view kOtherThings =
+      " user username password pass passwd secret key token id type driver engine dialect adapter vendor client mode "
+      "role env environment prefix schema bucket scope tag label labels queue queues profile profiles active namespace "
+      "realm group entrypoint entrypoints network format file dir path u a q c ";
+  const bool host = contains_any(setting.key, {"host", "server", "service_name", "dns"});
+  if (ends_in_one_of(setting.key, kOtherThings) || (!host && ends_in_one_of(setting.key, " name dbname "))) return;
+  const bool certain = host || !ends_in_one_of(setting.key, " db database databases connection backend d ");
+  for (std::string& word : split_at(setting.value, kBetweenAddresses))
+    words.push_back({word.substr(word.rfind('@') + 1), certain});
+}
+
+}  // namespace
+
+ServiceNames::ServiceNames(std::span<const NamedService> services) {
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    const model::Service& service = *services[i].service;
+    std::set<std::string> names{text::lower_case(service.name), short_name(services[i]), services[i].hostname,
+                                text::lower_case(service.part_of)};
+    for (const model::Attachment& network : service.networks)
+      for (const model::Text& alias : network.aliases) names.insert(plain_text(alias));
+    for (const std::string& name : names)
+      if (!name.empty()) names_[name][services[i].stack].push_back(i);
+    if (const std::string& name = services[i].hostname; name.find("{{.node.") > 0 && contains_any(name, {"{{.node."}))
+      names_[name.substr(0, name.find('{')) + "*"][services[i].stack].push_back(i);
+  }
+}
+
+/// Those of the same stack, else those of the only stack that has any.
+std::span<const std::size_t> ServiceNames::named(const std::string& name, const std::string& stack) const {
+  const auto found = names_.find(name);
+  if (found == names_.end()) return {};
+  if (const auto own = found->second.find(stack); own != found->second.end()) return own->second;
+  return found->second.size() == 1 ? found->second.begin()->second : std::span<const std::size_t>();
+}
+
+std::span<const std::size_t> ServiceNames::resolve(std::string host, const std::string& stack) const {
+  host.erase(std::min(host.find(':'), host.size()));
+  if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
+  if (const std::span<const std::size_t> found = named(host, stack); !found.empty()) return found;
+  const std::string label = host.substr(0, host.find('.'));
+  for (const std::string& name : {label, with_slot_for_number(host), with_slot_for_number(label),
+                                  stack.empty() ? label.substr(label.find('_') + 1) : label})
+    if (const std::span<const std::size_t> found = named(name, stack); !found.empty()) return found;
+  // "etcd-{{.Node.Hostname}}" stands for etcd-node-1.
+  const std::size_t prefix = label.find_first_of("-_");
+  return prefix == std::string::npos ? std::span<const std::size_t>() : named(label.substr(0, prefix + 1) + "*", stack);
+}
+
+std::vector<HostWord> host_words_of(const ProgramSettings& settings) {
+  std::vector<HostWord> words;
+  add_addresses(settings.text, words);
+  for (const Setting& setting : settings.settings) add_value(setting, words);
+  for (std::size_t i = 1; i < settings.words.size(); ++i) {
+    const std::string& before = settings.words[i - 1];
+    words.push_back({settings.words[i], before.starts_with("wait") || before == "nc" || before == "ping"});
+  }
+  // The first label of a name in the public DNS says nothing: grafana.example.com is not the service grafana.
+  std::erase_if(words, [](const HostWord& word) {
+    return std::ranges::count(word.name, '.') > (word.name.starts_with("tasks.") ? 2 : 1) ||
+           std::ranges::any_of(Words{".com", ".org", ".net", ".io", ".example", ".localhost", ".py", ".js", ".sh"},
+                               [&](std::string_view end) { return word.name.ends_with(end); });
+  });
+  return words;
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,211 @@
+// What the user declares replaces what the settings show. A dependency that is not found leaves a service required,
+// unless it is a known tool.
+#include "planner/input/systems/service_roles.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/catalogue/known_programs.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/nearest.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/systems/named_hosts.hpp"
+
+namespace planner::systems {
+namespace {
+
+constexpr std::size_t kMostNamesSuggested = 100;  // each compares a name with all services
+
+const model::Pair* label_named(const model::Service& service, std::string_view key) {
+  const auto found = std::ranges::find_if(service.labels, [&](const model::Pair& each) { return each.name == key; });
+  return found == service.labels.end() ? nullptr : &*found;
+}
+
+/// A restart policy alone does not show it: many servers have on-failure, and some have none.
+bool runs_once(const model::Service& service, const std::string& name) {
+  const bool never = service.restart_condition() == "none";
+  if (!service.ports.empty() || (!never && service.restart_condition() != "on-failure")) return false;
+  const auto is_chore = [&](const std::string& word) {
+    return word.starts_with("migrat") || word.starts_with("init") || word.starts_with("create") || word == "setup" ||
+           word == "flyway" || word == "liquibase" || word == "configurator" ||
+           (never && (word.starts_with("seed") || word == "bootstrap" || word == "job" || word == "mc"));
+  };
+  std::string words = name + " " + image_word(service);
+  // A server may migrate its database before it starts, so only a command that is nothing else counts.
+  if (const ProgramSettings settings = settings_of(service); never && !contains_any(settings.text, {"&&", ";"}))
+    for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
+  return std::ranges::any_of(split_at(words, " -_."), is_chore);
+}
+
+/// True if its labels, or a variable for nginx-proxy, ask a proxy of this image for requests.
+bool asks_for_requests(const model::Service& service, const std::string& proxy) {
+  const auto has_label = [&](std::string_view prefix) {
+    return std::ranges::any_of(service.labels, [&](const model::Pair& each) { return each.name->starts_with(prefix); });
+  };
+  if (proxy == "traefik") return has_label("traefik.") && text::lower_case(service.label("traefik.enable")) != "false";
+  if (proxy == "caddy-docker-proxy") return has_label("caddy");
+  if (proxy == "docker-flow-proxy") return has_label("com.df.port");
+  return proxy == "nginx-proxy" &&
+         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "VIRTUAL_HOST"; });
+}
+
+class RoleFinder {
+ public:
+  RoleFinder(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums)
+      : services_(services), names_(services) {
+    for (const model::DataQuorum& quorum : quorums) {
+      quorums_.insert(quorum.id);
+      bystanders_.insert(quorum.bystanders.begin(), quorum.bystanders.end());
+      if (!quorum.suspected) members_.insert(quorum.services.begin(), quorum.services.end());
+    }
+    for (const NamedService& named : services) roles_.of.push_back(role_of(named));
+  }
+
+  Roles find() {
+    for (std::size_t i = 0; i < services_.size(); ++i) {
+      const model::Service& service = *services_[i].service;
+      follow_optional(service, roles_.of[i]);
+      if (service.uses)
+        follow_uses(i, *service.uses, "uses", roles_.in_spec);
+      else if (const model::Pair* label = label_named(service, model::kUsesLabel))
+        follow_uses(i, names_in(*label), fmt::format("deploy.labels.{}", model::kUsesLabel), roles_.in_label);
+      else if (!service.placeholder)
+        infer_uses(i);
+      if (roles_.of[i].proxy) add_routes(i);
+    }
+    return std::move(roles_);
+  }
+
+ private:
+  model::ServiceRole role_of(const NamedService& named) const;
+  static std::vector<model::Text> names_in(const model::Pair& label);
+  void follow_optional(const model::Service& service, model::ServiceRole& role);
+  void follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
+                   std::vector<text::Finding>& errors);
+  std::string nearest_name(std::string_view name);
+  void infer_uses(std::size_t user);
+  void add_routes(std::size_t proxy);
+
+  std::span<const NamedService> services_;
+  ServiceNames names_;
+  std::set<std::string> quorums_, members_, bystanders_;
+  std::map<std::string, std::vector<std::size_t>> routed_;  // by the image of a proxy
+  std::size_t suggested_ = 0;
+  Roles roles_;
+};
+
+model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
+  const model::Service& service = *named.service;
+  const std::string image = plain_text(service.image);
+  const auto is_host = [](const model::Attachment& network) { return network.name == "host"; };
+  model::ServiceRole role;
+  if (service.placeholder) return role;
+  role.proxy = catalogue::is_proxy_image(image);
+  role.published = !service.ports.empty() || catalogue::is_tunnel_image(image) ||
+                   (role.proxy && std::ranges::any_of(service.networks, is_host));
+  const bool member = members_.contains(service.name);
+  role.store = member || is_store(service);
+  role.sealed = sealed_of(service);
+  if (!member && catalogue::is_tool_image(image)) role.optional = model::Optional::tool;
+  if (bystanders_.contains(service.name) && !role.published) role.optional = model::Optional::tool;
+  if (service.is_job() || (!member && runs_once(service, short_name(named)))) role.optional = model::Optional::job;
+  return role;
+}
+
+std::vector<model::Text> RoleFinder::names_in(const model::Pair& label) {
+  std::vector<model::Text> names;
+  std::string list = label.value.has_variable() ? plain_text(label.value) : *label.value;
+  for (std::string& name : split_at(list, ", \t\n\"'[]")) names.emplace_back(std::move(name), label.name.where);
+  return names;
+}
+
+void RoleFinder::follow_optional(const model::Service& service, model::ServiceRole& role) {
+  const model::Pair* label = label_named(service, model::kOptionalLabel);
+  if (label == nullptr) return;
+  const std::string value = plain_text(label->value);
+  role.optional = value == "true" ? model::Optional::declared : model::Optional::no;
+  if (value == "true" || value == "false" || value.starts_with('$')) return;
+  roles_.in_label.push_back(
+      {.message = fmt::format("services.{}.deploy.labels.{} is \"{}\", so the service counts as required", service.name,
+                              model::kOptionalLabel, text::shortened(*label->value)),
+       .where = label->name.where,
+       .place = service.name,
+       .help = "write \"true\" or \"false\""});
+}
+
+std::string RoleFinder::nearest_name(std::string_view name) {
+  if (++suggested_ > kMostNamesSuggested) return "";
+  std::vector<std::string> known{"database", "storage"};
+  known.insert(known.begin(), quorums_.begin(), quorums_.end());
+  for (const NamedService& named : services_)
+    known.push_back(named.stack.empty() ? named.service->name : short_name(named));
+  const std::vector<std::string_view> views(known.begin(), known.end());
+  return std::string(text::meant_word(name, views));
+}
+
+void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
+                             std::vector<text::Finding>& errors) {
+  const NamedService& named = services_[user];
+  model::ServiceRole& role = roles_.of[user];
+  for (const model::Text& name : names) {
+    const std::span<const std::size_t> found = names_.named(text::lower_case(*name), named.stack);
+    const std::string in_stack = named.stack + "_" + *name;
+    for (const std::size_t used : found) role.uses.push_back(services_[used].service->declared_name());
+    if (!found.empty()) continue;
+    if (quorums_.contains(*name) || quorums_.contains(in_stack) || name == "database" || name == "storage") {
+      role.uses.push_back(quorums_.contains(in_stack) ? in_stack : *name);
+      continue;
+    }
+    role.doubt = fmt::format("it is declared to use {}, which is not a service or a quorum", text::shortened(*name));
+    if (name->starts_with('$')) continue;
+    const std::string near = nearest_name(*name);
+    errors.push_back({.message = fmt::format("services.{}.{}: there is no service or quorum {}{}", named.service->name,
+                                             key, text::shortened(*name),
+                                             near.empty() ? "" : fmt::format("; did you mean {}?", near)),
+                      .where = name.where,
+                      .place = named.service->name,
+                      .help = "name services or quorums of this input, or database or storage for those outside it"});
+  }
+}
+
+/// A job in `depends_on` has ended before its user starts. A proxy names the services behind it, and tools.
+void RoleFinder::infer_uses(std::size_t user) {
+  const NamedService& named = services_[user];
+  std::set<std::size_t> used, routed;
+  const bool front = roles_.of[user].proxy && roles_.of[user].published;
+  for (const std::string& name : named.service->depends_on)
+    for (const std::size_t other : names_.named(text::lower_case(name), named.stack))
+      if (roles_.of[other].optional != model::Optional::job)
+        (front && !roles_.of[other].store ? routed : used).insert(other);
+  std::set<const std::size_t*> followed;  // many services may share an alias
+  for (const HostWord& word : host_words_of(settings_of(*named.service))) {
+    const std::span<const std::size_t> found = names_.resolve(word.name, named.stack);
+    if (found.empty() || (!word.certain && !roles_.of[found.front()].store) || !followed.insert(found.data()).second)
+      continue;
+    for (const std::size_t other : found)
+      (front && roles_.of[other].optional == model::Optional::tool ? routed : used).insert(other);
+  }
+  for (const std::size_t other : used)  // a member lists all its peers
+    if (!members_.contains(named.service->name) || !bystanders_.contains(services_[other].service->name))
+      roles_.of[user].uses.push_back(services_[other].service->declared_name());
+  for (const std::size_t other : routed) roles_.of[user].routes.push_back(services_[other].service->declared_name());
+}
+
+void RoleFinder::add_routes(std::size_t proxy) {
+  const auto [found, fresh] = routed_.try_emplace(image_word(*services_[proxy].service));
+  for (std::size_t i = 0; fresh && i < services_.size(); ++i)
+    if (asks_for_requests(*services_[i].service, found->first)) found->second.push_back(i);
+  for (const std::size_t other : found->second)
+    roles_.of[proxy].routes.push_back(services_[other].service->declared_name());
+}
+
+}  // namespace
+
+Roles find_roles(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums) {
+  return RoleFinder(services, quorums).find();
+}
+
+}  // namespace planner::systems

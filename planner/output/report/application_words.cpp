@@ -1,0 +1,112 @@
+#include "planner/output/report/application_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::report {
+namespace {
+
+using application::Application;
+using application::Kind;
+using application::Part;
+
+constexpr std::size_t kUsesTold = 4;  // sentences
+
+std::vector<std::string> required_names(const std::vector<const Part*>& parts) {
+  std::vector<std::string> names;
+  for (const Part* part : parts)
+    if (part->required) names.push_back(part_name(*part));
+  return names;
+}
+
+template <class Indices>
+std::vector<std::string> required_names(const Application& application, const Indices& indices) {
+  std::vector<const Part*> parts;
+  parts.reserve(indices.size());
+  for (const std::size_t index : indices) parts.push_back(&application.parts[index]);
+  return required_names(parts);
+}
+
+std::string all_of_names(std::vector<std::string> names) { return application::any_of_names(std::move(names), " and "); }
+
+std::string requests_words(const Application& application) {
+  const Part* entry = application::find_part(application, Kind::entry);
+  if (entry == nullptr || entry->includes.empty()) return "";
+  std::set<std::size_t> behind;
+  for (const std::size_t proxy : entry->includes)
+    behind.insert(application.parts[proxy].routes.begin(), application.parts[proxy].routes.end());
+  for (const std::size_t proxy : entry->includes) behind.erase(proxy);
+  const std::vector<std::string> routed = required_names(application, behind);
+  return fmt::format("Requests go to {}{}.", all_of_names(required_names(application, entry->includes)),
+                     routed.empty() ? "" : ", then to " + all_of_names(routed));
+}
+
+}  // namespace
+
+bool has_application(const model::Cluster& cluster) {
+  return cluster.control == model::Control::centralized &&
+         !std::ranges::all_of(cluster.services, &model::Service::placeholder);
+}
+
+std::vector<std::string> part_names(const std::vector<const Part*>& parts) {
+  std::vector<std::string> names;
+  names.reserve(parts.size());
+  for (const Part* part : parts) names.push_back(part_name(*part));
+  return names;
+}
+
+std::string why_it_matters(const Application& application, const Part& part) {
+  const Part* entry = application::find_part(application, Kind::entry);
+  const auto index = static_cast<std::size_t>(&part - application.parts.data());
+  if (entry != nullptr && std::ranges::binary_search(entry->includes, index)) {
+    const std::vector<std::string> routed = required_names(application, part.routes);
+    return fmt::format("requests{} come in through it", routed.empty() ? "" : " for " + all_of_names(routed));
+  }
+  const application::Users::Of users = application::Users(application).of(part);
+  const std::vector<std::string> direct = required_names(users.direct), further = required_names(users.further);
+  if (direct.empty()) return "";
+  std::string words = fmt::format("{} {} it", all_of_names(direct), direct.size() == 1 ? "uses" : "use");
+  if (!further.empty())
+    words += fmt::format(", and {} {} it through {}", all_of_names(further), further.size() == 1 ? "needs" : "need",
+                         direct.size() == 1 ? direct.front() : "them");
+  return words;
+}
+
+std::string flow_words(const Application& application) {
+  std::vector<std::pair<std::vector<std::string>, const Part*>> groups;  // the users, and the first of them
+  std::map<std::vector<std::size_t>, std::size_t> known;
+  for (const bool services : {true, false})  // from the front to the back
+    for (const Part& part : application.parts) {
+      const auto is_required = [&](std::size_t used) { return application.parts[used].required; };
+      if (!part.required || part.kind != (services ? Kind::service : Kind::quorum) ||
+          std::ranges::none_of(part.uses, is_required))
+        continue;
+      const auto [found, fresh] = known.try_emplace(part.uses, groups.size());
+      if (fresh) groups.emplace_back(std::vector<std::string>(), &part);
+      groups[found->second].first.push_back(part.id);
+    }
+  std::vector<std::string> sentences{requests_words(application)};
+  for (const auto& [users, first] : std::span(groups).first(std::min(groups.size(), kUsesTold)))
+    sentences.push_back(fmt::format("{} {} {}.", all_of_names(users), users.size() == 1 ? "uses" : "use",
+                                    all_of_names(required_names(application, first->uses))));
+  if (groups.size() > kUsesTold) sentences.emplace_back("`swarmplan diagram` draws all dependencies.");
+  std::erase(sentences, "");
+  return fmt::to_string(fmt::join(sentences, " "));
+}
+
+std::string unneeded_words(const Application& application) {
+  std::vector<std::string> names, jobs;
+  for (const Part& part : application.parts)
+    if (part.optional != model::Optional::no && !part.is_member())
+      (part.optional == model::Optional::job ? jobs : names).push_back(part.id);
+  for (const std::string& job : jobs) names.push_back("the job " + job);
+  return names.empty() ? "" : fmt::format("The application does not need {}.", text::enumerate(names));
+}
+
+}  // namespace planner::report

@@ -1,0 +1,46 @@
+// Members of a cluster whose health check passes only with peers, whose names resolve only once they are healthy.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/input/systems/traps.hpp"
+#include "planner/rules/quorum_members.hpp"
+
+namespace planner::rules::health_check_needs_peers {
+namespace {
+
+std::vector<text::Finding> check(const stackfile::StackFile& stack) {
+  if (std::ranges::none_of(stack.services, [](const model::Service& each) { return each.healthcheck.has_value(); }))
+    return {};
+  const std::vector<systems::NamedService> services = named_services(stack);
+  const systems::ServiceNames names(services);
+  std::vector<text::Finding> findings;
+  for (const auto& [system, member, in_cluster] : servers_of(services)) {
+    const std::string part = in_cluster ? systems::check_that_needs_peers(system, member, names) : "";
+    if (part.empty()) continue;
+    const model::Service& service = *member.named->service;
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = fmt::format("the health check of services.{} uses \"{}\", which needs a quorum of {}, and Swarm "
+                                "resolves the name of a task only once it is healthy: the members never find each other",
+                                service.name, part, system.name),
+         .where = service.healthcheck->test.back().where,
+         .place = service.name,
+         .help = fmt::format("use a check that asks only this member, such as `{}`, or none", system.own_check)});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // health_check_needs_peers.md
+
+extern const Rule rule{
+    .name = "health-check-needs-peers",
+    .severity = text::Severity::warning,
+    .running = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::health_check_needs_peers

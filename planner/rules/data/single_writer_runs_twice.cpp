@@ -1,0 +1,62 @@
+// Services with one replica on shared storage, which Swarm starts a second time after a network partition.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/input/systems/known_systems.hpp"
+#include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/service_constraints.hpp"
+
+namespace planner::rules::single_writer_runs_twice {
+namespace {
+
+/// Programs that are known to damage files that another task writes too.
+bool must_write_alone(const model::Service& service) {
+  return systems::is_store(service) || systems::server_of(service) ||
+         systems::contains_any(systems::image_word(service),
+                               {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  std::vector<text::Finding> findings;
+  const stackfile::DataPlaces places = data_places(in);
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
+    const model::Service& service = in.stack.services[i];
+    if (!(service.mode == "replicated") || service.replicas.value_or(1) != 1 || service.replicas.has_variable() ||
+        service.restart_condition() == "none" || stackfile::stated_reach(service) == stackfile::Reach::none)
+      continue;
+    const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+    if (room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service)) continue;
+    const bool stated = stackfile::stated_reach(service) == stackfile::Reach::all;
+    const auto shared = std::ranges::find_if(service.volumes, [&](const model::Mount& mount) {
+      const stackfile::Reach reach = places.of(service, mount).reach;
+      return reach == stackfile::Reach::all || (stated && reach != stackfile::Reach::none);
+    });
+    if (shared == service.volumes.end()) continue;
+    findings.push_back(
+        {.severity = must_write_alone(service) ? text::Severity::warning : text::Severity::info,
+         .message = fmt::format("services.{} has one replica and writes to {}, which all nodes reach: if its node is "
+                                "cut off from the managers, Swarm starts a second task while the first still runs, and "
+                                "both write the same files",
+                                service.name, places.of(service, *shared).name),
+         .where = shared->where,
+         .place = service.name,
+         .help = "pin it to one node, use storage that only one node can attach, or let the program replicate its data"});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // single_writer_runs_twice.md
+
+extern const Rule rule{
+    .name = "single-writer-runs-twice",
+    .severity = text::Severity::warning,
+    .wider = true,
+    .running = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::single_writer_runs_twice

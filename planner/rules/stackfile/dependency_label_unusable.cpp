@@ -1,0 +1,43 @@
+// The labels swarmplan.uses and swarmplan.optional with a value that cannot be followed.
+#include <algorithm>
+#include <set>
+
+#include "planner/input/systems/service_roles.hpp"
+#include "planner/rules/quorum_members.hpp"
+
+namespace planner::rules::dependency_label_unusable {
+namespace {
+
+bool has_such_label(const model::Service& service) {
+  return !service.label(model::kUsesLabel).empty() || !service.label(model::kOptionalLabel).empty();
+}
+
+/// The names may also be those of the other files, and of the layout.
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  if (std::ranges::none_of(in.stack.services, has_such_label)) return {};
+  std::vector<systems::NamedService> services = named_services(in.stack);
+  std::set<std::string_view> own;
+  for (const model::Service& service : in.stack.services) own.insert(service.name);
+  for (const stackfile::StackFile& file : in.files)
+    for (systems::NamedService& named : named_services(file))
+      if (!own.contains(named.service->name)) services.push_back(std::move(named));
+  for (const model::Service& service : in.layout.services)
+    if (!own.contains(service.name)) services.push_back({&service});
+  std::vector<text::Finding> findings = systems::find_roles(services, quorums_of(in.stack, in.layout.quorums)).in_label;
+  std::erase_if(findings, [&](const text::Finding& finding) { return !own.contains(finding.place); });
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // dependency_label_unusable.md
+
+extern const Rule rule{
+    .name = "dependency-label-unusable",
+    .severity = text::Severity::error,
+    .wider = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::dependency_label_unusable
