@@ -110,6 +110,10 @@ add_oracle_test(NAME deploy_differs_on_newer_engine NEWER COMMAND ${SWARM}/deplo
 add_oracle_test(NAME deploy_differs_on_engine ENGINE COMMAND ${SWARM}/deploy_on_engine system differing)
 add_oracle_test(NAME simulate_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/simulate_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/simulate.toml)
+# Requests to a real application while each zone fails.
+add_oracle_test(NAME application_on_engines ENGINE COST 1000 COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME application_on_newer_engines NEWER SLOW COST 1000
+  COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
 add_oracle_test(NAME snapshot_on_engines ENGINE COST 2000 COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan>)
