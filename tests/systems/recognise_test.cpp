@@ -62,6 +62,7 @@ TEST_CASE("several tasks of etcd or ZooKeeper are a cluster even without setting
   CHECK(found("db: {image: quay.io/coreos/etcd, deploy: {mode: global}}") == "etcd: db");
   CHECK(found(each("123", "z#: {image: zookeeper}") + "other: {image: zookeeper}") == "ZooKeeper: z1 z2 z3");
   CHECK(found(each("123", "v#: {image: vault, command: server, volumes: ['v#:/vault/file']}")) == "Vault: v1 v2 v3");
+  CHECK(found(each("123", "v#: {image: openbao, command: server, volumes: ['v#:/openbao/file']}")) == "Vault: v1 v2 v3");
   CHECK(found(each("123", "v#: {image: vault, command: server}")) == "");
 }
 

@@ -68,6 +68,7 @@ class AnyJudge {
  private:
   void try_out(const std::vector<Losable>& chosen);
   void try_ends();
+  void try_leader();
   bool try_all();
   bool search_voters();
   bool always_restarts() const;
@@ -113,6 +114,16 @@ void AnyJudge::try_ends() {
   for (const Losable& one : heaviest) floor_ = std::max(0, floor_ - one.weight);
   try_out(heaviest);
   try_out(lightest);
+}
+
+/// A restart takes longer if the one machine that is lost may be the leader.
+void AnyJudge::try_leader() {
+  const Part* swarm = find_part(application_, Kind::swarm);
+  if (swarm == nullptr || swarm->groups.empty() || choices_.size() != 1 || choices_.front().count != 1) return;
+  const auto manager = std::ranges::find_if(choices_.front().among, [&](const Losable& one) {
+    return !one.domain && std::ranges::binary_search(swarm->groups.front().fixed, one.spot);
+  });
+  if (manager != choices_.front().among.end()) try_out({*manager});
 }
 
 /// Returns false if the steps run out first.
@@ -222,6 +233,7 @@ AnyOutcome AnyJudge::judge() {
   else if (!never || !at_floor())
     result_.exact = try_all();
   const bool proved = parting != Parting::too_many_to_try && ((never && settled) || floor_ >= part_.needs);
+  if (result_.worst.state == State::recovers) try_leader();
   if (result_.worst.stops()) {
     result_.stops = some_survive_ ? Often::sometimes : Often::always;
   } else if (!result_.exact && !proved) {

@@ -142,6 +142,7 @@ struct Part {
   int up = 0;       // now; below `needs` it is stopped already, and every loss is fatal
   int needs = 1;
   int needs_at_best = 0;  // so many may be enough if the right ones are left; 0: `needs`
+  std::string needs_all;  // of a quorum, as in model::DataQuorum
   int unseen = 0;  // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
   std::vector<Group> groups;
 

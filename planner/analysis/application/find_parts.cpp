@@ -215,6 +215,7 @@ void PartFinder::add_quorum(std::size_t index) {
   Part part = new_part(quorum.id, Kind::quorum);
   part.quorum = index;
   part.assumed = quorum.assumed;
+  part.needs_all = quorum.needs_all;
   if (quorum.suspected) part.suspected = index;
   if (quorum.suspected) part.if_lost = doubt_of(quorum);
   if (!quorum.doubt.empty()) part.if_lost = {Cause::settings, quorum.doubt};

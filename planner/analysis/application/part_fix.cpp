@@ -76,6 +76,8 @@ void fix_quorum(const Asked& asked, const Loss& loss, const Outcome& outcome, Fi
   if (part.up < part.needs || outcome.left + part.members - part.up >= part.needs) {
     fix.change = Change::restore;
     fix.count = part.members - part.up;
+  } else if (!part.needs_all.empty()) {
+    fix.change = Change::add_copies;
   } else if (asked.tolerated() <= 0) {
     fix.change = Change::add_members;
     fix.count = std::max(3, part.needs + 1);
@@ -147,6 +149,10 @@ std::string words_of(const Fix& fix, const Part& part) {
                          fix.count == 1 ? "member" : members_words(fix.count), name, fix.count == 1 ? "is" : "are");
     case Change::add_members:
       return fmt::format("run {} with {}, each on a node of its own", name, members_words(fix.count));
+    case Change::add_copies:
+      return fmt::format("change the settings of {}: with at least three members, give each the same vote, and keep three "
+                         "copies of the data, of which a write needs two",
+                         name);
     case Change::one_per_node:
       return fmt::format(
           "set max_replicas_per_node: 1 for {} (max_per_node in a spec), with at least {} nodes that may run it",

@@ -13,6 +13,7 @@ enum class Change {
   none,           // the Swarm, which has its own advice, and parts that the loss does not stop
   restore,        // members are down or have no node: start them first
   add_members,    // it tolerates the loss of no member: have `count` in all
+  add_copies,     // the same, because of its settings: more members would not help
   one_per_node,   // max_replicas_per_node: 1 for `services`
   spread,         // put the members into other domains; the room distribution finds which
   pin,            // constrain each member of `services` to one of the nodes `to`

@@ -15,6 +15,7 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Outcome& outcome = hit.outcome;
   const bool managers = part.kind == Kind::swarm;
+  if (!part.needs_all.empty() && outcome.cause == Cause::too_few) return part.needs_all;
   if (part.members == 1) return managers ? "it has only one manager" : "it has only one member";
   const std::string needed = fmt::format("{} {} needed", part.needs, is_or_are(part.needs));
   const std::string all =

@@ -245,7 +245,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, group.count);
     if (group.room) group.room->at_deploy = false;
   } else if (!tasks.unseen_labels.empty()) {
-    if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, stackfile::kNodesOfGlobalService);
+    if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, spec.count());
     const int nodes = size_of(tasks.eligible), limit = most_per_node(spec);
     group.count = times_up_to(limit, nodes, tasks.wanted);
     const int per_node = votes || nodes == 0 ? limit : (group.count + nodes - 1) / nodes;

@@ -71,7 +71,7 @@ double leaving(const PlaceShares& requests, const PlaceShares& tasks) {
 }  // namespace
 
 std::vector<MeshTraffic> mesh_traffic(const model::Cluster& cluster, const stackfile::Stack& stack) {
-  if (cluster.control != model::Control::centralized || cluster.live) return {};
+  if (cluster.control != model::Control::centralized || cluster.live || !cluster.has_layout()) return {};
   std::vector<model::Service> published;
   for (const model::Service& each : stack.services)
     if (!each.placeholder && stackfile::is_on_mesh(each)) published.push_back(each);

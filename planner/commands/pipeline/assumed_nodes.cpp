@@ -19,8 +19,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/layout/engine_groups.hpp"
-#include "planner/input/stackfile/eligible_nodes.hpp"
-#include "planner/input/systems/known_systems.hpp"
+#include "planner/input/systems/recognise_quorums.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -72,15 +71,6 @@ Wish wish_of(const model::Service& service) {
   return wish;
 }
 
-/// A global service with a label is also a way to pin a single database.
-int tasks_of(const model::Service& service) {
-  if (!service.is_global()) return std::min(service.count(), kMostNodesAssumed);
-  const std::optional<systems::Server> server = systems::server_of(service);
-  if (server && !server->seat.sign.empty() && !server->seat.by_file)
-    return std::max({stackfile::kNodesOfGlobalService, server->seat.listed, server->seat.expected});
-  return systems::is_store(service) ? 1 : stackfile::kNodesOfGlobalService;
-}
-
 bool is_label(std::string_view key) { return text::lower_case(key).find(".labels.") != std::string::npos; }
 
 std::string label_name(const std::string& key) { return key.substr(key.find('.', key.find('.') + 1) + 1); }
@@ -111,7 +101,8 @@ NodeMaker::NodeMaker(const std::vector<model::Service>& services) {
   for (const model::Service& service : services) {
     const Wish wish = wish_of(service);
     const std::string port = service.is_global() ? "" : application::host_port_of(service);
-    int tasks = port.empty() ? tasks_of(service) : on_port[{wish, port}] += tasks_of(service);
+    const int own = std::min(service.count(), kMostNodesAssumed);
+    int tasks = port.empty() ? own : on_port[{wish, port}] += own;
     if (wish.values.empty() && port.empty())
       tasks = service.max_per_node.value_or(0) > 0 ? model::bounded((tasks - 1) / *service.max_per_node + 1) : 1;
     if (wish.host.empty()) {
@@ -200,7 +191,8 @@ model::Topology NodeMaker::topology() const {
 
 std::vector<std::string> NodeMaker::sentences() const {
   std::vector<std::string> all{
-      "The Swarm has at least three managers that run tasks, and a spare worker. All nodes have enough room."};
+      fmt::format("The Swarm has {} nodes with enough room, and at least three of them are managers that run tasks.",
+                  nodes_.size())};
   if (!hosts_.empty())
     all.push_back(fmt::format("{} {}.", text::enumerate(hosts_), hosts_.size() == 1 ? "is a node" : "are different nodes"));
   all.insert(all.end(), labelled_.begin(),
@@ -213,9 +205,25 @@ std::vector<std::string> NodeMaker::sentences() const {
 
 }  // namespace
 
+void assume_global_tasks(std::vector<model::Service>& services) {
+  std::map<std::string, int> images;
+  for (const model::Service& service : services) images[*service.image] += service.is_global() ? 1 : 0;
+  for (model::Service& service : services) {
+    if (!service.is_global() || wish_of(service).values.empty()) continue;
+    const std::optional<systems::Server> server = systems::server_of(service);
+    const std::string hostname = systems::with_hostname(service, service.other_keys).hostname;
+    const bool member = server && !server->seat.sign.empty() && !server->seat.by_file;
+    const bool one = (server || systems::is_store(service)) &&
+                     (!member || images[*service.image] > 1 || (!hostname.empty() && hostname.find("{{") == hostname.npos));
+    service.replicas = 
+        one ? 1 : std::max({kPlainNodes, member ? server->seat.listed : 0, member ? server->seat.expected : 0});
+  }
+}
+
 void assume_nodes(model::Cluster& cluster) {
   for (model::Service& service : cluster.services)
     for (model::Text& constraint : service.constraints) name_nodes(constraint);
+  assume_global_tasks(cluster.services);
   const NodeMaker maker(cluster.services);
   cluster.topology = maker.topology();
   cluster.engines = layout::engines_of(cluster.topology, "", {});

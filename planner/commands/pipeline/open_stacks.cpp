@@ -94,11 +94,12 @@ void tell_unseen_labels(model::Cluster& cluster) {
   for (const model::Service& service : cluster.services)
     if (const std::string& unseen = nodes.of(service).unseen; !unseen.empty()) labels.insert(unseen);
   if (labels.empty()) return;
+  assume_global_tasks(cluster.services);
   cluster.as_written->assumed.push_back(fmt::format(
-      "The list of nodes does not show who has {}. Any node may, and only as many do as the service has replicas ({} "
-      "for a global one). Members of a cluster that ask for different labels are on different nodes. `swarmplan "
+      "The list of nodes does not show who has {}. Any node may, and only as many do as the service has replicas (up "
+      "to three for a global one). Members of a cluster that ask for different labels are on different nodes. `swarmplan "
       "snapshot` shows the labels.",
-      text::enumerate({labels.begin(), labels.end()}), text::number_word(stackfile::kNodesOfGlobalService)));
+      text::enumerate({labels.begin(), labels.end()})));
 }
 
 void tell_open_values(model::Cluster& cluster) {

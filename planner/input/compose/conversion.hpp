@@ -23,6 +23,7 @@ struct Conversion {
   std::string spec_folder;        // as messages show it, ending in a slash; empty for the working directory
   std::string project_folder;     // where paths in compose files start, relative to the spec's folder
   bool on_hosts = false;          // the plan is decentralized: Compose reads the result, not docker stack deploy
+  bool as_written = false;        // nothing is deployed, so the files of secrets and configs do not matter
   model::ComposeSource source{};  // names and comments of the files
   std::vector<model::ComposeChange> changes{};
   std::vector<text::Finding> errors{};

@@ -113,6 +113,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
                           "new content fails");
     return;
   }
+  if (conversion.as_written) return;
   const std::string beside_spec = text::path_from(conversion.project_folder, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
   const model::FileReading reading = conversion.read(shown);

@@ -363,10 +363,11 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
 std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_view spec,
                                         const model::InputFiles& inputs) {
   Conversion conversion{.inputs = inputs,
-                        .stack = cluster.name,
+                        .stack = cluster.as_written ? std::string(model::kUnknownStack) : cluster.name,
                         .spec_folder = folder_of(spec),
                         .project_folder = folder_of(cluster.compose.front().name),
-                        .on_hosts = cluster.control == model::Control::decentralized};
+                        .on_hosts = cluster.control == model::Control::decentralized,
+                        .as_written = cluster.as_written.has_value()};
   conversion.source.files.emplace_back(spec);
   conversion.source.allowances.resize(cluster.compose.size() + 1);
   for (const model::ComposeFile& file : cluster.compose)

@@ -27,9 +27,6 @@ struct Eligible {
   std::string unseen = {};  // "db=true": the labels that it asks for if Topology::labels_unknown; `runs` ignores them
 };
 
-/// So many nodes are assumed to have a label that a global service asks for, where the input does not show labels.
-inline constexpr int kNodesOfGlobalService = 3;
-
 /// The attributes of a pool's nodes that constraints use, without host names; `levels` is level_labels(topology).
 docker::NodeAttributes pool_attributes(const model::Topology& topology, model::PoolIndex pool,
                                        const std::vector<std::string>& levels);

@@ -89,7 +89,7 @@ void add_heavy_member(const std::vector<Member>& group, Tally& voters, std::vect
   model::DataQuorum& alone = counted.emplace_back().quorum;
   alone.services = {heavy->named->service->name};
   alone.where = heavy->named->service->where;
-  alone.assumption = fmt::format("{} has {} of the {} votes", alone.services.front(), heavy->seat.weight, total);
+  alone.needs_all = fmt::format("it has {} of the {} votes of its cluster", heavy->seat.weight, total);
   std::vector<int> others = voters.weights;
   others.erase(std::ranges::find(others, heavy->seat.weight));
   voters.quorum.needs = 1 + enough_of(others, heavy->seat.weight);
@@ -112,6 +112,7 @@ void count_votes(const System& system, Voting voting, Tally& voters) {
   if (voters.at_least > 0) quorum.at_least = voters.at_least;
   if (voting == Voting::majority) return count_majority(system, voters);
   quorum.has_primary = voting == Voting::primary || voting == Voting::standbys;
+  quorum.rests_on_it = voting == Voting::any_one && !quorum.assumption.empty();
   if (voting != Voting::standbys || !voters.open) quorum.needs = 1;
   if (voting == Voting::standbys && !voters.open && !quorum.tolerates) quorum.tolerates = voters.members() / 2;
 }
@@ -129,6 +130,7 @@ void count_copies(const System& system, const Tally& holders, model::DataQuorum&
     quorum.assumption += ", as its settings say";
   else if (!rule.basis.empty())
     quorum.assumption += fmt::format(" ({})", rule.basis);
+  quorum.rests_on_it = holders.copies == 0 && !rule.by_default && copies > 1;
   if (holders.localities.size() >= kFewestShards) {
     quorum.assumption += ", and its localities are the zones of the layout";
     return;
@@ -136,6 +138,9 @@ void count_copies(const System& system, const Tally& holders, model::DataQuorum&
   int tolerates = copies - std::max(rule.majority ? copies / 2 + 1 : 1, holders.copies_needed);
   if (shards && !holders.open) tolerates = std::min(tolerates, (holders.members() / copies - 1) / 2);
   quorum.tolerates = std::max(0, tolerates);
+  if (tolerates <= 0)
+    quorum.needs_all = fmt::format("each {} has {} {}{}", rule.of, copies, copies == 1 ? "copy" : "copies",
+                                   copies == 1 ? "" : ", and a write needs all of them");
   quorum.may_be_spared = tolerates > 0 && (holders.open || holders.members() > copies);
 }
 

@@ -48,9 +48,10 @@ struct Seat {
 struct Copies {
   std::string_view of = {};    // "topic"; empty: every member has all data
   int assumed = 0;             // unless a setting shows the number
-  std::string_view basis = {}; // how that number compares with the default of the system: "which is the default"
+  std::string_view basis = {}; // a remark on that number: "the default"
   std::string_view keys = {};  // settings with the number; the least counts
   bool majority = false;       // a piece needs more than half of its copies; otherwise one
+  bool by_default = false;     // the system keeps `assumed` copies unless it is told otherwise
 };
 
 /// One row of the table. Lists have spaces between their words. A key is the end of the name of a variable or a flag,

@@ -104,7 +104,9 @@ ProgramSettings settings_of(const model::Service& service) {
       result.words.push_back(text::lower_case(word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1)));
   for (const auto& [name, value] : service.env) {
     const std::string written = as_written(value), key = key_of(*name);
-    if (contains_any(key, {"_flags", "_args", "_opts", "_options"})) add_flags(written, result.settings);
+    if (contains_any(key, {"_flags", "_args", "_opts", "_options"}) ||
+        (key.ends_with("_config") && contains_any(written, {"\n"})))
+      add_flags(written, result.settings);
     const std::size_t begin = std::min(written.find_first_not_of("\"' "), written.size());
     const std::size_t end = std::max(written.find_last_not_of("\"' \n") + 1, begin);
     result.settings.push_back({*name, key, text::lower_case(written.substr(begin, end - begin))});

@@ -75,15 +75,18 @@ Found stolon(const ProgramSettings& in, std::string_view, std::string_view) {
 Found redis_cluster(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting *enabled = in.find({"cluster_enabled"}), *nodes = in.find({"redis_nodes", "valkey_nodes"});
   const bool by_file = contains_any(in.files + in.text, {"cluster.conf", "cluster-enabled yes"});
-  if (!is_on(enabled) && !by_file && (nodes == nullptr || !contains_any(image, {"cluster"}))) return {};
+  if (!is_on(enabled) && !by_file && !contains_any(image, {"cluster"})) return {};
   if (nodes != nullptr && is_on(in.find({"cluster_creator"})) && !contains_any(nodes->value, {name})) return {};
   return Seat{.sign = nodes != nullptr     ? nodes->written
                       : enabled != nullptr ? enabled->written
-                                           : "its configuration file",
-              .peers = addresses_in(nodes == nullptr ? "" : nodes->value)};
+                      : by_file            ? "its configuration file"
+                                           : "its name",
+              .peers = addresses_in(nodes == nullptr ? "" : nodes->value),
+              .by_image = nodes == nullptr && enabled == nullptr && !by_file};
 }
 
-Found redis(const ProgramSettings& in, std::string_view, std::string_view) {
+Found redis(const ProgramSettings& in, std::string_view, std::string_view name) {
+  if (contains_any(name, {"sentinel"}) && !contains_any(name, {"master", "slave", "primary", "replica"})) return {};
   const std::string mode = in.value({"replication_mode"});
   const Setting* primary = in.find({"replicaof", "slaveof"});
   if (mode == "slave" || mode == "replica") primary = in.find({"master_host", "primary_host"});
@@ -95,6 +98,7 @@ Found redis(const ProgramSettings& in, std::string_view, std::string_view) {
   if (seat.sign.empty() && mode.empty() && contains_any(in.files + in.text, {".conf", ".sh"})) {
     seat.sign = "its configuration file";
     seat.by_file = true;
+    seat.assumption = "its files let each server be promoted, and take writes without a replica";
   }
   const Setting* wanted = in.find({"min_replicas_to_write", "min_slaves_to_write"});
   seat.at_least = wanted == nullptr ? 0 : number_in(wanted->value) + 1;

@@ -156,8 +156,9 @@ Found sentinel(const ProgramSettings& in, std::string_view image, std::string_vi
   const auto is_script = [](const std::string& word) {
     return word.ends_with(".sh") && contains_any(word, {"sentinel"});
   };
-  const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel"}) ||
-                       (contains_any(name, {"sentinel"}) && std::ranges::any_of(in.words, is_script));
+  const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel", "sentinel.conf"}) ||
+                       (contains_any(name, {"sentinel"}) && 
+                        (std::ranges::any_of(in.words, is_script) || contains_any(in.files, {"sentinel.conf"})));
   if (!program && !contains_any(image, {"sentinel"}) && quorum == nullptr) return {};
   if (!program && !contains_any(image, {"sentinel"}) &&
       (in.runs({"redis-server", "valkey-server"}) || !contains_any(name, {"sentinel"})))
@@ -198,7 +199,7 @@ Found rabbitmq(const ProgramSettings& in, std::string_view, std::string_view) {
   const bool has_quorum_queues = number_in(after(in.image, ":3."), 8) >= 8;
   if (!has_quorum_queues) seat.voting = contains_any(in.text, {"pause_minority"}) ? Voting::majority : Voting::any_one;
   seat.holds_data = has_quorum_queues;
-  if (!has_quorum_queues) seat.assumption = "a policy mirrors each queue to all nodes";
+  if (!has_quorum_queues) seat.assumption = "a policy mirrors each queue to all nodes (by default it has one copy)";
   return seat;
 }
 

@@ -35,6 +35,15 @@ std::vector<std::string> required_names(const Application& application, const In
 
 std::string all_of_names(std::vector<std::string> names) { return application::any_of_names(std::move(names), " and "); }
 
+/// Such as the voters of a cluster and the members that hold its data.
+bool are_one_cluster(const Application& application, const Part& one, const Part& other) {
+  const auto uses = [&](const Part& user, const Part& used) {
+    return user.kind == Kind::quorum &&
+           std::ranges::binary_search(user.uses, static_cast<std::size_t>(&used - application.parts.data()));
+  };
+  return uses(one, other) && uses(other, one);
+}
+
 std::string requests_words(const Application& application) {
   const Part* entry = application::find_part(application, Kind::entry);
   if (entry == nullptr || entry->includes.empty()) return "";
@@ -61,6 +70,11 @@ std::vector<std::string> part_names(const std::vector<const Part*>& parts) {
   return names;
 }
 
+std::string outside_name(const model::Cluster& cluster, const Part& part) {
+  if (!has_application(cluster) || part.kind < Kind::database) return part_name(part);
+  return part.kind == Kind::database ? "outside databases" : "outside storage";
+}
+
 std::string why_it_matters(const Application& application, const Part& part) {
   const Part* entry = application::find_part(application, Kind::entry);
   const auto index = static_cast<std::size_t>(&part - application.parts.data());
@@ -68,9 +82,11 @@ std::string why_it_matters(const Application& application, const Part& part) {
     const std::vector<std::string> routed = required_names(application, part.routes);
     return fmt::format("requests{} come in through it", routed.empty() ? "" : " for " + all_of_names(routed));
   }
-  const application::Users::Of users = application::Users(application).of(part);
+  application::Users::Of users = application::Users(application).of(part);
+  std::erase_if(users.direct, [&](const Part* user) { return are_one_cluster(application, part, *user); });
   const std::vector<std::string> direct = required_names(users.direct), further = required_names(users.further);
-  if (direct.empty()) return "";
+  if (direct.empty())
+    return further.empty() ? "" : fmt::format("{} {} it", all_of_names(further), further.size() == 1 ? "needs" : "need");
   std::string words = fmt::format("{} {} it", all_of_names(direct), direct.size() == 1 ? "uses" : "use");
   if (!further.empty())
     words += fmt::format(", and {} {} it through {}", all_of_names(further), further.size() == 1 ? "needs" : "need",
@@ -83,7 +99,9 @@ std::string flow_words(const Application& application) {
   std::map<std::vector<std::size_t>, std::size_t> known;
   for (const bool services : {true, false})  // from the front to the back
     for (const Part& part : application.parts) {
-      const auto is_required = [&](std::size_t used) { return application.parts[used].required; };
+      const auto is_required = [&](std::size_t used) {
+        return application.parts[used].required && !are_one_cluster(application, part, application.parts[used]);
+      };
       if (!part.required || part.kind != (services ? Kind::service : Kind::quorum) ||
           std::ranges::none_of(part.uses, is_required))
         continue;

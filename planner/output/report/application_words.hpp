@@ -13,6 +13,9 @@ bool has_application(const model::Cluster& cluster);
 
 std::vector<std::string> part_names(const std::vector<const application::Part*>& parts);
 
+/// The name of a part that the input does not describe. A stack may have a database of its own.
+std::string outside_name(const model::Cluster& cluster, const application::Part& part);
+
 /// Why the application needs the part, as a clause: "web and worker use it, and front needs it through them". Empty if
 /// no required part uses it, and no request comes in through it.
 std::string why_it_matters(const application::Application& application, const application::Part& part);

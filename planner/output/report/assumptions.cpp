@@ -20,12 +20,6 @@ bool is_absent(const model::Cluster& cluster, const application::Part& part) {
          (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
 }
 
-/// A stack may have a database of its own.
-std::string outside_name(const model::Cluster& cluster, const application::Part& part) {
-  if (!has_application(cluster)) return part.id;
-  return part.kind == application::Kind::database ? "outside databases" : "outside storage";
-}
-
 struct Unchecked {
   std::vector<std::string> absent;                      // topics that the input does not describe
   std::map<std::string, std::vector<std::string>> why;  // the others, by their reason
@@ -36,7 +30,9 @@ void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
     list.absent.emplace_back("services");
   for (const application::Part& part : facts.application.parts) {
     if (is_absent(facts.cluster, part))
-      list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers" : outside_name(facts.cluster, part));
+      list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers"
+                               : has_application(facts.cluster)    ? outside_name(facts.cluster, part)
+                                                                   : part.id);
     else if (!part.checked() && part.gap != application::Gap::idle && (!part.required || part.stands_for_all))
       list.why[part.not_checked].push_back(part_name(part));
   }

@@ -105,6 +105,8 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
     notes.emplace_back(
         "When the managers stop, the containers keep serving, but Swarm restarts, moves and deploys nothing.");
   if (!by_node) notes.push_back(restart_note(survey));
+  if (!interrupted_parts(survey.verdict).empty())
+    notes.emplace_back("The time to pull an image and to start the program comes on top.");
   if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
     notes.push_back(
         fmt::format("DNS stops sending clients to a lost load balancer within {:g} s.", *facts.application.failover_s));

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "planner/base/text/wording.hpp"
@@ -232,6 +233,13 @@ void add_application_column(const application::Verdict& verdict, Table& table) {
     table.rows[row].emplace(table.rows[row].begin() + 1, word_for(state));
     table.fates[row].insert(table.fates[row].begin(), state);
   }
+  std::set<std::string> nodes;
+  for (const Weakness& weak : verdict.weaknesses)
+    if (weak.level == "node" && weak.hit.outcome.state == State::stops) nodes.insert(weak.lost.begin(), weak.lost.end());
+  if (nodes.empty() || !verdict.stopped.empty()) return;
+  const std::string names = text::join({nodes.begin(), nodes.end()}, " or ");
+  table.rows.front()[1] = "STOPS with " + (text::width_of(names) > kNamesInACell ? "some" : names);
+  table.fates.front().front() = State::stops;
 }
 
 }  // namespace

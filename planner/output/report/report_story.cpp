@@ -94,7 +94,7 @@ Section pointers_section(const Report& report, bool details) {
   if (!report.findings.empty())
     pointers.lines.emplace_back(count_findings(report.findings), "swarmplan lint " + input_words(facts, true));
   if (!details && facts.cluster.has_layout()) pointers.lines.emplace_back("All details", fmt::format("swarmplan report {} --details", input));
-  if (!facts.cluster.has_layout()) pointers.lines.emplace_back("On your nodes", "swarmplan report nodes.txt " + input);
+  if (!facts.cluster.has_layout()) pointers.lines.emplace_back("Your nodes", "swarmplan report nodes.txt " + input);
   if (!facts.cluster.has_layout()) return {"", {std::move(pointers)}, Purpose::pointers};
   pointers.lines.emplace_back("In an outage", facts.cluster.live ? "swarmplan explain quorum-lost"
                                               : facts.quorum

@@ -1,5 +1,7 @@
 // `simulate --format json`. Later versions may add keys, but never change the meaning of one.
 #include <algorithm>
+#include <cmath>
+#include <iterator>
 #include <nlohmann/json.hpp>
 
 #include "planner/input/stackfile/swarm_terms.hpp"
@@ -212,6 +214,13 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   json["application"] = {{"state", std::string(name_of(simulation.application.state))}, {"because", Json::array()}};
   for (const application::Part* part : simulation.application.because)
     json["application"]["because"].push_back(part->id);
+  if (simulation.application.state == application::State::recovers) {
+    double seconds = 0;
+    for (const application::Part* part : simulation.application.because)
+      seconds = std::max(
+          seconds, simulation.parts[static_cast<std::size_t>(part - simulated.application.parts.data())].seconds.value_or(0));
+    json["application"]["seconds"] = std::ceil(seconds);
+  }
   json["nodes"] = json_roles(simulation.nodes);
   json["drained_nodes"] = json_roles(simulation.drained);
   json["places"] = Json::array();

@@ -185,7 +185,8 @@ Section limits_section(const Simulated& simulated) {
   else if (!simulated.forecast && simulated.simulation.quorum)
     topics.emplace_back("where services run");
   for (const application::Part& part : simulated.application.parts)
-    if (!part.checked() && part.gap != application::Gap::idle) topics.push_back(part_name(part));
+    if (!part.checked() && part.gap != application::Gap::idle)
+      topics.push_back(part.gap == application::Gap::absent ? outside_name(simulated.cluster, part) : part_name(part));
   if (simulated.forecast) topics.emplace_back("the time to pull images");
   if (simulated.order && !simulated.edges.empty()) topics.emplace_back("what the order of reboots does to edges");
   Section section;

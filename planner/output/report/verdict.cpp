@@ -93,13 +93,17 @@ void add_headline(const std::vector<const Weakness*>& group, Section& section) {
 /// The weakest part of the application, with the chain that makes it matter.
 void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
   const bool named = !weak.hit.outcome.by_choice() && (weak.level != "node" || weak.lost.size() <= kNodesNamed);
-  const std::string matters = why_it_matters(survey.facts.application, *weak.hit.part);
+  const application::Part& part = *weak.hit.part;
+  const bool on_node = weak.hit.outcome.cause == application::Cause::data && part.data.reach == stackfile::Reach::node;
+  const std::string matters = why_it_matters(survey.facts.application, part);
   say(section,
       fmt::format("LOSING {} THE APPLICATION:", named ? any_of_names(weak.lost, " OR ") + " STOPS"
                                                       : fmt::format("ONE {} CAN STOP", text::upper(weak.level))),
-      fmt::format("{} {}, because {}{}", part_name(*weak.hit.part), named ? "stops" : "can stop",
-                  why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
-                  matters.empty() ? "" : "; " + matters));
+      on_node ? fmt::format("{} keeps its data {} ({}){}", part.id, named ? "there" : "on one node", part.data.what,
+                            matters.empty() ? "" : ", and " + matters)
+              : fmt::format("{} {}, because {}{}", part_name(part), named ? "stops" : "can stop",
+                            why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
+                            matters.empty() ? "" : "; " + matters));
 }
 
 void add_weaknesses(const Survey& survey, Section& section) {
@@ -224,6 +228,12 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         parts_in_short(survey.verdict.parts));
+  std::map<std::string, std::vector<std::string>> resting;
+  for (const application::Part* part : survey.verdict.parts)
+    if (part->kind == application::Kind::quorum && survey.facts.cluster.quorums[*part->quorum].rests_on_it)
+      resting[survey.facts.cluster.quorums[*part->quorum].assumption].push_back(part->id);
+  for (const auto& [assumption, names] : resting)
+    say(section, fmt::format("This holds for {} only if {}", any_of_names(names, " and "), assumption));
   if (!first && !down.empty()) say(section, "After such a loss, " + down);
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
     say(section, "The managers survive the loss of " + survived.words);

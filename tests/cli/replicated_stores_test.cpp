@@ -1,0 +1,193 @@
+// What the loss of a node or a zone does to each replicated store, and the settings that keep one from forming.
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::replicated_stores_test {
+namespace {
+
+/// A service with a volume on each host. In `keys`, # is its number.
+std::string members(const std::string& name, const Names& hosts, const std::string& keys, char first = '1') {
+  std::string text;
+  for (const std::string& host : hosts) {
+    const std::string body = fmt::format(
+        "  {0}#: {{{1}, volumes: ['data-{0}#:/data'], deploy: {{endpoint_mode: dnsrr, placement: {{constraints: "
+        "[node.hostname == {2}]}}}}}}\n",
+        name, keys, host);
+    for (const char c : body) text += c == '#' ? first : c;
+    ++first;
+  }
+  return text;
+}
+
+const Names kTwo{"a1", "b1"}, kThree{"a1", "b1", "c1"};
+const Names kFive{"a1", "a2", "b1", "b2", "c1"}, kSix{"a1", "a2", "b1", "b2", "c1", "c2"};
+const std::string kEtcdKeys =
+    "image: etcd, environment: {ETCD_INITIAL_CLUSTER: 'a=http://etcd1:2380,b=http://etcd2:2380,c=http://etcd3:2380'}";
+const std::string kEtcd = members("etcd", kThree, kEtcdKeys);
+const std::string kSentinels =
+    members("sentinel", kThree, "image: bitnami/redis-sentinel, environment: {REDIS_MASTER_HOST: redis1}");
+const std::string kRedis = members("redis", {"a2"}, "image: redis") +
+                           members("redis", {"b2"}, "image: redis, command: 'redis-server --replicaof redis1 6379'", '2');
+const std::string kSearch = "image: opensearchproject/opensearch, environment: {discovery.seed_hosts: 'os1,os2'";
+
+std::string kafka(const std::string& more) {
+  return "image: apache/kafka, environment: {KAFKA_NODE_ID: '#', KAFKA_PROCESS_ROLES: 'broker,controller', "
+         "KAFKA_CONTROLLER_QUORUM_VOTERS: '1@kafka1:9093,2@kafka2:9093,3@kafka3:9093'" +
+         more + "}";
+}
+
+std::string mongo(const char* mode) {
+  return fmt::format("image: bitnami/mongodb, environment: {{MONGODB_REPLICA_SET_MODE: {}, "
+                     "MONGODB_INITIAL_PRIMARY_HOST: mongo1}}",
+                     mode);
+}
+
+std::string minio(const char* drives, const char* more = "") {
+  return fmt::format("image: minio/minio, command: 'server {}', environment: {{{}}}", drives, more);
+}
+
+struct Store {
+  std::string services;
+  const char *node, *zone;
+};
+
+void check_all(const std::vector<Store>& stores) {
+  for (const Store& store : stores) {
+    const GivenStack given(store.services);
+    const nlohmann::json verdict = GivenStack::application({"cluster.toml"})["verdict"];
+    CHECK_MESSAGE(verdict == nlohmann::json({{"node", store.node}, {"zone", store.zone}}), store.services);
+  }
+}
+
+}  // namespace
+
+TEST_CASE("a primary with standbys needs one member, and whatever elects it") {
+  const std::string spilo = "image: ghcr.io/zalando/spilo-16, environment: {SCOPE: shop, ETCD3_HOSTS: 'etcd1:2379'}";
+  const std::string repmgr = "image: bitnami/postgresql-repmgr, environment: {REPMGR_PARTNER_NODES: 'pg1,pg2,pg3'";
+  check_all({{kEtcd + members("pg", kTwo, spilo), "works", "works"},
+             {kEtcd + members("pg", {"a1", "a2"}, spilo), "works", "stops"},
+             {members("etcd", {"a1", "a2", "b1"}, kEtcdKeys) + members("pg", kThree, spilo), "works", "stops"},
+             {kEtcd + members("pg", kTwo, "image: own/postgres, environment: {PATRONI_SCOPE: shop}"), "works", "works"},
+             {kEtcd + members("pg", kTwo, "image: patroni, environment: {PATRONI_SCOPE: 'shop#'}"), "unknown", "unknown"},
+             {kEtcd + "  pg: {image: spilo-16, deploy: {replicas: 3}}\n", "may_stop", "may_stop"},
+             {kEtcd + "  pg: {image: spilo-16}\n", "may_stop", "may_stop"},
+             {kEtcd + members("keeper", kTwo, "image: sorintlab/stolon, command: 'gosu stolon stolon-keeper'"), "works",
+              "works"},
+             {members("pg", kTwo, repmgr + "}"), "works", "works"},
+             {members("pg", {"a1", "a2", "b1"}, repmgr + "}"), "works", "stops"},
+             {members("pg", kThree, repmgr + ", REPMGR_FAILOVER: manual}"), "stops", "stops"},
+             {kSentinels + kRedis, "works", "works"},
+             {kRedis, "unknown", "unknown"}});
+  const GivenStack given(kEtcd + members("pg", {"a2", "b2", "c2"}, spilo));
+  const nlohmann::json after = GivenStack::json_of({"simulate", "cluster.toml", "--fail", "a1", "--fail", "b1"});
+  CHECK(GivenStack::part(after, "pg")["state"] == "works");
+  CHECK(GivenStack::part(after, "pg")["blocked_by"] == Names{"etcd"});
+}
+
+TEST_CASE("a store with some copies of each piece tolerates as many losses as one piece") {
+  const std::string cassandra = "image: cassandra, environment: {CASSANDRA_SEEDS: db1}";
+  const std::string shard = "image: redis, command: 'redis-server --cluster-enabled yes'";
+  const std::string rabbit = "image: 'rabbitmq:4.1', environment: {RABBITMQ_ERLANG_COOKIE: x}";
+  const std::string roach = "image: cockroachdb/cockroach, command: 'start --join=db1 --locality=region=fra,host=db#'";
+  check_all({{members("db", kThree, cassandra), "works", "works"},
+             {members("db", kFive, cassandra), "works", "may_stop"},
+             {members("db", kTwo, cassandra), "stops", "stops"},
+             {members("db", kThree, "image: scylladb/scylla, command: '--seeds=db1'"), "works", "works"},
+             {members("db", kThree, "image: redpanda, command: 'redpanda start --seeds db1:33145'"), "works", "works"},
+             {members("redis", kSix, shard), "works", "may_stop"},
+             {members("redis", kThree, shard), "stops", "stops"},
+             {members("redis", kSix, shard) + "  init: {image: redis, command: 'redis-cli --cluster-replicas 0'}\n", "stops",
+              "stops"},
+             {members("kafka", kThree, kafka("")), "works", "works"},
+             {members("kafka", kThree, kafka(", KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 1")), "stops", "stops"},
+             {members("kafka", kThree, kafka(", KAFKA_MIN_INSYNC_REPLICAS: 3")), "stops", "stops"},
+             {members("kafka", {"a1", "b1", "c1", "a2"}, kafka(", KAFKA_MIN_INSYNC_REPLICAS: 2")), "works", "may_stop"},
+             {members("kafka", kThree, "image: cp-kafka, environment: {KAFKA_ZOOKEEPER_CONNECT: 'zk:2181'}"), "works",
+              "works"},
+             {members("mq", kFive, rabbit), "works", "may_stop"},
+             {members("db", kSix, roach), "works", "may_stop"},
+             {members("os", kThree, kSearch + "}"), "works", "works"},
+             {members("os", kTwo, kSearch + "}"), "stops", "stops"},
+             {members("os", kThree, kSearch + ", node.roles: cluster_manager}") +
+                  members("os", {"a2"}, kSearch + ", node.roles: data}", '4'),
+              "stops", "stops"},
+             {members("os", {"a2"}, kSearch + "}") + members("os", kTwo, kSearch + ", node.master: 'false'}", '2'), "stops",
+              "stops"}});
+  const GivenStack given(members("kafka", kThree, kafka("")));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds for kafka only if each topic has 3 copies"));
+}
+
+TEST_CASE("MinIO tolerates as many servers as real ones did") {
+  const std::vector<std::tuple<int, std::string, int>> pools{{2, minio("http://minio{1...2}/data"), 2},
+                                                             {3, minio("http://minio{1...3}/data"), 2},
+                                                             {4, minio("http://minio{1...4}/data"), 3},
+                                                             {5, minio("http://minio{1...5}/data"), 3},
+                                                             {6, minio("http://minio{1...6}/data"), 4},
+                                                             {4, minio("http://minio{1...4}/data{1...2}"), 3},
+                                                             {2, minio("http://minio{1...2}/data{1...2}"), 2},
+                                                             {3, minio("http://minio1/d http://minio2/d http://minio3/d"), 2},
+      {6, minio("http://minio{1...6}/data", "MINIO_STORAGE_CLASS_STANDARD: 'EC:1'"), 5},
+      {4, minio("http://minio{1...4}/data{1...2}", "MINIO_STORAGE_CLASS_STANDARD: 'EC:1'"), 4}};
+  for (const auto& pool : pools) {
+    const GivenStack given(members("minio", {kSix.begin(), kSix.begin() + std::get<0>(pool)}, std::get<1>(pool)));
+    CHECK_MESSAGE(GivenStack::part(GivenStack::application(), "minio")["needs"] == std::get<2>(pool), std::get<1>(pool));
+  }
+}
+
+TEST_CASE("arbiters, weights, defaults and releases decide who counts") {
+  const std::string galera = "image: mariadb, command: '--wsrep-cluster-address=gcomm://db1,db2 --wsrep-provider-options=";
+  const std::string zookeeper =
+      "image: cp-zookeeper, environment: {ZOOKEEPER_SERVER_ID: '#', ZOOKEEPER_SERVERS: 'zk1:1:2;zk2:1:2;zk3:1:2', "
+      "ZOOKEEPER_GROUPS: '1:2:3', ZOOKEEPER_WEIGHTS: '3;1;1'}";
+  const std::string shares = "image: bitnami/redis, environment: {REDIS_MASTER_HOST: redis1, REDIS_SENTINEL_QUORUM: 2, "
+                             "REDIS_REPLICATION_MODE: replica}";
+  check_all(
+      {{members("mongo", {"a1", "a2", "b1", "b2"}, mongo("secondary")) + members("mongo", {"c1"}, mongo("arbiter"), '5'),
+        "works", "stops"},
+       {members("mongo", kTwo, mongo("secondary")) + members("mongo", {"c1"}, mongo("arbiter"), '3'), "works", "works"},
+       {members("mongo", {"c1"}, mongo("primary")) + members("mongo", kTwo, mongo("arbiter"), '2'), "stops", "stops"},
+       {members("mq", kTwo, "image: 'rabbitmq:3.7', environment: {RABBITMQ_ERLANG_COOKIE: x}"), "works", "works"},
+       {members("db", kTwo, galera + "pc.ignore_sb=true'"), "works", "works"},
+       {members("db", kThree, galera + "'") + members("db", {"a2"}, galera + "pc.weight=0'", '4'), "works", "works"},
+       {members("db", kThree, "image: mysql, command: '--loose-group-replication-group-seeds=db1:33061'"), "works", "works"},
+       {members("consul", kThree, "image: bitnami/consul, environment: {CONSUL_RETRY_JOIN_ADDRESS: consul1}"), "works",
+        "works"},
+       {members("redis", {"b2", "c2"}, shares) +
+            members("sentinel", {"a1", "a2", "b1"}, "image: redis-sentinel, environment: {REDIS_MASTER_HOST: redis1}"),
+        "works", "stops"},
+       {"  vault: {image: vault, command: server, environment: {VAULT_LOCAL_CONFIG: '{}'}}\n", "may_stop", "may_stop"},
+       {"  vault: {image: vault, command: server, environment: {VAULT_SEAL_TYPE: awskms}}\n", "recovers", "recovers"}});
+  const GivenStack given(members("zk", kThree, zookeeper));
+  CHECK(has(GivenStack::words({"report", "cluster.toml"}), "LOSING a1 STOPS THE APPLICATION"));
+  CHECK(run({"simulate", "cluster.toml", "--fail", "b1", "--fail", "c1"}).code == 0);
+}
+
+TEST_CASE("the settings that keep a cluster from forming are found, and their harmless neighbours are not") {
+  const auto checked = [](const char* test) { return kEtcdKeys + fmt::format(", healthcheck: {{test: '{}'}}", test); };
+  const std::string mesh = ", ports: ['920#:9200']";
+  const std::vector<std::tuple<const char*, std::string, bool>> cases{
+      {"health-check-needs-peers", members("etcd", kThree, checked("etcdctl endpoint health")), true},
+      {"health-check-needs-peers", members("etcd", kThree, checked("curl -f localhost:2379/health")), true},
+      {"health-check-needs-peers", members("etcd", kThree, checked("curl -f x/health?serializable=true")), false},
+      {"health-check-needs-peers", "  etcd: {image: etcd, healthcheck: {test: 'etcdctl endpoint health'}}\n", false},
+      {"member-announces-ingress", members("os", kThree, kSearch + ", network.host: 0.0.0.0}" + mesh), true},
+      {"member-announces-ingress", members("os", kThree, kSearch + ", network.publish_host: 'os#'}" + mesh), false},
+      {"member-announces-ingress", members("db", kThree, "image: cassandra, environment: [CASSANDRA_SEEDS=db1]" + mesh), true},
+      {"member-identity-changes", members("os", kThree, kSearch + ", cluster.initial_master_nodes: os1}"), true},
+      {"member-identity-changes", members("os", kThree, kSearch + ", cluster.initial_master_nodes: os1}, hostname: os#"),
+       false},
+      {"member-identity-changes", members("pg", kTwo, "image: patroni, environment: {PATRONI_NAME: '{{.Task.ID}}'}"), true},
+      {"single-writer-runs-twice", "  db: {image: postgres, volumes: ['/mnt/gluster/db:/var/lib/postgresql']}\n", true},
+      {"single-writer-runs-twice", "  web: {image: x, volumes: ['/mnt/gluster/www:/www:ro']}\n", false}};
+  for (const auto& each : cases) {
+    const GivenStack given(std::get<1>(each));
+    CHECK_MESSAGE(has(run({"lint", "stack.yml"}).out, std::get<0>(each)) == std::get<2>(each), std::get<1>(each));
+  }
+  check_all({{members("etcd", kThree, checked("etcdctl endpoint health")), "unknown", "unknown"}});
+  const GivenStack given("  db: {image: postgres, volumes: ['/mnt/gluster/db:/var/lib/postgresql']}\n");
+  CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--cut", "fra.a:fra.b", "--cut", "fra.a:fra.c"}), "db MAY RUN TWICE"));
+}
+
+}  // namespace cli::test::replicated_stores_test

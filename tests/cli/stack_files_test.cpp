@@ -1,0 +1,137 @@
+// The verdict on stack files as they are written: alone, on a list of nodes, and on a spec.
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::stack_files_test {
+namespace {
+
+const std::string kWeb = "  web: {image: shop, ports: ['80:80'], environment: {DB: db}, deploy: {replicas: 3}}\n";
+
+std::string db_on(const std::string& constraint) {
+  return "  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'], deploy: {placement: {constraints: ['" +
+         constraint + "']}}}\n";
+}
+
+std::string etcd(const std::string& constraint) {
+  std::string services;
+  for (const char number : {'1', '2', '3'})
+    services += fmt::format(
+        "  etcd{0}: {{image: etcd, volumes: ['data{0}:/data'], environment: {{ETCD_INITIAL_CLUSTER: "
+        "'a=http://etcd1:2380,b=http://etcd2:2380,c=http://etcd3:2380'}}, deploy: {{placement: {{constraints: [{1}]}}}}}}\n",
+        number, fmt::format(fmt::runtime(constraint), number));
+  return services;
+}
+
+}  // namespace
+
+TEST_CASE("a stack file alone is judged for the loss of one node, without the managers") {
+  const GivenStack given(kWeb + db_on("node.labels.db == true"));
+  const nlohmann::json report = GivenStack::json_of({"report", "stack.yml"});
+  CHECK(report["quorum"].is_null());
+  CHECK(report["application"]["verdict"] == nlohmann::json{{"node", "stops"}});
+  CHECK(report["application"]["weakest"] == "db");
+  CHECK(report["application"]["not_checked"][0]["id"] == "swarm");
+  const std::string text = GivenStack::words({"report", "stack.yml"});
+  CHECK(has(text, "LOSING db-node STOPS THE APPLICATION: db keeps its data there (it has the volume data), and web uses"));
+  CHECK(has(text, "Only db-node has db=true."));
+  CHECK(has(text, "Not checked: the managers"));
+  CHECK(run({"simulate", "stack.yml", "--fail", "db-node"}).code == 1);
+  CHECK(run({"simulate", "stack.yml", "--fail", "worker-1"}).code == 0);
+  CHECK(has(GivenStack::words({"suggest", "stack.yml"}), "STOPS THE APPLICATION"));
+  CHECK(has(GivenStack::words({"maintain", "stack.yml"}), "stops db"));
+  CHECK(run({"maintain", "stack.yml", "--format", "sh"}).code == 2);
+  CHECK(run({"suggest", "stack.yml", "--format", "toml"}).code == 2);
+  CHECK(run({"suggest", "stack.yml", "--write"}).code == 2);
+  CHECK(has(run({"report", "-"}, read_file("stack.yml")).out, "STOPS THE APPLICATION"));
+  for (const char* format : {"markdown", "html"}) CHECK(run({"report", "stack.yml", "--format", format}).code == 0);
+}
+
+TEST_CASE("made-up nodes never let a task move that the file may hold to one node") {
+  const std::vector<std::pair<std::string, const char*>> stacks{
+      {"  app: {image: x}\n", "recovers"},
+      {"  app: {image: x, deploy: {replicas: 7, placement: {max_replicas_per_node: 1}}}\n", "works"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.role == manager]}}}\n", "recovers"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.platform.os == windows]}}}\n", "recovers"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.app == yes]}}}\n", "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: [engine.labels.app == yes]}}}\n", "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.id == 2ivku8v2gvtg4]}}}\n", "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: ['node.hostname == ${NODE}']}}}\n", "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.app == yes]}}}\n"
+       "  other: {image: x, deploy: {mode: global, placement: {constraints: [node.labels.web == yes]}}}\n",
+       "stops"},
+      {"  db: {image: postgres, deploy: {mode: global, placement: {constraints: [node.labels.db == yes]}}}\n", "stops"},
+      {etcd("node.labels.etcd == {}"), "works"},
+      {etcd("node.hostname == host{}"), "works"},
+      {etcd("node.labels.etcd == yes"), "stops"},
+      {etcd("node.role == worker"), "may_stop"}};
+  for (const auto& each : stacks) {
+    const GivenStack given(each.first);
+    CHECK_MESSAGE(GivenStack::application()["verdict"]["node"] == each.second, each.first);
+  }
+}
+
+TEST_CASE("a stack file is judged on a list of nodes, in either order") {
+  const GivenStack given(kWeb + db_on("node.hostname == w1"));
+  const nlohmann::json application = GivenStack::application({"nodes.txt", "stack.yml"});
+  CHECK(application == GivenStack::application({"stack.yml", "nodes.txt"}));
+  CHECK(GivenStack::part(application, "db")["fatal_nodes"] == Names{"w1"});
+  const nlohmann::json after = GivenStack::json_of({"simulate", "nodes.txt", "stack.yml", "--fail", "m1"});
+  CHECK(after["services"][0]["lost"]["max"] == 1);  // the managers are active, and web has no constraint
+  CHECK(GivenStack::json_of({"report", "nodes.txt", "stack.yml"})["findings"] ==
+        GivenStack::json_of({"lint", "nodes.txt", "stack.yml"})["findings"]);
+  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "written=(web db)"));
+}
+
+TEST_CASE("labels that a list of nodes cannot show may be on any node") {
+  {
+    const GivenStack given(kWeb + db_on("node.labels.db == true"));
+    CHECK(GivenStack::part(GivenStack::application({"nodes.txt", "stack.yml"}), "db")["fatal_nodes"].size() == 5);
+    CHECK(has(GivenStack::words({"report", "nodes.txt", "stack.yml"}), "does not show who has db=true"));
+    CHECK(run({"simulate", "nodes.txt", "stack.yml", "--fail", "w2"}).code == 1);
+  }
+  for (const auto& [constraint, state] : {std::pair("node.labels.etcd == {}", "works"),
+                                          std::pair("node.labels.etcd == yes", "may_stop")}) {
+    const GivenStack given(etcd(constraint));
+    CHECK(GivenStack::application({"nodes.txt", "stack.yml"})["verdict"]["node"] == state);
+  }
+}
+
+TEST_CASE("after a spec, a stack file gets no spread") {
+  const GivenStack given("  web: {image: shop, deploy: {replicas: 2}}\n");
+  CHECK(GivenStack::application({"cluster.toml"})["verdict"]["zone"] == "works");
+  CHECK(GivenStack::application({"cluster.toml", "stack.yml"})["verdict"]["zone"] == "recovers");
+}
+
+TEST_CASE("later stack files are merged into the first") {
+  const GivenStack given(kWeb + db_on("node.hostname == w1"));
+  given.folder.write("more.yml", "services:\n  db: {deploy: {labels: [swarmplan.optional=true]}}\n");
+  CHECK(GivenStack::application({"stack.yml", "more.yml"})["verdict"]["node"] == "works");
+}
+
+TEST_CASE("the commands that give a verdict take values for variables") {
+  const GivenStack given(kWeb + db_on("node.hostname == ${GIVEN_STACK_NODE}"));
+  given.folder.write("prod.env", "GIVEN_STACK_NODE=b1\n");
+  CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == "unknown");
+  CHECK(has(GivenStack::words({"report", "cluster.toml"}), "with --env-file or --interpolate"));
+  CHECK(has(GivenStack::words({"report", "cluster.toml", "--env-file", "prod.env"}), "LOSING b1 STOPS THE APPLICATION"));
+  CHECK(run({"simulate", "cluster.toml", "--env-file", "prod.env", "--fail", "b1"}).code == 1);
+  CHECK(has(GivenStack::words({"suggest", "stack.yml", "--env-file", "prod.env"}), "LOSING b1 STOPS"));
+  CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}), "--env-file prod.env --format sh"));
+  CHECK(run({"report", "stack.yml", "--env-file", "missing.env"}).code == 2);
+  CHECK(run({"report", "stack.yml", "--env-file", ""}).code == 2);
+  setenv("GIVEN_STACK_NODE", "c2", 1);
+  CHECK(has(GivenStack::words({"report", "stack.yml", "--interpolate"}), "LOSING c2 STOPS"));
+  unsetenv("GIVEN_STACK_NODE");
+}
+
+TEST_CASE("a stack file that cannot be read gets no green verdict") {
+  const GivenStack given("  web: {image: shop, env_file: missing.env}\n");
+  CHECK(GivenStack::application()["verdict"]["node"] == "unknown");
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "missing.env cannot be read"));
+  given.folder.write("broken.yml", "services:\n  web: [\n");
+  CHECK(run({"report", "broken.yml"}).code == 2);
+}
+
+}  // namespace cli::test::stack_files_test
