@@ -16,7 +16,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   failure::FailureReading failure = failure::read_failure(cluster.topology, {fail, {}, {}});
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}};
   std::optional<quorum::Quorum> quorum;
-  if (fail.empty()) quorum = quorum::count_single_losses(cluster);
+  if (fail.empty() && cluster.has_layout()) quorum = quorum::count_single_losses(cluster);
   application::Application parts;
   if (opened.compose.empty())
     parts = failure::find_application(cluster, stackfile::make_stack(cluster));

@@ -1,5 +1,5 @@
 #pragma once
-// `diagram`: a picture of the layout, also after a failure.
+// `diagram`: a picture of the layout and of who needs whom, also after a failure.
 #include <string>
 #include <string_view>
 #include <vector>

@@ -84,13 +84,12 @@ void add_connections(Diagram& diagram) {
 }
 
 /// The parts other than the managers. A service that votes in a quorum is judged with it.
-std::string stopped_words(const model::Cluster& cluster, const application::Application& application,
-                          const failure::Failure& failure) {
-  const application::Loss loss = failure::loss_of(cluster, application, failure);
+std::string stopped_words(const application::Application& application, std::span<const application::Outcome> outcomes) {
   std::vector<std::string> stop, may_stop, unknown;
-  for (const application::Part& part : application.parts) {
+  for (std::size_t i = 0; i < outcomes.size(); ++i) {
+    const application::Part& part = application.parts[i];
+    const application::Outcome& outcome = outcomes[i];
     if (part.kind == application::Kind::swarm || !part.required) continue;
-    const application::Outcome outcome = application::outcome_of(application, part, loss);
     if (!outcome.promised() && (part.checked() || outcome.stops()))
       (outcome.by_choice() ? may_stop : outcome.stops() ? stop : unknown).push_back(application::part_name(part));
   }
@@ -100,6 +99,16 @@ std::string stopped_words(const model::Cluster& cluster, const application::Appl
   if (!unknown.empty())
     sentences.push_back(fmt::format("The result is not known for {}.", text::folded(unknown, kFailedNames)));
   return fmt::to_string(fmt::join(sentences, " "));
+}
+
+void add_parts(const application::Application& application, const failure::Failure& failure, Diagram& diagram) {
+  if (application.parts.empty()) return;
+  const application::Loss loss = failure::loss_of(diagram.cluster, application, failure);
+  std::vector<application::Outcome> outcomes;
+  for (const application::Part& part : application.parts)
+    outcomes.push_back(application::outcome_of(application, part, loss));
+  if (!diagram.failed.empty()) diagram.stopped = stopped_words(application, outcomes);
+  diagram.graph = part_graph(application, outcomes);
 }
 
 std::string failure_words(const std::vector<std::string>& failed) {
@@ -132,15 +141,18 @@ Diagram make_diagram(const model::Cluster& cluster, const quorum::Quorum* quorum
                      const application::Application& application, const failure::FailureReading& failure) {
   const failure::Simulation simulation = failure::simulate_failure(cluster, failure.asked, failure.failure);
   Diagram diagram{cluster, headline_of(simulation, failure.asked.fail), failure.asked.fail, false, {}, {}, {}, {}};
-  diagram.quorum_lost = simulation.quorum && !simulation.quorum->kept;
+  diagram.quorum_lost = cluster.has_layout() && simulation.quorum && !simulation.quorum->kept;
+  if (!cluster.has_layout())
+    diagram.headline = (diagram.failed.empty() ? "" : failure_words(diagram.failed) + ". ") +
+                       "The nodes are made up, and the managers were not checked.";
   add_places(simulation, failure.failure, diagram);
   add_declared(failure.failure, diagram);
-  if (quorum != nullptr && diagram.failed.empty() && !diagram.quorum_lost) mark_fatal(*quorum, diagram);
+  if (quorum != nullptr && cluster.has_layout() && diagram.failed.empty() && !diagram.quorum_lost)
+    mark_fatal(*quorum, diagram);
   add_connections(diagram);
   diagram.edges = edges::edges_after(cluster, failure.failure);
   diagram.residents = residents_of(cluster.topology, application);
-  if (!diagram.failed.empty() && !application.parts.empty())
-    diagram.stopped = stopped_words(cluster, application, failure.failure);
+  add_parts(application, failure.failure, diagram);
   if (!cluster.dns) return diagram;
   diagram.load = geodns::load_after(cluster, failure.failure, diagram.edges);
   diagram.load_before =

@@ -1,5 +1,6 @@
 #pragma once
-// What a diagram shows, whatever its format: the layout with its counts, what is down, and who serves then.
+// What a diagram shows, whatever its format: the layout with its counts, what is down, who serves then, and who
+// needs whom.
 #include <optional>
 #include <string>
 #include <vector>
@@ -9,6 +10,7 @@
 #include "planner/analysis/geodns/region_load.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/output/diagram/part_graph.hpp"
 #include "planner/output/diagram/residents.hpp"
 
 namespace planner::diagram {
@@ -47,6 +49,7 @@ struct Diagram {
   geodns::Load load = {}, load_before = {};              // empty without [dns]
   std::vector<Resident> residents = {};                  // by place
   std::string stopped = {};                              // "etcd and db stop."; empty if no other part does
+  PartGraph graph = {};                                  // all that is drawn if the cluster has no layout
 };
 
 /// Keeps a reference to the cluster. `quorum` says which losses stop the Swarm; null: unknown.

@@ -124,6 +124,41 @@ void draw_surroundings(DotDrawing& drawing) {
   }
 }
 
+/// What stops has a thick border, and what cannot work without it a dashed one.
+void draw_dot_parts(DotDrawing& drawing, bool apart) {
+  const std::vector<PartBox>& boxes = drawing.diagram.graph.boxes;
+  for (std::size_t i = 0; i < boxes.size(); ++i) {
+    const PartBox& box = boxes[i];
+    if (box.apart != apart) continue;
+    std::vector<std::string> lines{box.name, box.detail, fate_words(box)};
+    std::erase(lines, "");
+    drawing.text += Dot("{:{}}part{} [label={}{}{}]\n", "", apart ? 6 : 4, i, dot_label(lines),
+                        dashed_if(box.fate == Fate::blocked || box.fate == Fate::may_be_blocked),
+                        box.fate == Fate::stops || box.fate == Fate::may_stop ? Dot(" penwidth=3") : Dot());
+  }
+}
+
+void draw_dot_graph(DotDrawing& drawing) {
+  const PartGraph& graph = drawing.diagram.graph;
+  if (graph.boxes.empty()) return;
+  std::vector<std::string> title{std::string(kGraphTitle)};
+  title.insert(title.end(), graph.notes.begin(), graph.notes.end());
+  drawing.text += Dot("  subgraph cluster_parts {{\n    graph [label={}]\n", dot_label(title));
+  draw_dot_parts(drawing, false);
+  if (std::ranges::any_of(graph.boxes, &PartBox::apart)) {
+    drawing.text +=
+        Dot("    subgraph cluster_apart {{\n      graph [label={}]\n", dot_label({std::string(kApartTitle)}));
+    draw_dot_parts(drawing, true);
+    drawing.text += "    }\n";
+  }
+  drawing.text += "  }\n";
+  for (const PartArrow& arrow : graph.arrows)
+    drawing.text += Dot("  part{} -> part{} [{}]\n", arrow.from, arrow.to,
+                        arrow.need == Need::uses     ? Dot()
+                        : arrow.need == Need::routes ? Dot("style=dashed label=\"routes\"")
+                                                     : Dot("style=dashed label=\"optional\""));
+}
+
 }  // namespace
 
 Dot draw_dot(const Diagram& diagram) {
@@ -135,6 +170,8 @@ Dot draw_dot(const Diagram& diagram) {
       Dot("digraph {{\n  graph [label={} labelloc=t rankdir=LR compound=true style=rounded fontname=Helvetica]\n"
           "  node [shape=box style=rounded fontname=Helvetica]\n  edge [fontname=Helvetica]\n",
           dot_label({diagram.cluster.name, diagram.headline}));
+  draw_dot_graph(drawing);
+  if (!diagram.cluster.has_layout()) return drawing.text + "}\n";
   for (const model::PlaceIndex place : topology.places.indices())
     if (!topology.places[place].parent) draw_place(drawing, place, 1);
   if (drawing.drawn > kDotPlaces)

@@ -121,9 +121,39 @@ void draw_surroundings(Drawing& drawing) {
   }
 }
 
+Mermaid mermaid_parts(const PartGraph& graph, bool apart) {
+  Mermaid text;
+  for (std::size_t i = 0; i < graph.boxes.size(); ++i)
+    if (const PartBox& box = graph.boxes[i]; box.apart == apart)
+      text += Mermaid("{}part{}[{}]\n", indented(apart ? 2 : 1), i,
+                      mermaid_label(box.detail.empty() ? box.name : fmt::format("{} ({})", box.name, box.detail),
+                                    fate_words(box)));
+  return text;
+}
+
+Mermaid mermaid_graph(const Diagram& diagram) {
+  const PartGraph& graph = diagram.graph;
+  Mermaid text;
+  if (!diagram.cluster.has_layout()) text += Mermaid("  headline>{}]\n", mermaid_label(diagram.headline));
+  if (graph.boxes.empty()) return text;
+  text += Mermaid("  subgraph parts[{}]\n", mermaid_label(kGraphTitle)) + mermaid_parts(graph, false);
+  if (const Mermaid apart = mermaid_parts(graph, true); !apart.empty())
+    text += Mermaid("    subgraph apart[{}]\n{}    end\n", mermaid_label(kApartTitle), apart);
+  for (std::size_t i = 0; i < graph.notes.size(); ++i)
+    text += Mermaid("    note{}>{}]\n", i, mermaid_label(graph.notes[i]));
+  text += "  end\n";
+  for (const PartArrow& arrow : graph.arrows)
+    text += arrow.need == Need::uses
+                ? Mermaid("  part{} --> part{}\n", arrow.from, arrow.to)
+                : Mermaid("  part{} -. {} .-> part{}\n", arrow.from,
+                          mermaid_label(arrow.need == Need::routes ? "routes" : "optional"), arrow.to);
+  return text;
+}
+
 }  // namespace
 
 Mermaid draw_mermaid(const Diagram& diagram) {
+  if (!diagram.cluster.has_layout()) return "flowchart TB\n" + mermaid_graph(diagram);
   const model::Topology& topology = diagram.cluster.topology;
   Drawing drawing{diagram, readable_depth(topology, kPlacesAtMost), 0,
                   IndexedVector<model::PlaceIndex, bool>(topology.places.size()), "flowchart TB\n"};
@@ -136,7 +166,7 @@ Mermaid draw_mermaid(const Diagram& diagram) {
   draw_homes(drawing);
   draw_declared(drawing);
   draw_surroundings(drawing);
-  return drawing.text;
+  return drawing.text + mermaid_graph(diagram);
 }
 
 }  // namespace planner::diagram

@@ -1,10 +1,12 @@
 // Draws the layout as one SVG page: what users pass, the places with their nodes, and what all regions share.
+// Below it stands who needs whom.
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "planner/output/diagram/diagram_cards.hpp"
 #include "planner/output/diagram/diagram_formats.hpp"
+#include "planner/output/diagram/part_graph_svg.hpp"
 
 namespace planner::diagram {
 namespace {
@@ -73,25 +75,10 @@ Box draw_legend(Sheet& sheet, const model::RoleCounts& counts, const std::vector
   return {kPageMargin, top, right - kPageMargin, y - top};
 }
 
-}  // namespace
-
-Xml draw_svg(const Diagram& diagram) {
-  Sheet sheet;
-  double y = kPageMargin + kTitleLook.line() / 2, right = kPageMargin;
-  const std::string title = fitted(diagram.cluster.name, kPageWidth, kTitleLook);
-  sheet.words(kPageMargin, y, title, kTitleLook);
-  y += kTitleLook.line() / 2 + kPlainLook.line() / 2 + 2;
-  const std::string headline = fitted(diagram.headline, kPageWidth, kAlarmLook);
-  sheet.words(kPageMargin, y, headline, diagram.quorum_lost ? kAlarmLook : kPlainLook);
-  right = std::max(right, kPageMargin + std::max(text_width(title, kTitleLook), text_width(headline, kAlarmLook)));
-  if (!diagram.stopped.empty()) {
-    const std::string stopped = fitted(diagram.stopped, kPageWidth, kAlarmLook);
-    y += kAlarmLook.line();
-    sheet.words(kPageMargin, y, stopped, kAlarmLook);
-    right = std::max(right, kPageMargin + text_width(stopped, kAlarmLook));
-  }
-  y += kPlainLook.line() / 2 + 12;
-
+/// Returns the box around it, down to the middle of its last line.
+Box draw_layout(Sheet& sheet, const Diagram& diagram, double y) {
+  const double top = y;
+  double right = kPageMargin;
   const Surroundings around = surroundings_of(diagram.cluster);
   if (!around.before.empty()) {
     const double end = draw_stations(sheet, around.before, y, true);
@@ -116,7 +103,52 @@ Xml draw_svg(const Diagram& diagram) {
   const Box legend =
       draw_legend(sheet, model::count_roles(diagram.cluster.topology), explained(diagram, map.height > 0), y);
   right = std::max(right, legend.right());
-  return svg_file(sheet, right + kPageMargin, legend.bottom() + kPageMargin, diagram.cluster.name);
+  return {kPageMargin, top, right - kPageMargin, legend.bottom() - top};
+}
+
+/// The same for who needs whom.
+Box draw_dependencies(Sheet& sheet, const PartGraph& graph, double top) {
+  sheet.words(kPageMargin, top + kHeadLook.line() / 2, kGraphTitle, kHeadLook);
+  const Box drawn = draw_part_graph(sheet, graph, kPageMargin, top + kHeadLook.line(), kPageWidth);
+  double y = drawn.bottom(), width = drawn.width;
+  for (const std::string& sentence : part_graph_legend(graph)) {
+    y += kSmallLook.line() + 2;
+    sheet.words(kPageMargin, y, sentence, kSmallLook);
+    width = std::max(width, text_width(sentence, kSmallLook));
+  }
+  return {kPageMargin, top, width, y - top};
+}
+
+}  // namespace
+
+Xml draw_svg(const Diagram& diagram) {
+  Sheet sheet;
+  double y = kPageMargin + kTitleLook.line() / 2, right = kPageMargin;
+  const std::string title = fitted(diagram.cluster.name, kPageWidth, kTitleLook);
+  sheet.words(kPageMargin, y, title, kTitleLook);
+  y += kTitleLook.line() / 2 + kPlainLook.line() / 2 + 2;
+  const std::string headline = fitted(diagram.headline, kPageWidth, kAlarmLook);
+  sheet.words(kPageMargin, y, headline, diagram.quorum_lost ? kAlarmLook : kPlainLook);
+  right = std::max(right, kPageMargin + std::max(text_width(title, kTitleLook), text_width(headline, kAlarmLook)));
+  if (!diagram.stopped.empty()) {
+    const std::string stopped = fitted(diagram.stopped, kPageWidth, kAlarmLook);
+    y += kAlarmLook.line();
+    sheet.words(kPageMargin, y, stopped, kAlarmLook);
+    right = std::max(right, kPageMargin + text_width(stopped, kAlarmLook));
+  }
+  y += kPlainLook.line() / 2 + 12;
+
+  double bottom = y;
+  const auto add = [&](const Box& drawn) {
+    right = std::max(right, drawn.right());
+    bottom = drawn.bottom();
+    y = bottom + 24;
+  };
+  if (diagram.cluster.has_layout()) add(draw_layout(sheet, diagram, y));
+  const bool has_graph = !diagram.graph.boxes.empty();
+  if (has_graph) add(draw_dependencies(sheet, diagram.graph, y));
+  return svg_file(sheet, right + kPageMargin, bottom + kPageMargin, diagram.cluster.name,
+                  has_graph ? part_graph_style() : Xml());
 }
 
 }  // namespace planner::diagram

@@ -92,11 +92,11 @@ void Sheet::arrow_right(double from, double to, double y) {
 
 Xml drawing_style() { return {kStyle}; }
 
-Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title) {
+Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title, const Xml& more_style) {
   return Xml(
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" viewBox=\"0 0 {0} {1}\">\n"
       "<title>{2}</title>\n<style>{3}</style>\n<rect class=\"page\" width=\"{0}\" height=\"{1}\"/>\n{4}</svg>\n",
-      px(width), px(height), title, drawing_style(), sheet.text);
+      px(width), px(height), title, drawing_style() + more_style, sheet.text);
 }
 
 }  // namespace planner::diagram

@@ -61,6 +61,6 @@ struct Sheet {
 Xml drawing_style();
 
 /// The whole file, in light or dark colours as the reader prefers.
-Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title);
+Xml svg_file(const Sheet& sheet, double width, double height, std::string_view title, const Xml& more_style = {});
 
 }  // namespace planner::diagram

@@ -1,7 +1,7 @@
 // Judges a failure: the managers, each part of the application, the edges and the users. It follows
 // failure/application_after.cpp, and tests/page compares the results with those of `simulate`.
 /* global partitionAfter, edgesAfter, sharesAfter, lossOf, withUnplaced, mostReached, placesLeft, sidesOf, outcomeOf,
-   stops */
+   stops, blockersOf */
 /* exported judgeFailure, judgeSuggestion */
 
 /** @type {(spots: Spot[], swarm: Part, loss: Loss, partition: Partition) => number[]} */
@@ -28,15 +28,15 @@ function judgeFailure(facts, spots, targets) {
   const loss = lossOf(facts, spots, targets);
   const partition = partitionAfter(facts, spots, loss);
   const split = partition !== null && sidesOf(spots, loss, partition).length > 1;
-  const swarm = facts.parts.find((part) => part.kind === "swarm");
+  const swarm = facts.parts.find((part) => part.kind === "swarm" && !part.gap);
   const leaders = swarm && partition ? leadersOf(spots, swarm, loss, partition) : [];
   const after = { facts, spots, swarm, partition, leaders };
   const unplaced = withUnplaced(facts, loss);
-  const managers = swarm ? managersAfter(after, loss, outcomeOf(after, swarm, loss, unplaced)) : null;
-  const outcomes = facts.parts.filter((part) => part !== swarm).map((part) => outcomeOf(after, part, loss, unplaced));
+  const outcomes = facts.parts.map((part) => outcomeOf(after, part, loss, unplaced));
+  const managers = swarm && facts.hasLayout ? managersAfter(after, loss, outcomes[facts.parts.indexOf(swarm)]) : null;
   const edges = edgesAfter(facts, loss);
   const shares = facts.dns && sharesAfter(facts.dns, loss, edges, edgesAfter(facts, lossOf(facts, spots, [])));
-  return { loss, partition, split, managers, outcomes, edges, shares };
+  return { loss, partition, split, managers, outcomes, blockedBy: blockersOf(facts.parts, outcomes), edges, shares };
 }
 
 /**

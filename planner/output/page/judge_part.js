@@ -1,6 +1,6 @@
 // Says what a loss does to one part of the application. It follows application/part_outcome.cpp.
 /* global countIn, withDown, mostReached, placesLeft, largestSide */
-/* exported outcomeOf, stops */
+/* exported outcomeOf, stops, gravityOf */
 
 /** From the best to the worst. The first two are promises. */
 const STATES = ["works", "recovers", "unknown", "may_stop", "stops"];
@@ -109,7 +109,7 @@ function outcomeWithout(facts, part, loss, restart) {
   if (running + back < part.needs) {
     const cause = causeOf(part, count, time > 0);
     const byLuck = cause === "too few" && part.nearData && loss.named.length === 0;
-    const atBest = byLuck || best + (time > 0 ? count.movable[1] : 0) >= part.needs;
+    const atBest = byLuck || best + (time > 0 ? count.movable[1] : 0) >= part.needsAtBest;
     const state = cause === "room" && !count.touched ? "unknown" : atBest ? "may_stop" : "stops";
     return { part, state, cause, left, best, seconds: 0 };
   }
@@ -161,15 +161,27 @@ function withAnyLeader(after, part, loss) {
 }
 
 /** @type {(after: After, part: Part, loss: Loss, unplaced: Loss) => Outcome} */
-function outcomeOf(after, part, loss, unplaced) {
-  if (part.gap) {
-    const state = part.gap === "idle" ? "stops" : part.gap === "place" && loss.named.length === 0 ? "works" : "unknown";
-    return { part, state, cause: part.why, left: 0, best: 0, seconds: 0 };
-  }
+function withUnplacedNodes(after, part, loss, unplaced) {
   const outcome = withAnyLeader(after, part, loss);
   const end = after.spots.length;
   if (!promised(outcome) || unplaced.before[end] === loss.before[end]) return outcome;
   const worst = withAnyLeader(after, part, unplaced);
   if (stops(worst)) return { ...outcome, state: "unknown", cause: "unplaced" };
   return { ...worst, left: outcome.left, best: outcome.best };
+}
+
+/** @type {(after: After, part: Part, loss: Loss, unplaced: Loss) => Outcome} */
+function outcomeOf(after, part, loss, unplaced) {
+  if (part.gap) {
+    const state = part.gap === "idle" ? "stops" : part.gap === "place" && loss.named.length === 0 ? "works" : "unknown";
+    return { part, state, cause: part.why, left: 0, best: 0, seconds: 0 };
+  }
+  let outcome = withUnplacedNodes(after, part, loss, unplaced);
+  for (const included of part.includes) {
+    const its = outcomeOf(after, after.facts.parts[included], loss, unplaced);
+    const longer = its.state === "recovers" && outcome.state === "recovers" && its.seconds > outcome.seconds;
+    if (gravityOf(its) > gravityOf(outcome) || longer)
+      outcome = { ...outcome, state: its.state, cause: its.cause, seconds: its.seconds, through: its.part };
+  }
+  return outcome;
 }

@@ -142,9 +142,10 @@ Xml TilePrinter::tiles(const std::vector<model::PlaceIndex>& places) const {
       html += tile(place);
   }
   if (!unplaced.empty())
-    html +=
-        Xml("<div class=\"tile zone unplaced\"><p class=\"quiet\">No label says where these nodes are.</p>\n{}</div>\n",
-            unplaced);
+    html += Xml("<div class=\"tile zone unplaced\"><p class=\"quiet\">{}</p>\n{}</div>\n",
+                diagram_.cluster.has_layout() ? "No label says where these nodes are."
+                                              : "These nodes are made up: they are what the stack needs.",
+                unplaced);
   return html.empty() ? html : Xml("<div class=\"tiles\">\n{}</div>\n", html);
 }
 

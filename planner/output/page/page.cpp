@@ -8,12 +8,15 @@
 #include "embedded/judge_network.js.hpp"
 #include "embedded/judge_part.js.hpp"
 #include "embedded/judge_sides.js.hpp"
+#include "embedded/judge_users.js.hpp"
 #include "embedded/page.css.hpp"
 #include "embedded/page.html.hpp"
 #include "embedded/show_failure.js.hpp"
 #include "embedded/word_failure.js.hpp"
+#include "embedded/word_parts.js.hpp"
 #include "planner/base/text/sha256.hpp"
 #include "planner/output/diagram/diagram_cards.hpp"
+#include "planner/output/diagram/part_graph_svg.hpp"
 #include "planner/output/page/page_parts.hpp"
 
 namespace planner::page {
@@ -26,12 +29,13 @@ constexpr int kRegionsAboveMap = 4;  // the tiles of more would push the map out
 
 Xml page_script() {
   return Xml(embedded::judge_network_js) + embedded::judge_loss_js + embedded::judge_sides_js +
-         embedded::judge_part_js + embedded::judge_failure_js + embedded::word_failure_js + embedded::show_failure_js;
+         embedded::judge_part_js + embedded::judge_users_js + embedded::judge_failure_js + embedded::word_parts_js +
+         embedded::word_failure_js + embedded::show_failure_js;
 }
 
 /// The policy allows this style sheet and this script, and nothing else: no request, and no code in a name.
 Xml page_start(const report::Story& story, const std::string& subtitle) {
-  const Xml style = diagram::drawing_style() + embedded::page_css;
+  const Xml style = diagram::drawing_style() + diagram::part_graph_style() + embedded::page_css;
   return fixed::start +
          Xml("<meta http-equiv=\"Content-Security-Policy\" content=\"default-src 'none'; base-uri 'none'; form-action "
              "'none'; style-src 'sha256-{0}'; script-src 'sha256-{1}'\">\n"
@@ -51,6 +55,17 @@ Xml map_html(const diagram::Diagram& diagram) {
       box.width, box.height, sheet.text};
 }
 
+Xml graph_html(const diagram::PartGraph& graph) {
+  if (graph.boxes.empty()) return {};
+  diagram::Sheet sheet;
+  const diagram::Box box = diagram::draw_part_graph(sheet, graph, 1, 1, kMapWidth);
+  return {
+      "<h3>{0}</h3>\n<div class=\"graph scrolls\" tabindex=\"0\"><svg width=\"{1:.0f}\" height=\"{2:.0f}\" "
+      "viewBox=\"0 0 {1:.0f} {2:.0f}\" role=\"img\" aria-label=\"{0}\">\n{3}</svg></div>\n<p class=\"quiet\">{4}</p>\n",
+      diagram::kGraphTitle, box.right() + 1, box.bottom() + 1, sheet.text,
+      Xml::join(diagram::part_graph_legend(graph), " ")};
+}
+
 Xml switch_html(const std::vector<Suggestion>& suggestions) {
   if (suggestions.empty()) return {};
   Xml html = fixed::switch_start, words;
@@ -66,7 +81,7 @@ Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggest
   const quorum::Quorum* quorum = facts.now ? &*facts.now : facts.quorum ? &*facts.quorum : nullptr;
   const diagram::Diagram diagram = diagram::make_diagram(facts.cluster, quorum, facts.application);
   const Xml state = quorum == nullptr ? Xml() : Xml(" data-quorum=\"{}\"", diagram.quorum_lost ? "lost" : "kept");
-  const Xml tiles = tiles_html(diagram, suggestions), map = map_html(diagram);
+  const Xml tiles = tiles_html(diagram, suggestions) + graph_html(diagram.graph), map = map_html(diagram);
   const bool map_first = model::count_places(facts.cluster.topology, model::Level::region) > kRegionsAboveMap;
   return fixed::board_start + switch_html(suggestions) +
          Xml("<div class=\"board\">\n<div id=\"verdict\" role=\"status\"{}><p>{}</p></div>\n<div "
@@ -84,8 +99,11 @@ Xml emit_report_html(const report::Report& report) {
     return section.purpose != report::Purpose::other && section.purpose != report::Purpose::pointers;
   };
   const auto rest = std::find_if(story.sections.rbegin(), story.sections.rend(), leads).base();
-  Xml html = page_start(story, report::layout_sentence(facts.cluster.topology)) + "<div class=\"story\">\n";
-  for (auto section = story.sections.begin(); section != rest; ++section) html += section_html(*section);
+  const std::string layout = facts.cluster.has_layout() ? report::layout_sentence(facts.cluster.topology)
+                                                        : "The nodes are made up, and the managers were not checked.";
+  Xml html = page_start(story, layout) + "<div class=\"story\">\n";
+  const application::State verdict = first_verdict(facts);
+  for (auto section = story.sections.begin(); section != rest; ++section) html += section_html(*section, verdict);
   const std::vector<Suggestion> suggestions = suggestions_of(facts);
   html += "</div>\n" + board_html(facts, suggestions) + findings_html(report.findings);
   for (auto section = rest; section != story.sections.end(); ++section) html += section_html(*section);

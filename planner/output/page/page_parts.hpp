@@ -29,7 +29,11 @@ struct Suggestion {
 /// On the present sites, then with a new one. Empty if there is nothing to change.
 std::vector<Suggestion> suggestions_of(const rules::Facts& facts);
 
-Xml section_html(const report::Section& section);
+/// The worst that the first lines of the report say. Only State::works and State::recovers are good.
+application::State first_verdict(const rules::Facts& facts);
+
+/// `verdict` marks the section if it has the first lines.
+Xml section_html(const report::Section& section, std::optional<application::State> verdict = {});
 
 /// Every finding with its fix. Empty if there is none.
 Xml findings_html(const std::vector<text::Finding>& findings);

@@ -1,7 +1,7 @@
 // The types of the facts that C++ embeds in the page, and of what the script makes of them. Only the linter reads this.
 //
 // A spot is where a member of a part can be: a node, a machine of an autoscaled pool, or something outside the layout.
-// Places, spots, declared domains, sets and regions are numbers, and -1 stands for none.
+// Places, spots, declared domains, sets, parts and regions are numbers, and -1 stands for none.
 
 /** @typedef {number[]} Runs First and end of each run of consecutive spots. */
 /** @typedef {number} Holder What a load balancer fails with: a spot, or -1 - place. */
@@ -20,9 +20,16 @@
  * @typedef {object} Part As application::Part.
  * @property {string} id
  * @property {string} kind
+ * @property {boolean} required
+ * @property {string} optional "tool", "job" or "declared"; empty if it is not.
+ * @property {boolean} member A quorum stands for it.
+ * @property {number[]} uses Parts, as the next two.
+ * @property {number[]} routes
+ * @property {number[]} includes
  * @property {number} members
  * @property {number} up
  * @property {number} needs
+ * @property {number} needsAtBest
  * @property {string} gap Empty if it is checked.
  * @property {number} unseen
  * @property {string} always Why its state is not known; empty for no such doubt, as the next two.
@@ -58,6 +65,8 @@
  * @property {number} newLeaderSeconds
  * @property {number} failoverSeconds 0 without DNS.
  * @property {boolean} decentralized
+ * @property {boolean} hasLayout Otherwise the nodes are made up, and the managers are not shown.
+ * @property {boolean} hasApplication The input has services of its own that run in a Swarm.
  * @property {number[][]} spots Runs: place, role, the nodes that each spot counts for, 1 if down now, spots.
  * @property {number[]} parents By place.
  * @property {number[]} levels By place.
@@ -117,6 +126,7 @@
  * @property {number} left
  * @property {number} best
  * @property {number} seconds
+ * @property {Part} [through] Of the entry: the state is that of this part, which it includes.
  *
  * @typedef {{kept: boolean, left: number, up: number, members: number, needs: number, doubt: boolean}} Managers
  * @typedef {{place: number, up: boolean, home: number}} EdgeAfter `home` is a place.
@@ -127,9 +137,17 @@
  * @property {Partition | null} partition
  * @property {boolean} split Nodes of the Swarm that are up do not all reach each other.
  * @property {Managers | null} managers
- * @property {Outcome[]} outcomes Of all parts but the managers.
+ * @property {Outcome[]} outcomes By part.
+ * @property {Outcome[][]} blockedBy By part, the stopped ones that it cannot work without.
  * @property {EdgeAfter[]} edges
  * @property {Shares | null} shares
  *
- * @typedef {{id: string, name: string, fate: string, words: string, detail: string}} Row
+ * @typedef {object} Row
+ * @property {string} id
+ * @property {string} name
+ * @property {string} fate Of the part itself.
+ * @property {string} [blocked] The fate that is shown instead, if the part runs and one that it uses does not.
+ * @property {boolean} [optional]
+ * @property {string} words
+ * @property {string} detail
  */

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "planner/output/page/page_parts.hpp"
+#include "planner/output/report/application_words.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
 namespace planner::page {
@@ -54,15 +55,23 @@ std::string why_it_stays_down(const application::Part& part) {
 
 Json part_facts(const application::Part& part) {
   constexpr const char* kGaps[] = {"", "absent", "idle", "place", "unknown"};
+  constexpr const char* kOptional[] = {"", "tool", "job", "declared"};
   const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
   for (const application::Group& group : part.groups) groups.push_back(group_facts(group));
   return {{"id", part.id},
           {"kind", std::string(name_of(part.kind))},
           {"gap", kGaps[static_cast<std::size_t>(part.gap)]},
+          {"required", part.required},
+          {"optional", kOptional[static_cast<std::size_t>(part.optional)]},
+          {"member", part.is_member()},
+          {"uses", part.uses},
+          {"routes", part.routes},
+          {"includes", part.includes},
           {"members", part.members},
           {"up", part.up},
           {"needs", part.needs},
+          {"needsAtBest", part.needs_at_best > 0 ? part.needs_at_best : part.needs},
           {"unseen", part.unseen},
           {"unsure", number_or_none(part.unsure)},
           {"always", why(part.always)},
@@ -137,6 +146,8 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
                {"newLeaderSeconds", application.restart_new_leader_s},
                {"failoverSeconds", application.failover_s.value_or(0)},
                {"decentralized", facts.cluster.control == model::Control::decentralized},
+               {"hasLayout", facts.cluster.has_layout()},
+               {"hasApplication", report::has_application(facts.cluster)},
                {"spots", spot_facts(facts)},
                {"domains", domain_facts(facts)},
                {"unplaced", doubt_facts(facts)}};
@@ -146,9 +157,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
     json["levels"].push_back(static_cast<int>(place.level));
   }
   for (const std::vector<application::SpotIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
-  for (const application::Part& part : application.parts)
-    if (part.required && (part.checked() || part.kind != application::Kind::swarm))
-      json["parts"].push_back(part_facts(part));
+  for (const application::Part& part : application.parts) json["parts"].push_back(part_facts(part));
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);
   return json_text(json, -1);

@@ -1,6 +1,6 @@
 // Keeps what is down in the address of the page, and shows its result. Names enter the page only as text.
 /* global spotsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
-   countWords, simulateCommand */
+   countWords, simulateCommand, boxOf, unneededWords */
 
 /** @type {(selector: string) => HTMLElement[]} */
 const all = (selector) => Array.from(document.querySelectorAll(selector));
@@ -74,8 +74,8 @@ function element(tag, data, ...children) {
 }
 
 /** @type {(row: Row) => HTMLElement} */
-function rowElement({ id, name, fate, words, detail }) {
-  const state = element("span", { "data-fate": fate }, words);
+function rowElement({ id, name, fate, blocked, words, detail }) {
+  const state = element("span", { "data-fate": blocked || fate }, words);
   return element("li", { "data-part": id }, element("b", {}, name), state, element("p", {}, detail));
 }
 
@@ -89,7 +89,7 @@ function rowLists(rows) {
   return [
     element("ul", {}, ...rows.filter((row) => !folded.has(row)).map(rowElement)),
     ...folds.map((same) => {
-      const state = element("span", { "data-fate": same[0].fate }, same[0].words);
+      const state = element("span", { "data-fate": same[0].blocked || same[0].fate }, same[0].words);
       const summary = element("summary", {}, element("b", {}, `${same.length} services`), " ", state);
       return element("details", {}, summary, element("ul", {}, ...same.map(rowElement)));
     }),
@@ -171,6 +171,23 @@ function markLines({ loss, edges }) {
   }
 }
 
+/** @type {(judged: Judged) => void} */
+function markGraph(judged) {
+  for (const box of all("[data-parts]")) {
+    const { fate, words } = boxOf(judged, (box.dataset.parts || "").split(" ").map(Number));
+    box.dataset.fate = fate;
+    for (const text of box.querySelectorAll(".fate")) text.textContent = words;
+  }
+}
+
+/** @type {(rows: Row[], suggested: HTMLElement[]) => void} The suggested managers follow today's. */
+function showRows(rows, suggested) {
+  const [required, optional] = [rows.filter((row) => !row.optional), rows.filter((row) => row.optional)];
+  all("#parts")[0].replaceChildren(...rowLists(required.slice(0, 1)), ...suggested, ...rowLists(required.slice(1)));
+  all("#optional")[0].replaceChildren(...rowLists(optional));
+  if (optional.length > 0) all("#optional")[0].prepend(element("h3", {}, "The application does not need these"));
+}
+
 /** @type {(judged: Judged, layout: string) => HTMLElement[]} */
 function showSuggestion(judged, layout) {
   for (const change of all("[data-layout]")) change.hidden = change.dataset.layout !== layout;
@@ -187,14 +204,15 @@ function showSuggestion(judged, layout) {
 function showVerdict(judged, rows, failed) {
   const {managers, split} = judged;
   const verdict = all("#verdict")[0];
-  const headline = headlineOf(rows, judged);
+  const headline = headlineOf(embedded, rows, judged);
   if (managers) verdict.dataset.quorum = managers.kept ? "kept" : "lost";
   verdict.dataset.worst = headline.fate;
   const nothing = allSpots.some((spot) => spot.down) ? "As the Swarm is now" : "Nothing is down";
   const down = failed.length === 0 ? nothing : `${listed(failed)} ${failed.length === 1 ? "is" : "are"} down`;
+  const facts = [`${down}${split ? ", and the network is partitioned" : ""}.`, managers && rows[0].detail];
   verdict.replaceChildren(
-    element("p", {}, down, split ? ", and the network is partitioned. " : ". ", managers ? rows[0].detail : ""),
     element("p", { class: "headline", "data-fate": headline.fate }, headline.words),
+    element("p", {}, [...facts, unneededWords(judged)].filter(Boolean).join(" ")),
   );
 }
 
@@ -213,13 +231,12 @@ function show() {
   showVerdict(judged, rows, named);
   const strangers = failed.filter((name) => !named.includes(name));
   if (strangers.length > 0) {
-    all("#verdict")[0].dataset.worst = "may-stop";
+    if (all("#verdict")[0].dataset.worst !== "stops") all("#verdict")[0].dataset.worst = "may-stop";
     all("#verdict")[0].append(
       element("p", { id: "strangers" }, `Left out, because it is not on this page: ${listed(strangers)}.`),
     );
   }
-  const [first, ...others] = rows;
-  all("#parts")[0].replaceChildren(...rowLists([first]), ...showSuggestion(judged, layout), ...rowLists(others));
+  showRows(rows, showSuggestion(judged, layout));
   all("#clients")[0].replaceChildren(...usersElements(judged));
   const words = simulateCommand(embedded, failed).split(/( )/); // a line must not end inside "--fail"
   all("#command")[0].replaceChildren(...words.map((word) => (word === " " ? word : element("span", {}, word))));
@@ -230,6 +247,7 @@ function show() {
     button.setAttribute("aria-pressed", String(pressed.has(button.dataset.ref || "")));
   markPlaces(judged);
   markLines(judged);
+  markGraph(judged);
 }
 
 /** @type {(event: Event) => void} */
@@ -254,5 +272,5 @@ addEventListener("hashchange", () => {
   show();
 });
 show();
-for (const map of all(".map")) map.scrollLeft = (map.scrollWidth - map.clientWidth) / 2;
+for (const map of all(".map, .graph")) map.scrollLeft = (map.scrollWidth - map.clientWidth) / 2;
 if (chosen.failed.length > 0) all("#try")[0].scrollIntoView();

@@ -11,6 +11,7 @@ namespace planner::page {
 namespace {
 
 constexpr std::size_t kFindingsAtMost = 200;
+constexpr std::array<std::string_view, 5> kFates{"works", "recovers", "unknown", "may-stop", "stops"};
 
 /// Text between two backticks is code.
 Xml sentence_html(std::string_view text) {
@@ -43,7 +44,6 @@ Xml as_html(const report::Names& names) {
 }
 
 Xml as_html(const report::Table& table) {
-  constexpr std::array<std::string_view, 5> kFates{"works", "recovers", "unknown", "may-stop", "stops"};
   Xml html("<div class=\"scrolls\" tabindex=\"0\"><table>\n<tr><th scope=\"col\">{}</th></tr>\n",
            Xml::join(table.head, "</th><th scope=\"col\">"));
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
@@ -79,9 +79,12 @@ Xml finding_html(const text::Finding& finding) {
 
 }  // namespace
 
-Xml section_html(const report::Section& section) {
+Xml section_html(const report::Section& section, std::optional<application::State> verdict) {
   constexpr std::array<std::string_view, 5> kPurposes{"other", "summary", "losses", "changes", "pointers"};
-  Xml html("<section class=\"{}\">\n", kPurposes[static_cast<std::size_t>(section.purpose)]);
+  const Xml mark = verdict && section.purpose == report::Purpose::verdict
+                       ? Xml(" data-worst=\"{}\"", kFates[static_cast<std::size_t>(*verdict)])
+                       : Xml();
+  Xml html("<section class=\"{}\"{}>\n", kPurposes[static_cast<std::size_t>(section.purpose)], mark);
   if (!section.title.empty())
     html += Xml("<h2>{}</h2>\n", section.title);
   else if (section.purpose == report::Purpose::losses)

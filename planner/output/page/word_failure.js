@@ -1,4 +1,5 @@
 // Words the result of a failure: a row for each part of the application, and a headline for all.
+/* global fateOf, fateWords, partName, applicationWords */
 /* exported managersRow, rowsOf, headlineOf, shareWords, listed, countWords, simulateCommand */
 
 /** From the worst to the best. */
@@ -61,8 +62,12 @@ const CAUSES = {
 };
 
 /** @type {(facts: Facts, outcome: Outcome) => string} */
-function detailOf(facts, { part, state, cause, left, best, seconds }) {
+function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
   if (part.gap) return state === "works" ? "No place is down." : sentence(cause);
+  if (part.kind === "entry" && (through || part.members === 0)) {
+    const included = through ? [through] : part.includes.map((number) => facts.parts[number]);
+    if (included.length > 0) return `Requests come in through ${listed(included.map(partName))}.`;
+  }
   if (state === "recovers") return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s.`;
   if (state === "unknown" && cause === "room") return "Other tasks may have taken the room that its tasks need.";
   const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
@@ -76,14 +81,17 @@ function detailOf(facts, { part, state, cause, left, best, seconds }) {
     return `${count}. DNS leaves out the others within ${Math.ceil(seconds)} s.`;
   }
   if (part.kind === "entry" || part.kind === "service") return `${count}.`;
+  if (state === "may_stop" && best < part.needs && part.needsAtBest < part.needs)
+    return `${count}. The others may hold all copies of some data.`;
   const side = cause === "partition" ? " on the largest side" : "";
   return `${count}${side}, and ${part.needs} ${isOrAre(part.needs)} needed.`;
 }
 
-/** @type {(facts: Facts, outcomes: Outcome[]) => Row[]} */
-function partRows(facts, outcomes) {
-  return outcomes.map((outcome) => {
+/** @type {(facts: Facts, judged: Judged) => Row[]} The required parts and the optional ones. */
+function partRows(facts, judged) {
+  return judged.outcomes.flatMap((outcome, number) => {
     const { part, state } = outcome;
+    if (part.kind === "swarm" || part.member || !(part.required || part.optional)) return [];
     const certain = state !== "recovers" || outcome.best < part.needs;
     const words = {
       works: part.kind === "quorum" ? "quorum kept" : "works",
@@ -91,29 +99,37 @@ function partRows(facts, outcomes) {
       may_stop: "may stop",
       stops: "stops",
     }[state];
-    return {
+    const row = {
       id: `${part.kind}:${part.id}`,
       name: { entry: "Entry", database: "Database", storage: "Storage" }[part.kind] || part.id,
       fate: state.replace("_", "-"),
+      optional: !part.required,
       words: words || "not known",
       detail: detailOf(facts, outcome),
     };
+    const blocked = fateOf(judged, number);
+    if (blocked === row.fate) return row;
+    const missing = listed(judged.blockedBy[number].map((each) => partName(each.part)));
+    return { ...row, blocked, words: fateWords(blocked, 1), detail: `It needs ${missing}. ${row.detail}` };
   });
 }
 
 /** @type {(facts: Facts, judged: Judged) => Row[]} The managers come first. */
-function rowsOf(facts, { managers, outcomes }) {
-  const rows = partRows(facts, outcomes);
+function rowsOf(facts, judged) {
+  const { managers } = judged;
+  const rows = partRows(facts, judged);
   if (managers) return [managersRow(managers, "Managers without a label may be in a place that is down."), ...rows];
-  if (facts.decentralized) return rows;
+  if (facts.decentralized || !facts.hasLayout) return rows;
   return [{ id: "swarm", name: "Managers", fate: "stops", words: "none", detail: "" }, ...rows];
 }
 
 /**
- * What happens to the parts that fare worst.
- * @type {(rows: Row[], judged: Judged) => {fate: string, words: string}}
+ * What happens to the required parts that fare worst.
+ * @type {(facts: Facts, all: Row[], judged: Judged) => {fate: string, words: string}}
  */
-function headlineOf(rows, {shares, edges}) {
+function headlineOf(facts, all, judged) {
+  const { shares, edges, managers } = judged;
+  const rows = all.filter((row) => !row.optional);
   const fate = FATES.find((each) => rows.some((row) => row.fate === each)) || "works";
   if (fate !== 'stops' && shares && shares.served < 1 - 1e-9) {
     return {fate: 'stops', words: `${shareWords(1 - shares.served)} of the users get no answer.`};
@@ -121,6 +137,7 @@ function headlineOf(rows, {shares, edges}) {
   if (fate !== 'stops' && edges.some((edge) => edge.up && edge.home < 0)) {
     return {fate: 'stops', words: 'Not every edge reaches a home.'};
   }
+  if (facts.hasApplication && (managers || !facts.hasLayout)) return { fate, words: applicationWords(facts, judged) };
   const names = rows
     .filter((row) => row.fate === fate)
     .map((row) => {

@@ -1,0 +1,41 @@
+// How good the first lines of the report are, for their colour and their sign.
+#include <algorithm>
+
+#include "planner/analysis/quorum/unplaced_managers.hpp"
+#include "planner/output/page/page_parts.hpp"
+
+namespace planner::page {
+namespace {
+
+/// The verdict has no level for these losses: the only node, the only zone, a link.
+bool one_loss_stops_all(const rules::Facts& facts) {
+  const model::Topology& topology = facts.cluster.topology;
+  const auto is_zone = [&](model::DomainIndex domain) { return topology.domains[domain].level == "zone"; };
+  const auto is_single = [](const auto& links) { return links.size() == 1; };
+  return model::count_roles(topology).total() == 1 || std::ranges::any_of(facts.verdict.whole, is_zone) ||
+         (facts.partitions && std::ranges::any_of(facts.partitions->found.link_cuts.sets, is_single));
+}
+
+}  // namespace
+
+application::State first_verdict(const rules::Facts& facts) {
+  using application::State;
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.control == model::Control::centralized && cluster.has_layout() && !facts.quorum)
+    return cluster.live ? State::unknown : State::stops;
+  if (!facts.verdict.stopped.empty() || one_loss_stops_all(facts) || !report::missed_goals(facts).empty())
+    return State::stops;
+  State worst = State::works;
+  if (!facts.verdict.unchecked.empty() ||
+      (facts.quorum && (!facts.quorum->parting_proved || quorum::find_doubt(cluster, *facts.quorum))))
+    worst = State::unknown;
+  if (std::ranges::any_of(cluster.topology.pools, &model::Pool::down) ||
+      (facts.capacity && facts.capacity->now.fits == capacity::Fits::no))
+    worst = State::may_stop;
+  for (const auto& [level, state] : facts.verdict.states) worst = std::max(worst, state);
+  // The report says "STOPS" where it can name the loss, and "CAN STOP" otherwise. Both are bad.
+  const auto stops = [](const application::Weakness& each) { return each.hit.outcome.stops(); };
+  return std::ranges::any_of(facts.verdict.weaknesses, stops) ? State::stops : worst;
+}
+
+}  // namespace planner::page

@@ -1,0 +1,31 @@
+// Finds the parts that cannot work without a part. It follows application/dependencies.cpp.
+/* global stops */
+/* exported usedBy, usersOf, blockersOf */
+
+/** @type {(parts: Part[]) => number[][]} By part, those that use it, unless it is declared optional. */
+function usedBy(parts) {
+  /** @type {number[][]} */
+  const users = parts.map(() => []);
+  parts.forEach((part, user) => {
+    for (const used of part.uses) if (parts[used].optional !== "declared") users[used].push(user);
+  });
+  return users;
+}
+
+/** @type {(users: number[][], part: number) => number[]} Those that use it, also through others; the nearest first. */
+function usersOf(users, part) {
+  const found = new Set([part]);
+  for (const used of found) for (const user of users[used]) found.add(user);
+  return [...found].slice(1);
+}
+
+/** @type {(parts: Part[], outcomes: Outcome[]) => Outcome[][]} By part, the stopped ones that it needs. */
+function blockersOf(parts, outcomes) {
+  const users = usedBy(parts);
+  /** @type {Outcome[][]} */
+  const blockedBy = parts.map(() => []);
+  outcomes.forEach((outcome, used) => {
+    if (stops(outcome)) for (const user of usersOf(users, used)) blockedBy[user].push(outcome);
+  });
+  return blockedBy;
+}
