@@ -3,7 +3,9 @@
 
 Usage: diagrams_test.py SWARMPLAN EXAMPLES
 Exits with 77 where Graphviz, python3-fonttools or the font is missing."""
+import json
 import pathlib
+import random
 import shutil
 import subprocess
 import sys
@@ -84,12 +86,49 @@ def check(program, name, spec, fail=()):
     return words, ["".join(t.itertext()) for t in xml.fromstring(drawn).iter(SVG + "text")]
 
 
+def check_dependencies(program):
+    stack = str(pathlib.Path(__file__).parents[1] / "page/stack.yml")
+    for words in check(program, "stack", stack, ["host-3"]):
+        assert words[words.index("db") + 2] == "stops" and words[words.index("front") + 2] == "runs, but cannot work"
+        assert "The application does not need these" in words and not any("QUORUM" in each for each in words), words
+    mermaid = run(program, "diagram", stack, "--fail", "host-3")
+    assert '-. "routes" .->' in mermaid and "but cannot work" in mermaid and "subgraph p0" not in mermaid, mermaid
+
+
+def check_large_graph(program, folder):
+    chance, names = random.Random(1), [f"s{number}" for number in range(1000)]
+    services = {name: {"image": "registry.example/s:1", "deploy": {"labels": {
+        "swarmplan.uses": ",".join(other for other in chance.sample(names, k=5) if other != name)}}} for name in names}
+    stack = pathlib.Path(folder, "large.yml")
+    stack.write_text(json.dumps({"services": services}, indent=1), encoding="utf-8")
+    for words in check(program, "large", str(stack)):
+        assert "970 other parts" in words and len(words) < 120, words
+        assert any(each.startswith("Arrows from and to 970 parts are not drawn.") for each in words), words
+
+
+def check_hostile_services(program, folder):
+    """A running Swarm is read as it is, whatever its services are called."""
+    name = '"]; <b>\\N & x'
+    dump = [{"ID": "n", "Status": {"State": "ready"}, "Spec": {"Role": "manager", "Availability": "active"},
+             "Description": {"Hostname": "one"}, "ManagerStatus": {"Leader": True, "Reachability": "reachable"}},
+            {"ID": "s", "Spec": {"Name": name, "TaskTemplate": {"ContainerSpec": {"Image": "registry.example/s:1"}},
+                                 "Mode": {"Replicated": {"Replicas": 1}}}}]
+    path = pathlib.Path(folder, "hostile.json")
+    path.write_text(json.dumps(dump), encoding="utf-8")
+    for words in check(program, "hostile services", str(path)):
+        assert name in words, words
+    assert "<b>" not in run(program, "diagram", str(path))
+
+
 def main(program, examples):
     specs = sorted(pathlib.Path(examples).rglob("*.toml"))
     assert len(specs) > 10
     for spec in specs:
         check(program, spec.name, str(spec))
+    check_dependencies(program)
     with tempfile.TemporaryDirectory() as folder:
+        check_large_graph(program, folder)
+        check_hostile_services(program, folder)
         spec = pathlib.Path(folder, "hostile.toml")
         spec.write_text(HOSTILE, encoding="utf-8")
         for fail in ((), ("eu.fra",)):

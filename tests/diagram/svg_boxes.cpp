@@ -88,7 +88,8 @@ bool is_crossed(const Box& box, const diagram::Line& line) {
 }
 
 bool frames(const DrawnBox& outer, const DrawnBox& inner) {
-  return outer.look.starts_with("frame") && inner.look.starts_with("card") && inside(inner.box, outer.box);
+  return outer.look.starts_with("frame") && (inner.look.starts_with("card") || inner.look == "part") &&
+         inside(inner.box, outer.box);
 }
 
 }  // namespace

@@ -1,20 +1,31 @@
 // What the page computes and words after each failure, for page_under_node.py. It runs after the page's script.
-/* global spotsOf, judgeFailure, rowsOf, headlineOf */
+/* global spotsOf, judgeFailure, rowsOf, headlineOf, boxOf */
 /* exported judgeCases */
 
-/** @type {(facts: Facts, failures: Target[][]) => object[]} */
-function judgeCases(facts, failures) {
+/** @type {(facts: Facts, failures: Target[][], boxes: number[][]) => object[]} */
+function judgeCases(facts, failures, boxes) {
   const spots = spotsOf(facts);
   return failures.map((failed) => {
     const judged = judgeFailure(facts, spots, failed);
     const rows = rowsOf(facts, judged);
     return {
       rows,
-      headline: headlineOf(rows, judged),
+      headline: headlineOf(facts, rows, judged),
+      boxes: boxes.map((parts) => boxOf(judged, parts)),
       managers: judged.managers,
       parted: judged.partition !== null,
       split: judged.split,
-      outcomes: judged.outcomes.map((outcome) => ({ ...outcome, part: `${outcome.part.kind}:${outcome.part.id}` })),
+      outcomes: judged.outcomes.map(({ part, state, left, best }, number) => ({
+        part: part.kind === "swarm" ? "swarm" : `${part.kind}:${part.id}`,
+        state,
+        left,
+        best,
+        spared: state === "may_stop" && best < part.needs && part.needsAtBest < part.needs,
+        member: part.member,
+        optional: part.optional !== "",
+        uses: [...new Set([...part.uses, ...part.routes])].sort((a, b) => a - b).map((used) => facts.parts[used].id),
+        blocked_by: judged.blockedBy[number].map((each) => each.part.id),
+      })),
       edges: judged.edges,
       users: judged.shares && [...judged.shares.users],
     };

@@ -15,10 +15,11 @@ import tempfile
 import urllib.parse
 
 from browser import Browser
-from random_layouts import dumped_nodes
+from random_layouts import dumped_nodes, eight_nodes
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 SHOP = TOP / "tests/page/shop.toml"
+STACK = TOP / "tests/page/stack.yml"
 LAYOUTS = [SHOP, TOP / "tests/page/chain.toml", TOP / "examples/documents/centralized.toml",
            TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
 HOSTILE = ["</script><script>alert(1)</script>", "\"><img src=missing.png onerror=alert(2)>", "'; alert(3); '",
@@ -35,7 +36,9 @@ SHOWN = """() => {
   return {
     quorum: document.querySelector("#verdict").dataset.quorum || null,
     verdict: document.querySelector("#verdict").textContent,
-    parts: by("[data-part]", (row) => [row.dataset.part, [row.children[1].dataset.fate, row.children[2].textContent]]),
+    parts: by("#parts [data-part]", (row) =>
+      [row.dataset.part, [row.children[1].dataset.fate, row.children[2].textContent]]),
+    boxes: by("[data-parts]", (box) => [box.firstChild.textContent, box.querySelector(".fate").textContent]),
     regions: by("[data-region]", (row) => [row.dataset.region, [row.querySelector("meter")?.value, row.textContent]]),
     counts: by(".counts", ({ parentElement: tile, textContent }) =>
       [tile.firstChild.dataset.ref, tile.dataset.state === "down" ? textContent.replace(/\\d+/g, "0") : textContent]),
@@ -51,9 +54,9 @@ def swarmplan(*words):
     return done.stdout
 
 
-def page_of(layout, folder):
+def page_of(layout, folder, *stacks):
     page = folder / f"{layout.stem}.html"
-    page.write_text(swarmplan("report", layout, "--format", "html"), encoding="utf-8")
+    page.write_text(swarmplan("report", layout, *stacks, "--format", "html"), encoding="utf-8")
     return page.as_uri()
 
 
@@ -67,7 +70,7 @@ def dump_of(name, nodes, folder):
 
 
 def compare_rows(shown, told, seen):
-    worst = max((fate for fate, _ in shown["parts"].values()), key=FATES.index)
+    worst = max((fate for fate, _ in shown["parts"].values() if "blocked" not in fate), key=FATES.index)
     assert worst == told["application"]["state"].replace("_", "-"), told["application"]
     seen[worst] += 1
 
@@ -154,6 +157,39 @@ def check_suggestion(browser, folder):
         browser.evaluate(CLICK, [ref])
 
 
+def check_dependencies(browser, folder):
+    browser.open(page_of(eight_nodes(folder), folder, STACK))
+    browser.evaluate(CLICK, ["host-3"])
+    shown = browser.evaluate(SHOWN)
+    assert shown["verdict"].startswith("The application stops: db stops; api uses it, and front and worker need it")
+    assert (shown["boxes"]["db"], shown["boxes"]["front"]) == ("stops", "runs, but cannot work"), shown["boxes"]
+    assert shown["parts"]["service:front"][0] == "blocked" and "service:portainer" not in shown["parts"]
+    browser.evaluate(CLICK, ["host-3", "host-0"])
+    shown = browser.evaluate(SHOWN)
+    assert (shown["boxes"]["db"], shown["boxes"]["portainer"]) == ("works", "stops"), shown["boxes"]
+    assert "portainer stops, but the application does not need it." in shown["verdict"]
+    browser.open(page_of(STACK, folder))
+    shown = browser.evaluate(SHOWN)
+    assert shown["quorum"] is None and "swarm" not in shown["parts"] and "manager" not in shown["verdict"]
+    assert not browser.troubles(), browser.troubles()
+
+
+def check_good_and_bad(browser, folder):
+    """Both verdicts differ in their colour and in their sign, in light and in dark."""
+    look = """(box, words) => [getComputedStyle(document.querySelector(box)).backgroundColor,
+                               getComputedStyle(document.querySelector(words), "::before").content]"""
+    (folder / "good.toml").write_text("".join(f"[r.{zone}]\nmanagers = 1\nworkers = 1\n" for zone in "abc"))
+    pages = page_of(folder / "good.toml", folder), page_of(SHOP, folder) + "#fail=db-1"
+    for scheme in ("dark", "light"):
+        browser.call("Emulation.setEmulatedMedia", features=[{"name": "prefers-color-scheme", "value": scheme}])
+        looks = []
+        for page in pages:
+            browser.open(page)
+            looks.append(browser.evaluate(look, ".summary", ".summary p")
+                         + browser.evaluate(look, "#verdict", ".headline"))
+        assert all(good != bad for good, bad in zip(*looks, strict=True)), looks
+
+
 def check_hostile_names(browser, folder):
     nodes = [(name, f"z{number % 3}", number < 3, True) for number, name in enumerate(HOSTILE)]
     nodes += [(f"w{number}", name, False, True) for number, name in enumerate(HOSTILE)]
@@ -180,6 +216,13 @@ def check_small_and_plain(browser, folder):
         browser.open(page_of(layout, folder))
         assert browser.evaluate("() => document.documentElement.scrollWidth") <= 360, layout
         assert not browser.troubles(), browser.troubles()
+    for inputs in ((SHOP, folder), (STACK, folder), (eight_nodes(folder), folder, STACK)):
+        browser.open(page_of(*inputs))
+        head, right, width = browser.evaluate("""() => {
+          const cell = document.querySelector(".losses th:nth-child(2)");
+          return [cell.textContent, cell.getBoundingClientRect().right, document.documentElement.scrollWidth];
+        }""")
+        assert head == "application" and right <= 340 and width <= 360, (inputs, head, right, width)
     browser.call("Emulation.setScriptExecutionDisabled", value=True)
     browser.open(page_of(SHOP, folder))
     browser.call("Emulation.setScriptExecutionDisabled", value=False)
@@ -198,7 +241,8 @@ def main():
         nodes = [(f"host-{i}", "abc"[i % 3] if i % 4 != 3 else None, i < 7, i not in (2, 9)) for i in range(12)]
         for layout in (*LAYOUTS, dump_of("damaged.json", nodes, folder)):
             check_clicks(browser, layout, folder, sets, seen)
-        for check in (check_address_and_keyboard, check_suggestion, check_hostile_names, check_small_and_plain):
+        for check in (check_address_and_keyboard, check_suggestion, check_dependencies, check_good_and_bad,
+                      check_hostile_names, check_small_and_plain):
             check(browser, folder)
     print(f"{sets} sets of clicks on each of {len(LAYOUTS) + 1} layouts agree with simulate: {dict(seen)}")
     assert seen.keys() >= {"kept", "lost", "partitions", "shares", "dark edges", "works", "stops"}

@@ -14,14 +14,15 @@ import subprocess
 import sys
 import tempfile
 
-from random_layouts import random_dump, random_spec
+from random_layouts import eight_nodes, random_dump, random_spec
 
 TOP = pathlib.Path(__file__).resolve().parents[2]
 SOURCES = TOP / "planner/output/page"
 # All but show_failure.js, which needs a browser.
-SCRIPTS = [*sorted(SOURCES.glob("judge_*.js")), SOURCES / "word_failure.js"]
+SCRIPTS = [*sorted(SOURCES.glob("judge_*.js")), *sorted(SOURCES.glob("word_*.js"))]
 LAYOUTS = [*sorted((TOP / "tests/page").glob("*.toml")), TOP / "tests/network/tunnels.toml",
            TOP / "examples/documents/decentralized.toml", TOP / "examples/edge/network.toml"]
+STACK = TOP / "tests/page/stack.yml"
 SPECS, DUMPS = 60, 8
 SINGLE, JOINT = 10, 8  # failures of each random layout; the others have three times as many
 STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
@@ -34,7 +35,9 @@ CAUSES = ["no other node meets its constraints", "its data stays on the node", "
           "may have no machine", "no service host is left", "no address left", "member is not known"]
 EXPECTED = {*CAUSES, *(f"{kind} {state}" for kind in ("application", "service", "quorum") for state in STATES),
             *(f"{kind} {state}" for kind in ("swarm", "entry", "database", "storage") for state in ("works", "stops")),
-            "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge"}
+            "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge", "blocked",
+            "may-be-blocked", "optional part stops alone", "entry stops with a service", "cache may be spared",
+            "rows may be spared", "chain", "no layout", "graph"}
 
 
 def swarmplan(*words):
@@ -60,13 +63,19 @@ def failures_of(chance, targets, times):
     single = chance.sample(places, k=min(len(places), times * SINGLE * 2 // 3))
     single += chance.sample(nodes, k=min(len(nodes), times * SINGLE - len(single)))
     single += [ref for ref in nodes if ref.startswith("relay-") and ref not in single]
-    joint = [chance.choices(places, k=chance.randint(0, 2)) + chance.choices(nodes, k=chance.randint(1, 3))
+    joint = [chance.choices(places or nodes, k=chance.randint(0, 2)) + chance.choices(nodes, k=chance.randint(1, 3))
              for _ in range(times * JOINT)]
     return [[], *([ref] for ref in single), *(sorted(set(refs)) for refs in joint)]
 
 
+def boxes_of(drawing):
+    """By the numbers of its parts, the fate and the words of each box of the graph."""
+    found = re.findall(r'<g data-parts="(.*?)" data-fate="(.*?)".*?class="p fate".*?>(.*?)<', drawing, re.DOTALL)
+    return {tuple(map(int, parts.split())): {"fate": fate, "words": words} for parts, fate, words in found}
+
+
 def under_node(pages):
-    """`pages`: the facts of each page and its failures. One process judges all."""
+    """`pages`: the facts of each page, its failures and its boxes. One process judges all."""
     texts = [path.read_text(encoding="utf-8") for path in (*SCRIPTS, TOP / "tests/page/judge_cases.js")]
     call = f"console.log(JSON.stringify({json.dumps(pages)}.map((page) => judgeCases(...page))));"
     done = subprocess.run(["node", "-"], input="\n".join(['"use strict";', *texts, call]), stdout=subprocess.PIPE,
@@ -87,18 +96,40 @@ def compare_managers(shown, told, seen):
         seen["lost relay" if all(ref.startswith("relay-") for ref in told["failed"]) else "partition"] += 1
 
 
+def compare_dependencies(shown, parts, seen):
+    """The page has no row and no box for a member of a quorum, so it does not say that its quorum blocks it."""
+    outcomes = {outcome["part"]: outcome for outcome in shown["outcomes"]}
+    for name, part in parts.items():
+        for key in ("optional", "uses") if outcomes[name]["member"] else ("optional", "uses", "blocked_by"):
+            assert outcomes[name][key] == part[key], (key, outcomes[name], part)
+        if outcomes[name]["spared"]:
+            seen[f"{part['id']} may be spared"] += 1
+    for row in shown["rows"]:
+        if part := parts.get(row["id"]):
+            assert row.get("optional", False) == part["optional"], (row, part)
+            runs = part["state"] not in ("may_stop", "stops")
+            assert ("blocked" in row) == (runs and bool(part["blocked_by"])), (row, part)
+            if "blocked" in row:
+                seen[row["blocked"]] += 1
+            if row["fate"] == "stops" and row["detail"].startswith("Requests come in"):
+                seen["entry stops with a service"] += 1
+            if part["optional"] and not runs and shown["headline"]["fate"] == "works":
+                seen["optional part stops alone"] += 1
+
+
 def compare_parts(shown, told, seen):
-    """The page leaves out the members of a quorum, and `simulate` the parts that are not checked."""
+    """The page has no rows for the members of a quorum, and `simulate` leaves out the parts that are not checked."""
     parts = {"swarm" if part["kind"] == "swarm" else f"{part['kind']}:{part['id']}": part for part in told["parts"]}
-    states = {row["id"]: row["fate"].replace("-", "_") for row in shown["rows"]}
+    states = {row["id"]: row["fate"].replace("-", "_") for row in shown["rows"] if not row.get("optional")}
+    compare_dependencies(shown, parts, seen)
     for outcome in shown["outcomes"]:
-        if part := parts.get(outcome["part"]):
+        if outcome["part"] != "swarm" and (part := parts.get(outcome["part"])):
             assert (outcome["state"], outcome["left"]) == (part["state"], part["left"]), (outcome, part)
     for row in shown["rows"]:
         assert not re.search(r"undefined|NaN|^\.$", row["detail"]), row
         seen.update(cause for cause in CAUSES if cause.lower() in row["detail"].lower())
         if part := parts.get(row["id"]):
-            assert states[row["id"]] == part["state"], (row, part)
+            assert row["fate"].replace("-", "_") == part["state"], (row, part)
             seen[f"{part['kind']} {part['state']}"] += 1
             if row["id"] != "swarm" and (number := re.search(r"(\d+) of \d+", row["detail"])):
                 assert int(number[1]) == part["left"], (row, part)
@@ -110,6 +141,7 @@ def compare_parts(shown, told, seen):
     assert {"state": worst, "because": because} == told["application"], (states, told["application"])
     if not shown["edges"] and shown["users"] is None:  # otherwise users without an answer come first
         assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
+    assert not re.search(r"undefined|NaN|Infinity| 0 s", shown["headline"]["words"]), shown["headline"]
     seen[f"application {worst}"] += 1
 
 
@@ -124,15 +156,33 @@ def compare_users(shown, told, names, seen):
     seen.update("served edge" if home else "dark edge" for up, home in edges.values() if up)
 
 
-def compare(layout, targets, refs, shown, seen):
-    words = ["simulate", layout, "--format", "json", "--seeds", 1, *(f"--fail={ref}" for ref in refs)]
+def compare_with_words(inputs, refs, boxes, shown, seen):
+    """The graph is that of `diagram`, and the first sentence has the chain that `simulate` names."""
+    failed = [f"--fail={ref}" for ref in refs]
+    drawn = boxes_of(swarmplan("diagram", *inputs, "--format", "svg", *failed))
+    assert dict(zip(boxes, shown["boxes"], strict=True)) == drawn, (shown["boxes"], drawn)
+    seen["graph"] += 1
+    told = " ".join(swarmplan("simulate", *inputs, "--seeds", 1, *failed).split())
+    if first := re.search(r"THE APPLICATION (STOPS|MAY STOP): (.*?)(?:, and (.*?))?\. ", told):
+        chain = f"; {first[3]}" if first[3] else ""
+        assert shown["headline"]["words"].startswith(f"The application {first[1].lower()}: {first[2]}{chain}."), told
+        seen.update(["chain"] * (" it through " in chain))
+    if len(inputs) == 1:
+        assert all(row["id"] != "swarm" for row in shown["rows"]) and "Swarm stops" not in shown["headline"]["words"]
+        seen["no layout"] += 1
+
+
+def compare(inputs, targets, boxes, refs, shown, seen):
+    words = ["simulate", *inputs, "--format", "json", "--seeds", 1, *(f"--fail={ref}" for ref in refs)]
     told = json.loads(swarmplan(*words))
     try:
         compare_managers(shown, told, seen)
         compare_parts(shown, told, seen)
         compare_users(shown, told, {place: ref for ref in targets for place in targets[ref]["places"]}, seen)
+        if STACK in inputs:
+            compare_with_words(inputs, refs, boxes, shown, seen)
     except AssertionError:
-        for path in sorted(layout.parent.glob(f"{layout.stem}.*")):
+        for path in sorted(inputs[0].parent.glob(f"{inputs[0].stem}.*")):
             print(f"{path.name}:", path.read_text(encoding="utf-8"), sep="\n")
         print("The page contradicts: swarmplan", *words)
         raise
@@ -149,17 +199,17 @@ def main():
         layouts = [*LAYOUTS, *(random_spec(chance, folder / f"spec-{i}.toml") for i in range(times * SPECS)),
                    *(random_dump(chance, folder / f"dump-{i}.json") for i in range(times * DUMPS))]
         cases, pages = [], []
-        for layout in layouts:
-            page = swarmplan("report", layout, "--format", "html")
-            targets = targets_of(page)
-            failures = failures_of(chance, targets, 3 if layout in LAYOUTS else 1)
+        for inputs in [*([layout] for layout in layouts), [STACK], [eight_nodes(folder), STACK]]:
+            page = swarmplan("report", *inputs, "--format", "html")
+            targets, boxes = targets_of(page), list(boxes_of(page))
+            failures = failures_of(chance, targets, 3 if inputs[-1] in (*LAYOUTS, STACK) else 1)
             facts = json.loads(html.unescape(re.search(r'<script data-facts="([^"]*)"', page)[1]))
-            cases.append((layout, targets, failures))
-            pages.append((facts, [[targets[ref] for ref in refs] for refs in failures]))
-        for (layout, targets, failures), answers in zip(cases, under_node(pages), strict=True):
+            cases.append((inputs, targets, failures, boxes))
+            pages.append((facts, [[targets[ref] for ref in refs] for refs in failures], boxes))
+        for (inputs, targets, failures, boxes), answers in zip(cases, under_node(pages), strict=True):
             for refs, shown in zip(failures, answers, strict=True):
-                compare(layout, targets, refs, shown, seen)
-    print(f"{sum(len(case[2]) for case in cases)} failures of {len(layouts)} layouts agree with simulate: {dict(seen)}")
+                compare(inputs, targets, boxes, refs, shown, seen)
+    print(f"{sum(len(case[2]) for case in cases)} failures of {len(cases)} inputs agree with simulate: {dict(seen)}")
     assert EXPECTED <= seen.keys(), f"No case has: {sorted(EXPECTED - seen.keys())}"
     for path in SCRIPTS:
         assert path.read_text(encoding="utf-8") in page, f"The page does not have the text of {path.name}: see page.cpp"

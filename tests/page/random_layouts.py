@@ -1,5 +1,6 @@
 """Seeded random inputs that have everything which the judge knows: specs with a compose file, and dumps."""
 import json
+import random
 
 # By the name of the volume in the compose file. The server of `on_node` is a node of every layout.
 VOLUMES = {
@@ -88,6 +89,21 @@ def random_service(chance, name, zones):
     return {**written, "deploy": deploy}, placed
 
 
+def add_dependencies(chance, services):
+    """Uses may form cycles. Some services publish a port, some are optional, and there may be a tool."""
+    for name, service in services.items():
+        others = [other for other in services if other != name]
+        labels = service["deploy"]["labels"] = {}
+        if used := chance.sample(others, k=min(len(others), chance.choice([0, 1, 1, 2]))):
+            labels["swarmplan.uses"] = ",".join(used)
+        if chance.random() < 0.15:
+            labels["swarmplan.optional"] = "true"
+        if chance.random() < 0.25:
+            service["ports"] = [f"{8000 + int(name[1:])}:80"]
+    if chance.random() < 0.3:
+        services["grafana"] = {"image": "grafana/grafana:11.5.0", "volumes": ["local:/var/lib/grafana"]}
+
+
 def add_quorums(chance, tables, services, places):
     for name in chance.sample(services, k=chance.randint(0, 2)):
         tables[f"quorums.q-{name}"] = {"services": [name]}
@@ -128,6 +144,7 @@ def random_spec(chance, path):
             tables[f"services.{name}"] = placed
     add_quorums(chance, tables, list(services), [*regions, *zones, "files"])
     add_stores(chance, tables, regions)
+    add_dependencies(random.Random(toml_text(tables)), services)
     compose.write_text(json.dumps({"services": services, "volumes": VOLUMES}), encoding="utf-8")
     path.write_text(toml_text(tables), encoding="utf-8")
     return path
@@ -145,6 +162,13 @@ def dumped_nodes(nodes):
             objects[-1]["ManagerStatus"] = {"Leader": number == 0, "Addr": f"10.0.0.{number + 1}:2377",
                                             "Reachability": "reachable" if up else "unreachable"}
     return objects
+
+
+def eight_nodes(folder):
+    """Writes the nodes for stack.yml: three zones, each with a manager."""
+    nodes = [(f"host-{i}", "abc"[i % 3], i < 3, True) for i in range(8)]
+    (folder / "eight.json").write_text(json.dumps(dumped_nodes(nodes)), encoding="utf-8")
+    return folder / "eight.json"
 
 
 def random_dump(chance, path):
