@@ -62,7 +62,10 @@ Xml graph_html(const diagram::PartGraph& graph) {
   return {
       "<h3>{0}</h3>\n<div class=\"graph scrolls\" tabindex=\"0\"><svg width=\"{1:.0f}\" height=\"{2:.0f}\" "
       "viewBox=\"0 0 {1:.0f} {2:.0f}\" role=\"img\" aria-label=\"{0}\">\n{3}</svg></div>\n<p class=\"quiet\">{4}</p>\n",
-      diagram::kGraphTitle, box.right() + 1, box.bottom() + 1, sheet.text,
+      diagram::kGraphTitle,
+      box.right() + 1,
+      box.bottom() + 1,
+      sheet.text,
       Xml::join(diagram::part_graph_legend(graph), " ")};
 }
 

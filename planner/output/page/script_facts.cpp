@@ -45,8 +45,8 @@ Json group_facts(const application::Group& group) {
 std::string why_it_stays_down(const application::Part& part) {
   if (!part.checked()) return part.not_checked;
   if (part.kind != application::Kind::service) return "";
-  const bool movable = part.tie == application::Tie::none || part.tie == application::Tie::global ||
-                       part.tie == application::Tie::label;
+  const bool movable =
+      part.tie == application::Tie::none || part.tie == application::Tie::global || part.tie == application::Tie::label;
   const application::Cause cause = part.tie == application::Tie::data ? application::Cause::data
                                    : movable                          ? application::Cause::pinned
                                                                       : application::Cause::too_few;

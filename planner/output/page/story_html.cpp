@@ -50,9 +50,10 @@ Xml as_html(const report::Table& table) {
     const std::vector<std::string>& cells = table.rows[row];
     html += Xml("<tr><th scope=\"row\">{}</th>", cells.front());
     for (std::size_t i = 1; i < cells.size(); ++i)
-      html += table.fates.empty() || i > table.fates[row].size() ? Xml("<td>{}</td>", cells[i])
-                                  : Xml("<td><span data-fate=\"{}\">{}</span></td>",
-                                        kFates[static_cast<std::size_t>(table.fates[row][i - 1])], cells[i]);
+      html += table.fates.empty() || i > table.fates[row].size()
+                  ? Xml("<td>{}</td>", cells[i])
+                  : Xml("<td><span data-fate=\"{}\">{}</span></td>",
+                        kFates[static_cast<std::size_t>(table.fates[row][i - 1])], cells[i]);
     html += "</tr>\n";
   }
   return html + "</table></div>\n";
