@@ -138,7 +138,10 @@ def compare_parts(shown, told, seen):
         assert outcome["best"] == quorum["left_at_best"], (outcome, quorum)
     worst = max(states.values(), key=STATES.index)
     because = [name.split(":")[-1] for name, state in states.items() if state == worst != "works"]
-    assert {"state": worst, "because": because} == told["application"], (states, told["application"])
+    application = told["application"]
+    assert (worst, because) == (application["state"], application["because"]), (states, application)
+    if seconds := re.search(r"down for up to (\d+) s", shown["headline"]["words"]):
+        assert int(seconds[1]) == application["seconds"], (shown["headline"], application)
     if not shown["edges"] and shown["users"] is None:  # otherwise users without an answer come first
         assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]
     assert not re.search(r"undefined|NaN|Infinity| 0 s", shown["headline"]["words"]), shown["headline"]
