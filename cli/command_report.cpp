@@ -23,10 +23,11 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");
   const std::string emitter = "report-" + arguments.format + (details ? "-details" : "");
   const planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
+  std::vector<planner::text::Finding> linted;
+  if (!input.stacks.empty()) linted = lint_stacks(input, planner::text::Sources(read), files);  // `files` adds to `read`
   const planner::pipeline::Printed printed =
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
-                               streams.columns_out.value_or(planner::text::kPageWidth), 
-                               input.stacks.empty() ? std::vector<planner::text::Finding>() : lint_stacks(input, planner::text::Sources(read), files));
+                               streams.columns_out.value_or(planner::text::kPageWidth), std::move(linted));
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
   if (arguments.format == "text")
     print(streams, printed.content, Look::report);

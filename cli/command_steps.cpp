@@ -13,19 +13,15 @@ namespace {
 
 /// The command line again, without --format. Leaves out empty words.
 std::string typed_again(std::vector<std::string> words, const LiveArguments& swarm,
-                        const planner::model::PlaceLabels& places) {
+                        const planner::model::PlaceLabels& places, const VariableArguments& variables = {}) {
   const auto add = [&](const char* option, const std::string& value) {
     if (!value.empty()) words.insert(words.end(), {option, value});
   };
   words.insert(words.end(), swarm.parts.begin(), swarm.parts.end());
   if (swarm.live) words.emplace_back("--live");
   add("--context", swarm.context);
-  for (const std::string& by : places.by) add("--by", by);
-  add("--hosts", places.hosts);
-  add("--places", places.file);
-  for (const std::string& path : places.shared) add("--shared", path);
   std::erase(words, "");
-  return "swarmplan " + planner::text::shell_command(words);
+  return "swarmplan " + planner::text::shell_command(words) + typed_options(places, variables);
 }
 
 ExitCode print_steps(const planner::pipeline::StepsAnswer& answer, const std::string& format,
@@ -67,10 +63,9 @@ ExitCode command(const MaintainArguments& arguments, Streams& streams) {
     throw Error(ExitCode::bad_input, "--engine " + engine + ": this is not a release of Docker Engine, such as 29.2.1");
   const JudgedInput input = read_judged_input(arguments.spec, arguments.swarm, streams);
   const LayoutText& layout = input.layout;
-  std::string typed = typed_again({"maintain", arguments.spec}, arguments.swarm, arguments.places) +
-                      (engine.empty() ? "" : " --engine " + engine);
-  for (const std::string& file : arguments.variables.env_files) typed += " --env-file " + planner::text::shell_word(file);
-  if (arguments.variables.from_environment) typed += " --interpolate";
+  const std::string typed =
+      typed_again({"maintain", arguments.spec}, arguments.swarm, arguments.places, arguments.variables) +
+      (engine.empty() ? "" : " --engine " + engine);
   planner::text::Sources read;
   const planner::pipeline::StepsAnswer answer =
       planner::pipeline::maintain({layout.name, layout.text}, engine,

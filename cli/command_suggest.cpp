@@ -1,8 +1,8 @@
 // suggest: prints the best layout of the managers and of each data quorum, or writes it into the spec.
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
-#include "cli/judged_input.hpp"
 #include "cli/input_text.hpp"
+#include "cli/judged_input.hpp"
 #include "cli/one_file.hpp"
 #include "planner/commands/pipeline/suggest.hpp"
 
@@ -12,7 +12,8 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
   std::optional<Input> before;
   if (arguments.write) {
     if (arguments.spec == "-" || arguments.swarm.asked() || !arguments.swarm.parts.empty())
-      throw Error(ExitCode::bad_input, "--write needs a spec in a file; --format toml prints the suggested spec");
+      throw Error(ExitCode::bad_input,
+                  "--write needs a spec in a file, and no other file; --format toml prints the suggested spec");
     undo_interrupted_write(arguments.spec);
     before = open_input(arguments.spec, streams.in);
   }

@@ -476,6 +476,7 @@ constexpr Example kPlan[] = {{"plan cluster.toml", "write every file to ./plan",
                              {"plan cluster.toml --check --diff", "fail in CI if ./plan is not up to date", 0}};
 constexpr Example kReport[] = {
     {"report cluster.toml", "what the layout survives", 14},
+    {"report nodes.txt stack.yml", "a stack file, alone or after the output of docker node ls", 0},
     {"report cluster.toml --details", "also latency, links, capacity and the steps for an outage", 0},
     {"report cluster.toml --format json", "the same for programs", 0},
     {"report cluster.toml --format html >report.html", "a page on which a click fails a place", 0},
@@ -556,7 +557,8 @@ constexpr std::array<CommandEntry, 22> kCommands{{
      add_simulate, kSimulate},
     {kCheck, "rehearse", "Try failures on real engines that it boots on this machine", start<RehearseArguments>,
      add_rehearse, kRehearse},
-    {kCheck, "diagram", "Print a picture of the layout, also after a failure", start<DiagramArguments>, add_diagram,
+    {kCheck, "diagram", "Print a picture of the layout and the services, also after a failure",
+     start<DiagramArguments>, add_diagram,
      kDiagram},
     {kCheck, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
     {kDeploy, "plan", "Write every file needed to run the layout, and print the report", start<PlanArguments>, add_plan,

@@ -5,6 +5,7 @@
 #include "cli/commands.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "planner/base/text/shell_word.hpp"
 
 namespace cli {
 namespace {
@@ -18,11 +19,25 @@ bool is_stack_file(const std::string& name, const std::string& text) {
 
 }  // namespace
 
+std::string typed_options(const planner::model::PlaceLabels& places, const VariableArguments& variables) {
+  std::string typed;
+  const auto add = [&](const char* option, const std::string& value) {
+    if (!value.empty()) typed += " " + planner::text::shell_command({option, value});
+  };
+  for (const std::string& by : places.by) add("--by", by);
+  add("--hosts", places.hosts);
+  add("--places", places.file);
+  for (const std::string& path : places.shared) add("--shared", path);
+  for (const std::string& file : variables.env_files) add("--env-file", file);
+  return typed + (variables.from_environment ? " --interpolate" : "");
+}
+
 planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, const VariableArguments& variables,
                                               const planner::model::PlaceLabels& places,
                                               const std::string& root) const {
   planner::model::InputFiles result = input_files(read, variables, places, bounds_of(root));
   result.stacks = stacks;
+  result.options = typed_options(places, variables);
   read[layout.name] = layout.text;
   for (const planner::model::GivenStack& stack : stacks) read[stack.name] = stack.text;
   return result;
@@ -36,6 +51,9 @@ JudgedInput read_judged_input(const std::string& first, const LiveArguments& swa
   std::vector<NamedInput> parts;
   for (const std::string& name : names) {
     std::string text = read_text(name, streams);
+    if (planner::intake::kind_of(name, text) == planner::intake::FileKind::stack &&
+        text.find_first_not_of(" \t\r\n") == std::string::npos)
+      throw Error(ExitCode::bad_input, Message("{}: is empty; a stack file lists its services below services:", name));
     if (is_stack_file(name, text))
       input.stacks.push_back({shown_name(name), std::move(text)});
     else

@@ -18,6 +18,9 @@ struct JudgedInput {
                                    const planner::model::PlaceLabels& places, const std::string& root) const;
 };
 
+/// The options again, each with a space in front, for a command that the output offers.
+std::string typed_options(const planner::model::PlaceLabels& places, const VariableArguments& variables = {});
+
 /// As read_layout, but any of the files may be a stack file.
 JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams);
 

@@ -29,6 +29,7 @@ namespace planner::rules {
 struct Facts {
   std::string file;            // the spec as the user named it
   std::string spec_from_plan;  // the spec's folder, relative to the plan's
+  std::string options;         // as in model::InputFiles
   std::string today;           // "2026-12-31", for comments with a last day; empty: unknown
   model::Cluster cluster;
   std::optional<quorum::Quorum> quorum;

@@ -76,7 +76,8 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
     if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.has_own_seats();
   if (!service.label(model::kQuorumLabel).empty()) return true;
   const std::optional<systems::Server> server = systems::server_of(service);
-  return server && !server->seat.by_file && (!server->seat.sign.empty() || server->seat.plain) && server->seat.listed != 1;
+  return server && !server->seat.by_file && (!server->seat.sign.empty() || server->seat.plain) &&
+         server->seat.listed != 1;
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {

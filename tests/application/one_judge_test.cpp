@@ -78,7 +78,7 @@ TEST_CASE("the user says who reaches the data, and lint knows the same") {
   CHECK(rules_of(Told(kZones, stack).findings) == Rules{"path-on-each-node"});
   const Told shared(kZones, stack, {"/mnt/pool"});
   CHECK(shared.after("zone") == "recovers");
-  CHECK(shared.findings.empty());
+  CHECK(rules_of(shared.findings) == Rules{"single-writer-runs-twice"});
   CHECK(Told(kZones, stack, {"/mnt/po"}).after("zone") == "may_stop");
   CHECK(Told(kZones + "[services.db]\ndata = \"disposable\"\n", with_mount("'vol:/data'")).findings.empty());
   const std::string in_zone = kZones + "[services.db]\ndata = \"zone\"\nwhere = \"node.labels.zone == fra.a\"\n";
@@ -112,7 +112,7 @@ TEST_CASE("no false alarm hides the answer") {
   const Told apart(
       "[fra]\na = { managers = 1, workers = 1 }\nb = { managers = 1, workers = 1 }\nc = { managers = 1, workers = 1 }\n"
       "[services.etcd]\nimage = \"x:1\"\nreplicas = 3\nmax_per_node = 1\n[quorums.etcd]\nservices = [\"etcd\"]\n");
-  CHECK(apart.says("EVERY CHECKED PART SURVIVES"));
+  CHECK(apart.says("THE APPLICATION SURVIVES"));
   CHECK_FALSE(apart.says("pending"));
   CHECK(apart.findings.empty());
   for (const char* client :

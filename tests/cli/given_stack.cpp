@@ -14,7 +14,8 @@ GivenStack::GivenStack(const std::string& services, const std::string& more_spec
     names.insert(services.substr(at + 1, services.find(':', at) - at - 1));
   folder.write("stack.yml",
                fmt::format("version: '3.8'\nservices:\n{}volumes:\n  {}:\n", services, fmt::join(names, ":\n  ")));
-  std::string nodes = "ID                          HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION\n";
+  std::string nodes =
+      "ID                          HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS   ENGINE VERSION\n";
   for (const std::string name : {"m1", "m2", "m3", "w1", "w2"}) {
     const char* const status = name == "m1" ? "Leader" : name[0] == 'm' ? "Reachable" : "";
     nodes += fmt::format("{:x<25}   {:<8}   Ready     Active         {:<14}   28.5.1\n", name, name, status);

@@ -70,7 +70,7 @@ TEST_CASE("an image that is built and has no registry is reported through a spec
 TEST_CASE("what Swarm does anyway is no finding") {
   const TemporaryFolder folder;
   const Outcome outcome = run({"lint", "--fail-on", "info", folder.write("stack.yml", kWeb + R"(    container_name: web
-    volumes: ["/mnt/cephfs/web:/data:cached", "/var/log/:/logs"]
+    volumes: ["/mnt/cephfs/web:/data:ro,cached", "/var/log/:/logs"]
   db-init:
     image: registry.example/tools:1
     deploy: { restart_policy: { condition: on-failure } }

@@ -2,6 +2,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
+#include <sstream>
+
 #include "tests/cli/given_stack.hpp"
 
 namespace cli::test::stack_files_test {
@@ -10,7 +14,8 @@ namespace {
 const std::string kWeb = "  web: {image: shop, ports: ['80:80'], environment: {DB: db}, deploy: {replicas: 3}}\n";
 
 std::string db_on(const std::string& constraint) {
-  return "  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'], deploy: {placement: {constraints: ['" +
+  return "  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'], deploy: {placement: {constraints: "
+         "['" +
          constraint + "']}}}\n";
 }
 
@@ -19,7 +24,8 @@ std::string etcd(const std::string& constraint) {
   for (const char number : {'1', '2', '3'})
     services += fmt::format(
         "  etcd{0}: {{image: etcd, volumes: ['data{0}:/data'], environment: {{ETCD_INITIAL_CLUSTER: "
-        "'a=http://etcd1:2380,b=http://etcd2:2380,c=http://etcd3:2380'}}, deploy: {{placement: {{constraints: [{1}]}}}}}}\n",
+        "'a=http://etcd1:2380,b=http://etcd2:2380,c=http://etcd3:2380'}}, deploy: {{placement: {{constraints: "
+        "[{1}]}}}}}}\n",
         number, fmt::format(fmt::runtime(constraint), number));
   return services;
 }
@@ -34,7 +40,8 @@ TEST_CASE("a stack file alone is judged for the loss of one node, without the ma
   CHECK(report["application"]["weakest"] == "db");
   CHECK(report["application"]["not_checked"][0]["id"] == "swarm");
   const std::string text = GivenStack::words({"report", "stack.yml"});
-  CHECK(has(text, "LOSING db-node STOPS THE APPLICATION: db keeps its data there (it has the volume data), and web uses"));
+  CHECK(has(text,
+            "LOSING db-node STOPS THE APPLICATION: db keeps its data there (it has the volume data), and web uses"));
   CHECK(has(text, "Only db-node has db=true."));
   CHECK(has(text, "Not checked: the managers"));
   CHECK(run({"simulate", "stack.yml", "--fail", "db-node"}).code == 1);
@@ -88,11 +95,11 @@ TEST_CASE("labels that a list of nodes cannot show may be on any node") {
   {
     const GivenStack given(kWeb + db_on("node.labels.db == true"));
     CHECK(GivenStack::part(GivenStack::application({"nodes.txt", "stack.yml"}), "db")["fatal_nodes"].size() == 5);
-    CHECK(has(GivenStack::words({"report", "nodes.txt", "stack.yml"}), "does not show who has db=true"));
+    CHECK(has(GivenStack::words({"report", "nodes.txt", "stack.yml"}), "does not show which ones have db=true"));
     CHECK(run({"simulate", "nodes.txt", "stack.yml", "--fail", "w2"}).code == 1);
   }
-  for (const auto& [constraint, state] : {std::pair("node.labels.etcd == {}", "works"),
-                                          std::pair("node.labels.etcd == yes", "may_stop")}) {
+  for (const auto& [constraint, state] :
+       {std::pair("node.labels.etcd == {}", "works"), std::pair("node.labels.etcd == yes", "may_stop")}) {
     const GivenStack given(etcd(constraint));
     CHECK(GivenStack::application({"nodes.txt", "stack.yml"})["verdict"]["node"] == state);
   }
@@ -102,6 +109,41 @@ TEST_CASE("after a spec, a stack file gets no spread") {
   const GivenStack given("  web: {image: shop, deploy: {replicas: 2}}\n");
   CHECK(GivenStack::application({"cluster.toml"})["verdict"]["zone"] == "works");
   CHECK(GivenStack::application({"cluster.toml", "stack.yml"})["verdict"]["zone"] == "recovers");
+}
+
+TEST_CASE("the services of a spec that the stack files lack are named, and no script leaves them unguarded") {
+  const GivenStack given(kWeb + db_on("node.hostname == a1"));
+  given.folder.write("web.yml", "services:\n" + kWeb);
+  CHECK(has(GivenStack::words({"report", "cluster.toml", "web.yml"}), "are not in the stack files: db."));
+  CHECK(run({"maintain", "cluster.toml", "web.yml", "--format", "sh"}).code == 2);
+}
+
+TEST_CASE("a constraint on the id or the address of a node holds all replicas to that node") {
+  for (const std::string& constraint : {"node.id == w1" + std::string(23, 'x'), std::string("node.ip == 10.0.0.7")}) {
+    const GivenStack given("  web: {image: x, deploy: {replicas: 2, placement: {constraints: [" + constraint +
+                           "]}}}\n");
+    CHECK_MESSAGE(GivenStack::application({"nodes.txt", "stack.yml"})["weakest"] == "web", constraint);
+  }
+}
+
+TEST_CASE("the manual's reports of the example are what the program prints") {
+  int samples = 0;
+  const WorkingFolder in_example(repository("examples/shop"));
+  for (const char* name : {"README.md", "docs/stack-files.md", "docs/dependencies.md"}) {
+    const std::string page = read_file(repository(name)), start = "```text\n$ swarmplan ";
+    for (std::size_t at = page.find(start); at != std::string::npos; at = page.find(start, at + 1)) {
+      const std::size_t line_end = page.find('\n', at + start.size());
+      std::istringstream line(page.substr(at + start.size(), line_end - at - start.size()));
+      const Names command(std::istream_iterator<std::string>(line), {});
+      if (std::ranges::count(command, "stack.yml") == 0) continue;
+      const std::string excerpt =
+          page.substr(line_end + 1, std::min(page.find("…", at), page.find("\n```", line_end)) - line_end - 1);
+      const std::string printed = run(command).out;
+      CHECK_MESSAGE(printed.starts_with(excerpt), name, ":\n", printed);
+      ++samples;
+    }
+  }
+  CHECK(samples >= 3);
 }
 
 TEST_CASE("later stack files are merged into the first") {
@@ -115,10 +157,12 @@ TEST_CASE("the commands that give a verdict take values for variables") {
   given.folder.write("prod.env", "GIVEN_STACK_NODE=b1\n");
   CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == "unknown");
   CHECK(has(GivenStack::words({"report", "cluster.toml"}), "with --env-file or --interpolate"));
-  CHECK(has(GivenStack::words({"report", "cluster.toml", "--env-file", "prod.env"}), "LOSING b1 STOPS THE APPLICATION"));
+  CHECK(
+      has(GivenStack::words({"report", "cluster.toml", "--env-file", "prod.env"}), "LOSING b1 STOPS THE APPLICATION"));
   CHECK(run({"simulate", "cluster.toml", "--env-file", "prod.env", "--fail", "b1"}).code == 1);
   CHECK(has(GivenStack::words({"suggest", "stack.yml", "--env-file", "prod.env"}), "LOSING b1 STOPS"));
-  CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}), "--env-file prod.env --format sh"));
+  CHECK(has(GivenStack::words({"maintain", "cluster.toml", "--env-file", "prod.env"}),
+            "--env-file prod.env --format sh"));
   CHECK(run({"report", "stack.yml", "--env-file", "missing.env"}).code == 2);
   CHECK(run({"report", "stack.yml", "--env-file", ""}).code == 2);
   setenv("GIVEN_STACK_NODE", "c2", 1);

@@ -4,8 +4,8 @@
 
 #include <random>
 
-#include "tests/random_cases.hpp"
 #include "tests/cli/given_stack.hpp"
+#include "tests/random_cases.hpp"
 
 namespace cli::test::who_needs_whom_test {
 namespace {
@@ -50,7 +50,8 @@ TEST_CASE("a service that runs is blocked by what it uses, and a proxy is not") 
   CHECK(GivenStack::part(after, "front")["state"] == "works");
   CHECK(GivenStack::part(after, "front")["blocked_by"] == Names{"db"});
   CHECK(GivenStack::part(after, "proxy")["blocked_by"].empty());
-  CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--fail", "b1"}), "front and api run, but cannot work without db"));
+  CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--fail", "b1"}),
+            "front and api run, but cannot work without db"));
 }
 
 TEST_CASE("the entry stops with the proxy, also behind load balancers") {
@@ -59,7 +60,8 @@ TEST_CASE("the entry stops with the proxy, also behind load balancers") {
     CHECK(GivenStack::part(after_loss_of("a1"), "entry")["state"] == "stops");
     CHECK(GivenStack::part(after_loss_of("b1"), "entry")["state"] == "works");
     CHECK(GivenStack::part(GivenStack::application({"cluster.toml"}), "entry")["fatal_nodes"] == Names{"a1"});
-    CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--fail", "a1"}), "requests for front come in through it"));
+    CHECK(
+        has(GivenStack::words({"simulate", "cluster.toml", "--fail", "a1"}), "requests for front come in through it"));
   }
 }
 
@@ -91,18 +93,26 @@ TEST_CASE("a tool is required if a required service uses it, or if there is noth
 }
 
 TEST_CASE("a name or a restart policy alone makes no tool and no job") {
-  for (const char* keys : {"image: shop/pdf-exporter", "image: shop/dashboard",
-                           "image: x, deploy: {restart_policy: {condition: none}}",
-                           "image: x, command: 'sh -c \"migrate && serve\"', deploy: {restart_policy: {condition: none}}"}) {
+  for (const char* keys :
+       {"image: shop/pdf-exporter", "image: shop/dashboard", "image: shop/flower", "image: shop/postgres-with-backup",
+        "image: shop/initiatives, deploy: {restart_policy: {condition: on-failure}}",
+        "image: x, deploy: {restart_policy: {condition: none}}",
+        "image: x, command: 'sh -c \"migrate && serve\"', deploy: {restart_policy: {condition: none}}"}) {
     const GivenStack given(fmt::format("  web: {{image: x}}\n  other: {{{}}}\n", keys));
     CHECK_MESSAGE(GivenStack::part(GivenStack::application(), "other")["optional"] == false, keys);
   }
 }
 
+TEST_CASE("a misspelled label is an error") {
+  const GivenStack given("  web: {image: x, deploy: {labels: [swarmplan.use=db]}}\n");
+  CHECK(has(GivenStack::words({"lint", "stack.yml"}), "write swarmplan.uses"));
+}
+
 TEST_CASE("the spec wins over a label") {
-  const GivenStack given("  web: {image: x, deploy: {labels: [swarmplan.uses=one, swarmplan.optional=true]}}\n"
-                         "  one: {image: x}\n  two: {image: x}\n",
-                         "[services.web]\nuses = [\"two\", \"database\"]\noptional = false\n");
+  const GivenStack given(
+      "  web: {image: x, deploy: {labels: [swarmplan.uses=one, swarmplan.optional=true]}}\n"
+      "  one: {image: x}\n  two: {image: x}\n",
+      "[services.web]\nuses = [\"two\", \"database\"]\noptional = false\n");
   for (const Names& files : {Names{"cluster.toml"}, Names{"cluster.toml", "stack.yml"}}) {
     const nlohmann::json web = GivenStack::part(GivenStack::application(files), "web");
     CHECK(web["uses"] == Names{"two", "database"});
@@ -112,12 +122,14 @@ TEST_CASE("the spec wins over a label") {
 
 TEST_CASE("a name in uses that does not exist is an error at its line, with the nearest name") {
   {
-    const GivenStack given("  web: {image: x}\n  redis: {image: redis}\n", "[services.web]\nuses = [\n  \"rediss\",\n]\n");
+    const GivenStack given("  web: {image: x}\n  redis: {image: redis}\n",
+                           "[services.web]\nuses = [\n  \"rediss\",\n]\n");
     CHECK(run({"report", "cluster.toml"}).code == 2);
     CHECK(has(GivenStack::words({"report", "cluster.toml"}),
               "cluster.toml:5:3: error: services.web.uses: there is no service or quorum rediss; did you mean redis?"));
   }
-  const GivenStack given("  redis: {image: redis}\n  web:\n    image: x\n    deploy:\n      labels: [swarmplan.uses=rediss]\n");
+  const GivenStack given(
+      "  redis: {image: redis}\n  web:\n    image: x\n    deploy:\n      labels: [swarmplan.uses=rediss]\n");
   CHECK(run({"lint", "stack.yml"}).code == 1);
   for (const char* file : {"stack.yml", "cluster.toml"}) {
     const std::string found = GivenStack::words({"lint", file});
@@ -144,15 +156,17 @@ TEST_CASE("in random graphs with cycles, required and blocked parts are those of
     }
     for (std::size_t via = 0; via < kServices; ++via)
       for (std::size_t i = 0; i < kServices; ++i)
-        for (std::size_t k = 0; k < kServices; ++k) reaches[i][k] = reaches[i][k] || (reaches[i][via] && reaches[via][k]);
+        for (std::size_t k = 0; k < kServices; ++k)
+          reaches[i][k] = reaches[i][k] || (reaches[i][via] && reaches[via][k]);
     const GivenStack given(services);
     const std::size_t lost = random() % kServices;
     const nlohmann::json after = after_loss_of(hosts[lost]);
     bool required = !tool[lost];
     for (std::size_t i = 0; i < kServices; ++i) {
       required = required || (!tool[i] && reaches[i][lost]);
-      CHECK_MESSAGE(GivenStack::part(after, fmt::format("s{}", i))["blocked_by"].size() == (i != lost && reaches[i][lost]),
-                    services);
+      CHECK_MESSAGE(
+          GivenStack::part(after, fmt::format("s{}", i))["blocked_by"].size() == (i != lost && reaches[i][lost]),
+          services);
     }
     CHECK_MESSAGE(after["application"]["state"] == (required ? "stops" : "works"), services);
   }

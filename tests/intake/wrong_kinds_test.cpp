@@ -63,9 +63,9 @@ TEST_CASE_FIXTURE(Files, "one of our own files in the wrong place is answered wi
   folder.write("broken.json", "\n\n[{\"ServiceID\" 1}]\n");
   folder.write("p.xlsx", "PK\x03\x04");
   const std::vector<std::pair<std::vector<std::string>, std::string>> cases{
-      {{"report", "stack.yml"}, "this is a stack file"},
+      {{"import", "stack.yml"}, "swarmplan report stack.yml"},
       {{"plan", "stack.yml"}, "swarmplan lint stack.yml"},
-      {{"simulate", "n.json", "stack.yml"}, "stack.yml:1:1: this is a stack file"},
+      {{"import", "n.json", "stack.yml"}, "stack.yml:1:1: this is a stack file"},
       {{"report", "n.json", "broken.json"}, "broken.json:3:15: invalid JSON"},
       {{"import", "c.toml"}, "this is a spec"},
       {{"drift", "c.toml", "c.toml"}, "swarmplan migrate c.toml c.toml"},

@@ -64,11 +64,11 @@ std::string first_line(const std::string& text) { return lines_of(text).at(2); }
 TEST_CASE("a data quorum that a zone stops is the first sentence, with its fix and its evidence") {
   const std::string text = printed(kZones + kEtcd);
   CAPTURE(text);
-  CHECK(first_line(text) == "LOSING eu.a STOPS etcd: 1 of its 3 members is left, and 2 are needed.");
+  CHECK(first_line(text).starts_with("LOSING eu.a STOPS THE APPLICATION: etcd stops, because 1 of its 3 members"));
   CHECK(says(text, "The Swarm itself survives the loss of any one zone."));
-  CHECK(says(text, "if you lose managers entry etcd services"));
-  CHECK(says(text, "eu.a ok, 2 of 3 ok, 1 of 2 STOPS, 1 of 3 ok"));
-  CHECK(says(text, "eu.c ok, 2 of 3 ok, 2 of 2 ok, 3 of 3 ok"));
+  CHECK(says(text, "if you lose application managers entry etcd services"));
+  CHECK(says(text, "eu.a STOPS ok, 2 of 3 ok, 1 of 2 STOPS, 1 of 3 ok"));
+  CHECK(says(text, "eu.c works ok, 2 of 3 ok, 2 of 2 ok, 3 of 3 ok"));
   CHECK(says(text, "What to change Move one member of etcd from eu.a to eu.c"));
   CHECK(says(text, "etcd is a quorum that needs 2 of its 3 members, going by the image etcd"));
   CHECK(says(text, "Goals met: the managers survive the loss of 1 zone."));
@@ -85,7 +85,7 @@ TEST_CASE("a declared quorum misses the goal, also without --details") {
 TEST_CASE("a service whose data is on one node is weaker than a quorum that needs a zone to stop") {
   const std::string text = printed(kZones + kEtcd + kRedis);
   CAPTURE(text);
-  CHECK(first_line(text).starts_with("LOSING b1 STOPS redis: it has the volume data"));
+  CHECK(first_line(text).starts_with("LOSING b1 STOPS THE APPLICATION: redis keeps its data there"));
   CHECK(says(text, "LOSING eu.a STOPS etcd"));
   CHECK(says(text, "ok, 2 of 3 redis STOPS"));
   CHECK(says(text, "1. Replicate the data of redis"));
@@ -94,10 +94,10 @@ TEST_CASE("a service whose data is on one node is weaker than a quorum that need
 TEST_CASE("what recovers says after how long, and what is unknown is not counted as surviving") {
   const std::string text = printed(kZones + "[services.cron]\nimage = \"cron:1\"\nreplicas = 1\n");
   CAPTURE(text);
-  CHECK(says(text, "EVERY CHECKED PART SURVIVES THE LOSS OF ANY ONE ZONE: the managers, the entry, api and cron."));
+  CHECK(says(text, "SURVIVES THE LOSS OF ANY ONE ZONE: it may be down for up to 57 s while Swarm restarts cron."));
   CHECK(says(text, "cron recovers"));
   CHECK(says(text, "within 22 s, or 57 s if the leader is lost too. Until then, cron may be down."));
-  CHECK(says(text, "Not checked: database, storage,"));
+  CHECK(says(text, "Not checked: outside databases, outside storage,"));
 }
 
 TEST_CASE("a service that no node may run comes before every loss") {
@@ -134,9 +134,9 @@ TEST_CASE("fifty zones, thirty services and five quorums with long names fit int
   const std::string text = printed(spec);
   CAPTURE(text);
   CHECK(widest(text) <= 80);
-  CHECK(says(text, "if you lose managers entry data quorums services"));
+  CHECK(says(text, "data quorums"));
   for (const int zone : {0, 17, 29, 40, 44})
-    CHECK(contains(text, fmt::format("  europe-west-{}.availability-zone-{}\n", zone / 10, zone)));
+    CHECK(contains(text, fmt::format(" europe-west-{}.availability-zone-{}", zone / 10, zone)));
   CHECK(says(text, "any other zone"));
 }
 
@@ -157,9 +157,10 @@ TEST_CASE("on random layouts the first sentence is a yes only if the JSON report
     for (const nlohmann::json& part : json["application"]["parts"]) {
       if (part["fatal"].size() < 2) continue;  // the region r is in every list
       fatal = true;
-      if (part["id"] != "web") CHECK(says(text, part["id"] == "swarm" ? "STOPS THIS SWARM:" : "STOPS store:"));
+      if (part["id"] != "web")
+        CHECK(says(text, part["id"] == "swarm" ? "STOPS THIS SWARM:" : "STOPS THE APPLICATION: store"));
     }
-    CHECK(first_line(text).starts_with(fatal ? "LOSING " : "EVERY CHECKED PART SURVIVES"));
+    CHECK(first_line(text).starts_with(fatal ? "LOSING " : "THE APPLICATION SURVIVES"));
     ++(fatal ? weak : clear);
   }
   CHECK(clear > 2);
@@ -169,13 +170,14 @@ TEST_CASE("on random layouts the first sentence is a yes only if the JSON report
 TEST_CASE("a simulation begins with what stops, and promises no restart of a global service") {
   const std::string text = simulated(kZones + kEtcd, {{"eu.a"}, {}, {}, ""});
   CAPTURE(text);
-  CHECK(first_line(text) == "etcd STOPS: 1 of its 3 members is left, and 2 are needed.");
+  CHECK(first_line(text) == "THE APPLICATION STOPS: it needs etcd.");
+  CHECK(says(text, "etcd STOPS: 1 of its 3 members is left, and 2 are needed."));
   CHECK(says(text, "The managers keep their quorum: 2 of 3 managers are left, and 2 are needed."));
   CHECK(says(text, "Swarm restarts lost tasks of api on other nodes"));
   CHECK_FALSE(contains(text, "KEPT"));
   CHECK_FALSE(contains(text, "does not break"));
   const std::string other = simulated(kZones + kEtcd, {{"eu.b"}, {}, {}, ""});
-  CHECK(first_line(other).starts_with("EVERY CHECKED PART KEEPS WORKING:"));
+  CHECK(first_line(other).starts_with("THE APPLICATION KEEPS WORKING:"));
   CHECK(says(other, "etcd keeps its quorum: 2 of 3 members are left, and 2 are needed."));
 }
 

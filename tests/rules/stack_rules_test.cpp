@@ -47,8 +47,9 @@ TEST_CASE("external: false is no external volume: its driver counts") {
     return reported("  s: {image: box:1, volumes: ['data:/d']}\n",
                     "volumes: {data: {external: " + external + ", driver: vieux/sshfs}}\n");
   };
-  CHECK(with("false").empty());
+  CHECK(with("false") == Rules{"single-writer-runs-twice"});
   CHECK_FALSE(with("true").empty());
+  CHECK(with("true") != with("false"));
 }
 
 TEST_CASE("a service's name leaves room for the stack's: Swarm allows 63 characters for both and the _ between them") {
@@ -103,8 +104,9 @@ TEST_CASE(
   CHECK(with("placement: {constraints: [node.role == manager]}", "") == left);
   CHECK(with("placement: {constraints: [node.labels.x == y]}", "").empty());
   CHECK(with("mode: global", "").empty());
-  CHECK(with("", "{driver: rclone}").empty());
-  CHECK(with("", "{driver_opts: {type: nfs, o: 'addr=192.0.2.1', device: ':/x'}}").empty());
+  const Rules shared{"single-writer-runs-twice"};
+  CHECK(with("", "{driver: rclone}") == shared);
+  CHECK(with("", "{driver_opts: {type: nfs, o: 'addr=192.0.2.1', device: ':/x'}}") == shared);
   CHECK(with("", "{external: true}").empty());
 }
 

@@ -33,6 +33,8 @@ std::string found(const std::string& services) {
   for (const model::DataQuorum& quorum : systems::recognise_quorums(named)) {
     text += fmt::format("{}{}: {}", text.empty() ? "" : " | ", quorum.system, fmt::join(quorum.services, " "));
     if (quorum.needs) text += fmt::format("; needs {}", *quorum.needs);
+    if (quorum.tolerates && (quorum.needs || quorum.services.size() > 3))
+      text += fmt::format("; {} may be down", *quorum.tolerates);
     if (quorum.at_least) text += fmt::format("; at least {}", *quorum.at_least);
     if (quorum.unseen > 0) text += fmt::format("; {} unseen", quorum.unseen);
   }
@@ -62,7 +64,8 @@ TEST_CASE("several tasks of etcd or ZooKeeper are a cluster even without setting
   CHECK(found("db: {image: quay.io/coreos/etcd, deploy: {mode: global}}") == "etcd: db");
   CHECK(found(each("123", "z#: {image: zookeeper}") + "other: {image: zookeeper}") == "ZooKeeper: z1 z2 z3");
   CHECK(found(each("123", "v#: {image: vault, command: server, volumes: ['v#:/vault/file']}")) == "Vault: v1 v2 v3");
-  CHECK(found(each("123", "v#: {image: openbao, command: server, volumes: ['v#:/openbao/file']}")) == "Vault: v1 v2 v3");
+  CHECK(found(each("123", "v#: {image: openbao, command: server, volumes: ['v#:/openbao/file']}")) ==
+        "Vault: v1 v2 v3");
   CHECK(found(each("123", "v#: {image: vault, command: server}")) == "");
 }
 
@@ -83,7 +86,8 @@ TEST_CASE("servers that a shell, a script or a file sets up are recognised") {
   CHECK(found(each("123", "n#: {image: nats, command: '-js -c /etc/cluster.conf'}")) == "NATS JetStream: n1 n2 n3");
   CHECK(found(each("1234",
                    "k#: {image: 'bitnami/kafka:3.4', environment: {KAFKA_CFG_NODE_ID: '#', "
-                   "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: '1@k1:9093,2@k2:9093,3@k3:9093'}}")) == "Kafka: k1 k2 k3");
+                   "KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: '1@k1:9093,2@k2:9093,3@k3:9093'}}")) ==
+        "Kafka: k1 k2 k3 | Kafka: k1 k2 k3 k4; needs 1; 2 may be down");
 }
 
 TEST_CASE("a stopped member still counts among the voters that the others list") {
@@ -125,7 +129,7 @@ TEST_CASE("observers, clients, brokers and routers do not vote") {
   const std::string voters = ", KAFKA_CFG_CONTROLLER_QUORUM_VOTERS: '1@k1:9093,2@k2:9093,3@k3:9093'}}";
   CHECK(found(each("123", "k#: {image: bitnami/kafka, environment: {KAFKA_CFG_PROCESS_ROLES: controller" + voters) +
               each("45", "k#: {image: bitnami/kafka, environment: {KAFKA_CFG_PROCESS_ROLES: broker" + voters)) ==
-        "Kafka: k1 k2 k3");
+        "Kafka: k1 k2 k3 | Kafka: k4 k5; needs 1; 1 may be down");
   CHECK(found(each("1234", "m#: {image: 'mongo:7', command: --replSet rs}") +
               "router: {image: mongo, command: 'mongos --configdb rs/m1,m2'},\n"
               "init: {image: mongo, command: [mongosh, --eval, 'rs.initiate({members: [{host: \"m1:1\"}, "
@@ -157,11 +161,13 @@ TEST_CASE("where it is not known which members vote, the worst choice counts") {
               "{ZOO_SERVERS: 'server.1=z-1:2:3 server.2=z-2:2:3 server.3=z-3:2:3 server.4=z-4:2:3:observer'}}") ==
         "ZooKeeper: z; needs 4");
   const std::string roach = "r#: {image: cockroachdb/cockroach, command: 'start --join=r1,r2";
-  CHECK(found(each("12345", roach + "'}")) == "CockroachDB: r1 r2 r3 r4 r5; needs 4");
-  CHECK(found(each("12345", roach + " --locality=zone=#'}")) == "CockroachDB: r1 r2 r3 r4 r5");
+  CHECK(found(each("12345", roach + "'}")) == "CockroachDB: r1 r2 r3 r4 r5; 1 may be down");
+  CHECK(found(each("12345", roach + " --locality=zone=#'}")) == "CockroachDB: r1 r2 r3 r4 r5; 1 may be down");
+  CHECK(found(each("123", roach + " --locality=zone=#'}")) == "CockroachDB: r1 r2 r3");
   CHECK(found(each("125",
                    "g#: {image: mariadb, command: '--wsrep-cluster-address=gcomm://g1,g2,g5 "
-                   "--wsrep-provider-options=pc.weight=#'}")) == "Galera: g1 g2 g5; needs 3");
+                   "--wsrep-provider-options=pc.weight=#'}")) ==
+        "Galera: g5 | Galera: g1 g2 g5; needs 1; 2 may be down");
 }
 
 TEST_CASE("the quorum of Sentinel raises its majority") {
@@ -192,7 +198,7 @@ TEST_CASE("names of variables are enough, as in a snapshot without their values"
   const std::string keys =
       ": {image: apache/kafka, environment: [KAFKA_PROCESS_ROLES, KAFKA_CONTROLLER_QUORUM_VOTERS]}";
   CHECK(found(each("123", "controller#" + keys) + each("123", "kafka#" + keys)) ==
-        "Kafka: controller1 controller2 controller3");
+        "Kafka: controller1 controller2 controller3 | Kafka: kafka1 kafka2 kafka3; needs 1; 2 may be down");
 }
 
 TEST_CASE("tools, jobs and single instances are not a cluster") {
@@ -213,7 +219,6 @@ TEST_CASE("tools, jobs and single instances are not a cluster") {
            three("a", "image: rabbitmq"),
            three("a", "image: mongo-express, environment: [ME_REPLSET=rs0]"),
            three("a", "image: nats, command: '--cluster nats://0.0.0.0:6222 --routes nats://a:6222'"),
-           three("a", "image: confluentinc/cp-kafka, environment: [KAFKA_ZOOKEEPER_CONNECT=z]"),
            three("a", "image: cockroachdb/cockroach, command: start-single-node"),
            std::string("orders: {image: mongo, command: --replSet rs0}, users: {image: mongo, command: --replSet rs0}"),
        }) {

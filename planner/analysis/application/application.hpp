@@ -131,19 +131,21 @@ struct Part {
   std::string id;  // "swarm", "entry", "database", "storage", or the name of the quorum or the service
   Kind kind = Kind::service;
   /// False if it is optional, if no loss reaches it, if the input does not describe it, or if another part stands for
-  /// it: a quorum for its members, and the hosts of a decentralized plan for their services.
+  /// it: a quorum for its members, unless a client names only one, and the hosts of a decentralized plan for their
+  /// services.
   bool required = true;
   model::Optional optional = model::Optional::no;  // why the application works without it; also of members
-  Gap gap = Gap::none;      // a part with a gap has no groups and no fatal domains
-  std::string not_checked;  // the gap as a clause: "the spec has no load balancer"
-  std::string note;         // what the verdict takes for granted, a clause; may be empty
+  Gap gap = Gap::none;                             // a part with a gap has no groups and no fatal domains
+  std::string not_checked;                         // the gap as a clause: "the spec has no load balancer"
+  std::string note;                                // what the verdict takes for granted, a clause; may be empty
+  std::vector<std::string> conditions;             // the same for what the input suggests may not be so
 
   int members = 0;  // including those that are down or have no node; 0 with `needs` 0: no loss in the layout reaches it
   int up = 0;       // now; below `needs` it is stopped already, and every loss is fatal
   int needs = 1;
   int needs_at_best = 0;  // so many may be enough if the right ones are left; 0: `needs`
   std::string needs_all;  // of a quorum, as in model::DataQuorum
-  int unseen = 0;  // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
+  int unseen = 0;         // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
   std::vector<Group> groups;
 
   // Each of these makes a loss that does not stop the part State::unknown.
@@ -162,7 +164,8 @@ struct Part {
   bool leaves_data = false;              // of a service: Swarm may start a task on a node that lacks its data
   bool store = false;                    // a database, a cache or a queue
 
-  // Indices in Application::parts, sorted. They name a quorum in place of its members.
+  // Indices in Application::parts, sorted. They name a quorum in place of its members, and also a member that is the
+  // only one named.
   std::vector<std::size_t> uses;      // it cannot work without these, unless they are optional
   std::vector<std::size_t> routes;    // of a proxy: it passes requests to these, and works without them
   std::vector<std::size_t> includes;  // of the entry: the proxies, or else the services that publish ports

@@ -9,6 +9,8 @@
 // Cost: linear in parts and uses, for the second question once for each part that stops. Source: own.
 #include "planner/analysis/application/dependencies.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <string_view>
@@ -93,6 +95,9 @@ void PartLinker::add_edges() {
     for (const std::size_t part : {i, standing_for(i)}) {
       add_named(roles_[i]->uses, parts_[part].uses);
       add_named(roles_[i]->routes, parts_[part].routes);
+      for (const std::string& name : roles_[i]->bound_to)
+        if (const auto member = services_.find(name); member != services_.end())
+          parts_[part].uses.push_back(member->second);
       parts_[part].store = parts_[part].store || roles_[i]->store;
       if (!roles_[i]->doubt.empty()) parts_[part].always = {Cause::settings, roles_[i]->doubt};
     }
@@ -134,6 +139,7 @@ void PartLinker::choose_optional() {
   const std::vector<int> user = graph::DirectedGraph(graph_of_uses(application_, false)).search_from(needed);
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (user[i] >= 0) parts_[i].optional = Optional::no;
+    if (user[i] >= 0 && parts_[i].is_member()) parts_[i].required = true;  // a client knows no other member
     if (parts_[i].optional != Optional::no) parts_[i].required = false;
     parts_[i].optional = parts_[standing_for(i)].optional;  // quorums come before services
   }
@@ -150,6 +156,14 @@ void PartLinker::add_entry() {
   entry.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
   sort_without(entry.includes, index);
   entry.uses = entry.includes;
+  std::map<std::size_t, std::vector<std::size_t>> published;  // members, by their quorum
+  for (std::size_t i = 0; i < parts_.size(); ++i)
+    if (roles_[i] != nullptr && roles_[i]->published && parts_[i].is_member()) published[standing_for(i)].push_back(i);
+  for (const auto& [quorum, members] : published)
+    if (const Part& only = parts_[members.front()]; members.size() == 1 && only.members == 1 &&
+                                                    parts_[quorum].members > 1 &&
+                                                    std::ranges::binary_search(entry.includes, quorum))
+      parts_[quorum].conditions.push_back(fmt::format("no client needs the port that only {} publishes", only.id));
   if (entry.includes.empty() || entry.gap != Gap::absent) return;
   entry.gap = Gap::none;
   entry.not_checked.clear();

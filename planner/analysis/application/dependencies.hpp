@@ -25,7 +25,8 @@ class Users {
   };
   Of of(const Part& part) const;
 
-  /// For each part, the others that it cannot work without and that stop or may stop. `outcomes` are those of all parts.
+  /// For each part, the others that it cannot work without and that stop or may stop. `outcomes` are those of all
+  /// parts.
   std::vector<std::vector<const Part*>> blocked_by(std::span<const Outcome> outcomes) const;
 
  private:

@@ -127,7 +127,6 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   if (part.kind == Kind::service) {
     part.tie = tie;
     part.leaves_data = part.leaves_data || ((tie == Tie::data || !data.doubt.empty()) && !service.is_global() &&
-                                            tasks.unseen_labels.empty() &&
                                             (application_.sets[tasks.eligible].size() > 1 || tasks.may_grow));
     part.data = std::move(data);
   }
@@ -150,18 +149,29 @@ void PartFinder::finish(Part part, std::string_view members) {
   application_.parts.push_back(std::move(part));
 }
 
+/// Adds the labels of a member to those of the members before it. False if a node with the one may have the other.
+bool is_apart(const std::set<std::string>& labels, std::vector<std::set<std::string>>& before) {
+  const bool apart = !labels.empty() && std::ranges::none_of(before, [&](const std::set<std::string>& other) {
+    return std::ranges::includes(labels, other) || std::ranges::includes(other, labels);
+  });
+  if (apart) before.push_back(labels);
+  return apart;
+}
+
 /// Services that take the same port on the same nodes never share one, so they are one group. So are services that ask
 /// for different labels which the input does not show.
 void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part) {
   const bool votes = quorum.has_own_seats();
-  std::set<std::string> labels;
+  std::vector<std::set<std::string>> labels;
   std::map<std::tuple<SetIndex, std::string, std::vector<SpotIndex>>, std::size_t> by_port;
   for (const std::string& name : quorum.services)
     for (const std::size_t number : deployed_[name]) {
       const model::Service& service = stack_.services[number];
       Tasks tasks = tasks_.of(number, votes);
       std::string port = host_port_of(service);
-      if (port.empty() && !tasks.unseen_labels.empty() && labels.insert(tasks.unseen_labels).second) port = "label";
+      if (port.empty() && is_apart(tasks.unseen_labels, labels) &&
+          part.up + tasks.group.count <= std::ssize(application_.sets[tasks.eligible]))
+        port = "label";
       if ((votes || port == "label") && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
         const std::tuple alike(tasks.eligible, port, servers_of(places_.of(service)));
         if (const auto [found, fresh] = by_port.emplace(alike, part.groups.size()); !fresh) {
@@ -225,6 +235,10 @@ void PartFinder::add_quorum(std::size_t index) {
   part.members = model::bounded(std::int64_t{part.members} + part.unseen);
   part.up = model::bounded(std::int64_t{part.up} + part.unseen);
   if (part.unseen > 0) part.note = fmt::format("the place of {} is not known", text::counted(part.unseen, "member"));
+  if (part.unseen > 0)
+    part.conditions.push_back(fmt::format("the {} that the input lacks {} up, on other machines",
+                                          text::counted(part.unseen, "member"), part.unseen == 1 ? "is" : "are"));
+  if (quorum.rests_on_it) part.conditions.push_back(quorum.assumption);
   part.needs = quorum.needed_of(part.members);
   if (quorum.may_be_spared) part.needs_at_best = std::min(part.needs, quorum.needs.value_or(part.members / 2 + 1));
   for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);

@@ -97,6 +97,7 @@ Change change_for(const Part& part, Cause cause, bool of_place) {
   if (part.kind == Kind::entry) return Change::add_entry;
   if (part.is_hosts()) return Change::add_hosts;
   if (cause == Cause::no_managers) return Change::keep_managers;
+  if (part.is_member()) return Change::name_all;
   if (cause == Cause::server) return Change::move_storage;
   if (cause == Cause::room) return Change::add_room;
   if (cause == Cause::attempts) return Change::more_attempts;
@@ -150,9 +151,10 @@ std::string words_of(const Fix& fix, const Part& part) {
     case Change::add_members:
       return fmt::format("run {} with {}, each on a node of its own", name, members_words(fix.count));
     case Change::add_copies:
-      return fmt::format("change the settings of {}: with at least three members, give each the same vote, and keep three "
-                         "copies of the data, of which a write needs two",
-                         name);
+      return fmt::format(
+          "change the settings of {}: with at least three members, give each the same vote, and keep three "
+          "copies of the data, of which a write needs two",
+          name);
     case Change::one_per_node:
       return fmt::format(
           "set max_replicas_per_node: 1 for {} (max_per_node in a spec), with at least {} nodes that may run it",
@@ -169,6 +171,11 @@ std::string words_of(const Fix& fix, const Part& part) {
                          part.votes() ? "the members of " + name : name + " and the managers", fix.from);
     case Change::allow_more: return fmt::format("let {} run outside {} too", name, fix.from);
     case Change::restart: return fmt::format("give {} a restart condition other than none", name);
+    case Change::name_all:
+      return fmt::format(
+          "give the clients of {} all members of its cluster, or a proxy that follows them. If they find "
+          "the others by themselves, declare what they use with `uses`",
+          name);
     case Change::unseal:
       return fmt::format("give {} a seal block, so that it unseals itself, or run standbys on other nodes", name);
     case Change::replicate:

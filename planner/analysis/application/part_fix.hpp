@@ -22,6 +22,7 @@ enum class Change {
   add_link,       // the loss cuts the members off from each other
   allow_more,     // of a service: let it run outside `from` too
   restart,        // of a service: its restart condition is none
+  name_all,       // of a member of a quorum: its clients know no other
   unseal,         // of a service: let it unseal itself
   replicate,      // of a service, the database or the storage: keep a copy of the data outside `from`
   keep_managers,  // of a service: it would be restarted if the managers kept their quorum

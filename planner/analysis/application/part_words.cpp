@@ -27,6 +27,7 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
   if (outcome.by_choice() && outcome.left_at_best < part.needs && part.needs_at_best > 0)
     return fmt::format("{} of {} may be {}, and they may hold the copies of the same data", part.up - outcome.left, all,
                        where);
+  if (outcome.by_choice() && part.needs == part.members) return fmt::format("all {} must stay up", all);
   if (outcome.by_choice() && outcome.left == 0)
     return fmt::format("all {} may be {}, and {} must stay up", all, where, part.needs);
   if (outcome.by_choice())
@@ -36,6 +37,7 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
 
 std::string why_a_service_stops(const Hit& hit) {
   const Part& part = *hit.part;
+  if (part.is_member() && part.required) return "a client names only this member of its cluster";
   if (part.tie == Tie::no_swarm && hit.outcome.cause != Cause::server) return "no service host is left";
   switch (hit.outcome.cause) {
     case Cause::data: return stackfile::left_behind_words(part.data);
@@ -111,8 +113,7 @@ std::string why_services_stop(Cause cause) {
 std::string why_it_stops(const Hit& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
-  if (const Part* through = hit.outcome.through)
-    return fmt::format("requests come in through {}", through->id);
+  if (const Part* through = hit.outcome.through) return fmt::format("requests come in through {}", through->id);
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
   if (!part.checked()) return part.not_checked;
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);

@@ -26,7 +26,8 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
   const model::DataQuorum& suspected = cluster.quorums[*part.suspected];
   const int needs = quorum::majority_of(part.members);
   if (cluster.as_written)
-    return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id), fmt::format("- {}={}", model::kNeedsLabel, needs)};
+    return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id),
+            fmt::format("- {}={}", model::kNeedsLabel, needs)};
   if (!cluster.live)
     return {fmt::format("[quorums.{}]", toml_key(suspected.id)),
             fmt::format("services = [\"{}\"]", fmt::join(suspected.services, "\", \"")),
@@ -40,7 +41,8 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
 }
 
 bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
-  const std::vector<std::string> names = part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
+  const std::vector<std::string> names =
+      part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return std::ranges::any_of(cluster.services, [&](const model::Service& service) {
     return std::ranges::count(names, service.name) > 0 &&
            std::ranges::count(service.constraints, model::Given::at_deploy, &model::Text::how) > 0;
@@ -66,7 +68,8 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
       return fmt::format(
           "if {} is a cluster, declare the members that vote and how many of them must stay up. One is enough only if "
           "another takes over by itself. If its tasks are independent and may lose their data, say that with {}",
-          part.id, cluster.live || cluster.as_written ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
+          part.id,
+          cluster.live || cluster.as_written ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
     case Cause::storage:
       return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
     case Cause::settings:

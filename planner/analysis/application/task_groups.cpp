@@ -235,7 +235,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               usable.spots,
               nodes_->of(spec).undecided,
               usable.may_grow,
-              seen() ? "" : nodes_->of(spec).unseen};
+              seen() ? std::set<std::string>() : nodes_->of(spec).unseen};
   Group& group = tasks.group;
   add_restart_policy(spec, group);
   if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
@@ -248,7 +248,9 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, spec.count());
     const int nodes = size_of(tasks.eligible), limit = most_per_node(spec);
     group.count = times_up_to(limit, nodes, tasks.wanted);
-    const int per_node = votes || nodes == 0 ? limit : (group.count + nodes - 1) / nodes;
+    const bool one_node =
+        std::ranges::any_of(tasks.unseen_labels, [](const std::string& each) { return each.starts_with("node.ip="); });
+    const int per_node = votes || one_node || nodes == 0 ? limit : (group.count + nodes - 1) / nodes;
     if (group.count > 0) group.branches = {{tasks.eligible, per_node, 0, group.count}};
   } else if (spec.is_global()) {
     place_on_each(tasks);

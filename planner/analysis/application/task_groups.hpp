@@ -2,6 +2,7 @@
 // Turns the tasks of a service into a group of members: where they are, or where Swarm may put them.
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -19,7 +20,8 @@ struct Tasks {
   SetIndex eligible{};
   std::string unknown;    // a constraint because of which nothing is known about their nodes
   bool may_grow = false;  // an autoscaled pool may run them once it has a machine
-  std::string unseen_labels = {};  // as Eligible::unseen: any nodes may have these, as many as there are tasks
+  std::set<std::string> unseen_labels =
+      {};  // as Eligible::unseen: any nodes may have these, as many as there are tasks
 };
 
 class TaskGroups {

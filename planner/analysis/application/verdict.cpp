@@ -69,7 +69,8 @@ class Surveyor {
 };
 
 /// Keeps the losses that are worst for the part, and of those that stop it the smallest. One that stops it only because
-/// the managers stop is theirs, and one that stops the entry with a proxy is the proxy's. The levels must come from small to large.
+/// the managers stop is theirs, and one that stops the entry with a proxy is the proxy's. The levels must come from
+/// small to large.
 void Surveyor::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
   if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers || outcome.through) return;
   Weakness loss{{&part, outcome}, level, {id_of(application_, topology_, lost)}, lost};

@@ -149,8 +149,8 @@ bool ServiceNeeds::concern(model::PlaceIndex place) const {
   };
   return !views_.front().needs.empty() &&
          (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
-          std::ranges::any_of(all.parts,
-                              [](const Part& part) { return part.unseen > 0 || (part.is_guarded() && !part.checked()); }));
+          std::ranges::any_of(
+              all.parts, [](const Part& part) { return part.unseen > 0 || (part.is_guarded() && !part.checked()); }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,

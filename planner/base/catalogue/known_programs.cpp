@@ -10,7 +10,8 @@ namespace {
 
 // Words, with a space on both sides of each.
 constexpr std::string_view kProxyNames =
-    " traefik caddy caddy-docker-proxy nginx-proxy nginx-proxy-manager nginx nginx-unprivileged openresty haproxy envoy "
+    " traefik caddy caddy-docker-proxy nginx-proxy nginx-proxy-manager nginx nginx-unprivileged openresty haproxy "
+    "envoy "
     "docker-flow-proxy kong apisix swag ";
 constexpr std::string_view kToolNames =
     " portainer portainer-ce portainer-ee portainer-agent visualizer docker-swarm-visualizer swarmpit swarm-dashboard "
@@ -18,16 +19,18 @@ constexpr std::string_view kToolNames =
     "adminer phpmyadmin pgadmin4 pgweb pghero cloudbeaver mongo-express mongoclient redis-commander redisinsight "
     "phpredisadmin kafka-ui kafdrop akhq kafka-manager cmak kowl kafka-topics-ui cp-enterprise-control-center cerebro "
     "elasticsearch-head elasticsearch-hq elastichq elasticvue kopf dejavu zoonavigator zkui etcdkeeper cassandra-web "
-    "flower dozzle uptime-kuma netdata glances unsee karma prometheus alertmanager pushgateway cadvisor telegraf "
-    "vmagent vmalert loki promtail alloy jaeger zipkin opentelemetry-collector opentelemetry-collector-contrib logspout "
-    "logspout-logstash filebeat metricbeat heartbeat fluent-bit fluentd watchtower shepherd swarm-cronjob diun "
+    "dozzle uptime-kuma netdata glances unsee prometheus alertmanager pushgateway cadvisor telegraf "
+    "vmagent vmalert loki promtail jaeger zipkin opentelemetry-collector opentelemetry-collector-contrib logspout "
+    "logspout-logstash filebeat metricbeat fluent-bit fluentd watchtower swarm-cronjob diun "
     "docker-gc docker-gc-cron traefik-certs-dumper ";
 constexpr std::string_view kToolPaths =
     " portainer/agent swarmpit/agent datadog/agent datadoghq/agent grafana/agent grafana/tempo timberio/vector "
-    "redpandadata/console vectorized/console jaegertracing/all-in-one ";
+    "redpandadata/console vectorized/console jaegertracing/all-in-one mher/flower grafana/alloy "
+    "beats/heartbeat prymitive/karma lmierzwa/karma containrrr/shepherd mazzolino/shepherd ";
 /// What exporters watch, and what backups save.
 constexpr std::string_view kWatched =
-    " node docker dockerd swarm volume db blackbox snmp statsd jmx process redis postgres postgresql pg pgbouncer mysql "
+    " node docker dockerd swarm volume db blackbox snmp statsd jmx process redis postgres postgresql pg pgbouncer "
+    "mysql "
     "mysqld mariadb mongo mongodb memcached elasticsearch kafka zookeeper rabbitmq nats consul nginx haproxy apache "
     "prometheus ";
 
@@ -67,7 +70,7 @@ bool is_tool_image(std::string_view image) {
   std::string_view name = own_name(image);
   if (name.starts_with(kSwarmprom)) name.remove_prefix(kSwarmprom.size());
   return names(kToolNames, name) || names(kToolPaths, owner_and_name(image)) ||
-         (has_part_in(name, " exporter backup ") && has_part_in(name, kWatched));
+         (has_part_in(name, " exporter backup ") && has_part_in(name, kWatched) && !has_part_in(name, " with "));
 }
 
 }  // namespace planner::catalogue

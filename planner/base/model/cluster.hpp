@@ -128,6 +128,7 @@ struct AsWritten {
   std::string stack;                      // its name in the Swarm; kUnknownStack if the input does not show it
   bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
   std::vector<std::string> assumed = {};  // sentences on what the input cannot show
+  std::vector<std::string> conditions = {};  // clauses on those of it that may well be otherwise
 };
 
 struct Cluster {

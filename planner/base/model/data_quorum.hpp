@@ -33,15 +33,15 @@ struct DataQuorum {
   bool suspected = false;
 
   // From the table of systems.
-  std::optional<int> tolerates = {};   // at most this many members may be down, because of the copies of its data
-  bool may_be_spared = false;          // more may be down if they happen not to hold the copies of the same data
-  bool has_primary = false;            // one member serves, and another takes over
-  std::string assumption = {};         // what the settings do not show, a clause: "each index has 2 copies"
-  bool rests_on_it = false;            // with the defaults of its system it would tolerate no loss
-  std::string needs_all = {};          // why more members would not help, a clause: "each topic has 1 copy"
-  std::string doubt = {};              // why nothing is promised once a member is lost, a clause
+  std::optional<int> tolerates = {};         // at most this many members may be down, because of the copies of its data
+  bool may_be_spared = false;                // more may be down if they happen not to hold the copies of the same data
+  bool has_primary = false;                  // one member serves, and another takes over
+  std::string assumption = {};               // what the settings do not show, a clause: "each index has 2 copies"
+  bool rests_on_it = false;                  // with the defaults of its system it would tolerate no loss
+  std::string needs_all = {};                // why more members would not help, a clause: "each topic has 1 copy"
+  std::string doubt = {};                    // why nothing is promised once a member is lost, a clause
   std::vector<std::string> bystanders = {};  // services of its cluster that count for nothing, such as observers
-  std::vector<std::string> uses = {};  // ids of the quorums without which it does not work
+  std::vector<std::string> uses = {};        // ids of the quorums without which it does not work
 
   /// How many of so many members are enough, whichever they are.
   int needed_of(int count) const {

@@ -25,8 +25,8 @@ inline constexpr std::string_view kFromPlaceTable = "{table}";
 
 struct FileReading {
   std::optional<std::string> text;
-  std::string why;  // why there is no text: "there is no such file"
-  std::string fix = {};  // if the file was not looked at: how to allow it
+  std::string why;                        // why there is no text: "there is no such file"
+  std::string fix = {};                   // if the file was not looked at: how to allow it
   std::optional<std::string> saved = {};  // its bytes, if they differ from the decoded text: Docker reads these
 };
 
@@ -60,6 +60,7 @@ struct InputFiles {
   /// These are judged as they are written, in place of the layout's own services. Without a layout, the first one
   /// gives its name to the input.
   std::vector<GivenStack> stacks = {};
+  std::string options = {};  // that gave `variables` and `places`, as typed, with a space in front
 };
 
 }  // namespace planner::model

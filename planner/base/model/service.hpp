@@ -137,8 +137,8 @@ struct Service {
   bool spread_written = false;      // false: `preferences` is the default
   bool per_zone = false;            // `replicas` counts in each zone
   bool strict_zone = false;
-  bool edge = false;         // also runs at every edge
-  bool placeholder = false;  // ours, because the spec has no services; never linted
+  bool edge = false;                        // also runs at every edge
+  bool placeholder = false;                 // ours, because the spec has no services; never linted
   std::optional<std::vector<Text>> uses{};  // as written, with positions; it wins over the label swarmplan.uses
 
   // Of a running Swarm that is known only in part.

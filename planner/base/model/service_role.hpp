@@ -16,8 +16,9 @@ enum class Optional {
 enum class Sealed { no, maybe, yes };
 
 struct ServiceRole {
-  std::vector<std::string> uses = {};    // names of services and quorums, "database", "storage"
-  std::vector<std::string> routes = {};  // of a proxy: the services to which it passes requests
+  std::vector<std::string> uses = {};      // names of services and quorums, "database", "storage"
+  std::vector<std::string> routes = {};    // of a proxy: the services to which it passes requests
+  std::vector<std::string> bound_to = {};  // of `uses`: members of a cluster of which it knows no other
   Optional optional = Optional::no;
   bool proxy = false;
   bool published = false;  // clients outside the Swarm reach it

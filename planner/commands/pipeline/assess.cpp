@@ -214,6 +214,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   rules::Facts& facts = report.facts;
   facts.file = file;
   facts.spec_from_plan = inputs.spec_from_plan;
+  facts.options = inputs.options;
   facts.today = ask.today;
   facts.cluster = std::move(*opened.cluster);
   facts.dump = std::move(opened.dump);

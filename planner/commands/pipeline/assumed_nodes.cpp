@@ -1,6 +1,7 @@
 // Question: on which nodes would this stack run? Model: three managers, enough workers that every task finds another
-// node, and nodes of their own for each host name and each set of labels that constraints ask for. A set of labels is on
-// as many nodes as its largest service has replicas, so a single task that asks for a label cannot move.
+// node, and nodes of their own for each host name and each set of labels that constraints ask for. A set of labels is
+// on as many nodes as its largest service has replicas, so a single task cannot move unless others ask for its label
+// too.
 //
 // Example: db asks for db=true, and web has 3 replicas. The nodes are db-node, manager-1 to 3 and worker-1 to 3.
 //
@@ -77,7 +78,7 @@ std::string label_name(const std::string& key) { return key.substr(key.find('.',
 
 class NodeMaker {
  public:
-  explicit NodeMaker(const std::vector<model::Service>& services);
+  NodeMaker(const std::vector<model::Service>& services, model::AsWritten& written);
 
   model::Topology topology() const;
   std::vector<std::string> sentences() const;
@@ -87,14 +88,15 @@ class NodeMaker {
   void add_node(std::string name, const Wish& wish);
   std::string free_name(const std::string& stem, bool numbered);
 
+  model::AsWritten& written_;
   std::vector<std::pair<std::string, Wish>> nodes_;
   std::set<std::string> names_;
-  std::map<std::string, int> numbers_;                                          // the last one after each stem
+  std::map<std::string, int> numbers_;                                            // the last one after each stem
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> with_;  // the nodes with each value
   std::vector<std::string> hosts_, labelled_;                                     // for the sentences
 };
 
-NodeMaker::NodeMaker(const std::vector<model::Service>& services) {
+NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritten& written) : written_(written) {
   std::map<Wish, int> wanted;
   std::map<std::pair<Wish, std::string>, int> on_port;  // tasks that take the same port of a node
   std::map<std::string, Wish> hosts;
@@ -157,6 +159,7 @@ void NodeMaker::add_labelled(const Wish& wish, int count) {
     if (!is_label(key)) count = std::max(count, kPlainNodes);  // a platform is not a pin
   }
   while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);
+  if (names.size() > 1) ask_for_nodes(static_cast<int>(names.size()), labels, written_);
   labelled_.push_back(fmt::format("Only {} {} {}.", text::enumerate(names), names.size() == 1 ? "has" : "have",
                                   text::join(labels, " and ")));
 }
@@ -194,7 +197,8 @@ std::vector<std::string> NodeMaker::sentences() const {
       fmt::format("The Swarm has {} nodes with enough room, and at least three of them are managers that run tasks.",
                   nodes_.size())};
   if (!hosts_.empty())
-    all.push_back(fmt::format("{} {}.", text::enumerate(hosts_), hosts_.size() == 1 ? "is a node" : "are different nodes"));
+    all.push_back(fmt::format("The constraints name the {} {}.", hosts_.size() == 1 ? "node" : "different nodes",
+                              text::enumerate(hosts_)));
   all.insert(all.end(), labelled_.begin(),
              labelled_.begin() + static_cast<std::ptrdiff_t>(std::min(labelled_.size(), kMostSetsNamed)));
   if (labelled_.size() > kMostSetsNamed)
@@ -205,6 +209,12 @@ std::vector<std::string> NodeMaker::sentences() const {
 
 }  // namespace
 
+void ask_for_nodes(int count, const std::vector<std::string>& labels, model::AsWritten& written) {
+  std::string clause = fmt::format("{} nodes have {}", count, text::join(labels, " and "));
+  if (written.conditions.size() < kMostSetsNamed && std::ranges::count(written.conditions, clause) == 0)
+    written.conditions.push_back(std::move(clause));
+}
+
 void assume_global_tasks(std::vector<model::Service>& services) {
   std::map<std::string, int> images;
   for (const model::Service& service : services) images[*service.image] += service.is_global() ? 1 : 0;
@@ -213,22 +223,31 @@ void assume_global_tasks(std::vector<model::Service>& services) {
     const std::optional<systems::Server> server = systems::server_of(service);
     const std::string hostname = systems::with_hostname(service, service.other_keys).hostname;
     const bool member = server && !server->seat.sign.empty() && !server->seat.by_file;
-    const bool one = (server || systems::is_store(service)) &&
-                     (!member || images[*service.image] > 1 || (!hostname.empty() && hostname.find("{{") == hostname.npos));
-    service.replicas = 
+    const bool one =
+        (server || systems::is_store(service)) &&
+        (!member || images[*service.image] > 1 || (!hostname.empty() && hostname.find("{{") == hostname.npos));
+    service.replicas =
         one ? 1 : std::max({kPlainNodes, member ? server->seat.listed : 0, member ? server->seat.expected : 0});
   }
 }
 
 void assume_nodes(model::Cluster& cluster) {
+  bool variables = false;
   for (model::Service& service : cluster.services)
-    for (model::Text& constraint : service.constraints) name_nodes(constraint);
+    for (model::Text& constraint : service.constraints) {
+      variables = variables || constraint.how() == model::Given::at_deploy;
+      name_nodes(constraint);
+    }
   assume_global_tasks(cluster.services);
-  const NodeMaker maker(cluster.services);
+  const NodeMaker maker(cluster.services, *cluster.as_written);
   cluster.topology = maker.topology();
   cluster.engines = layout::engines_of(cluster.topology, "", {});
   cluster.network.address_pools = {"10.0.0.0/8"};  // Swarm's default
   cluster.as_written->assumed = maker.sentences();
+  if (variables)
+    cluster.as_written->assumed.emplace_back(
+        "Each variable in a constraint has a value of its own, for which its name stands here. --env-file or "
+        "--interpolate gives the real ones.");
 }
 
 }  // namespace planner::pipeline

@@ -18,8 +18,7 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   std::optional<quorum::Quorum> quorum;
   if (fail.empty() && cluster.has_layout()) quorum = quorum::count_single_losses(cluster);
   application::Application parts;
-  if (opened.compose.empty())
-    parts = failure::find_application(cluster, stackfile::make_stack(cluster));
+  if (opened.compose.empty()) parts = failure::find_application(cluster, stackfile::make_stack(cluster));
   const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, failure);
   return {true, {}, {}, diagram::draw(drawn, format)};
 }

@@ -3,7 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
+#include "planner/analysis/application/find_parts.hpp"
+#include "planner/base/catalogue/known_programs.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
@@ -21,13 +26,43 @@
 
 namespace planner::pipeline {
 
+namespace {
+
+/// The spec lacks the commands and variables that show who needs a tool or a job. Returns the services for which other
+/// settings that it lacks keep the verdict from being a promise.
+std::set<std::string> declare_optional(model::Cluster& running) {
+  std::set<std::string> doubted;
+  std::map<std::string, model::Optional> optional;
+  const application::Application all = application::find_parts(running, stackfile::make_stack(running));
+  for (const application::Part& part : all.parts)
+    if (part.kind == application::Kind::service) optional.emplace(part.id, part.optional);
+  for (std::size_t i = 0; i < running.roles.size(); ++i) {
+    model::Service& service = running.services[i];
+    const model::ServiceRole& role = running.roles[i];
+    if (role.sealed != model::Sealed::no || !role.doubt.empty()) doubted.insert(service.name);
+    const bool by_image = catalogue::is_tool_image(text::lower_case(*service.image));
+    const model::Optional own = optional[service.name];
+    if (own == (by_image ? model::Optional::tool : model::Optional::no)) continue;
+    service.labels.insert(service.labels.begin(),
+                          {std::string(model::kOptionalLabel), own == model::Optional::no ? "false" : "true"});
+  }
+  for (const model::DataQuorum& quorum : running.quorums)
+    if (!quorum.doubt.empty()) doubted.insert(quorum.services.begin(), quorum.services.end());
+  return doubted;
+}
+
+}  // namespace
+
 std::string imported_spec(const live::Dump& dump, model::Cluster running) {
+  const std::set<std::string> doubted = declare_optional(running);
   const stackfile::DataPlaces places(running.objects.volumes, running.shared);
   stackfile::StorageServers nodes(running.topology);
   for (model::Service& service : running.services) {
     const stackfile::KeptData data = places.of(service);
     const auto is_node = [&](const std::string& server) { return nodes.node_named(server).has_value(); };
-    const stackfile::Reach reach = std::ranges::any_of(data.servers, is_node) ? stackfile::Reach::node : data.reach;
+    const stackfile::Reach reach = doubted.contains(service.name) || std::ranges::any_of(data.servers, is_node)
+                                       ? stackfile::Reach::node
+                                       : data.reach;
     if (reach == stackfile::Reach::none && stackfile::database_served(service).empty()) continue;
     // Where the reach is not known, the spec promises the least.
     constexpr std::string_view kWords[] = {"disposable", "all", "node", "region", "zone", "node"};

@@ -88,6 +88,8 @@ changes::Maintained plan_order(const migration::Side& layout) {
   std::set<std::string> members;
   for (const model::DataQuorum& quorum : cluster.quorums)
     if (!quorum.suspected) members.insert(quorum.services.begin(), quorum.services.end());
+  for (const application::Part& part : maintained.application.parts)
+    if (part.optional == model::Optional::job) members.insert(part.id);  // it has ended, so nothing is interrupted
   for (const model::Service& service : layout.stack.services)
     if (!service.is_global() && !service.is_job() && service.count() == 1 && !members.contains(service.declared_name()))
       maintained.single.push_back(stackfile::deployed_name(layout.stack.name, service.name));

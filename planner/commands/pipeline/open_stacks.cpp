@@ -40,26 +40,50 @@ std::vector<text::Finding> read_stacks(model::Cluster& cluster, model::InputFile
   return errors;
 }
 
+/// Adds the services that the spec has from its own compose files.
+void add_composed(model::Cluster spec, std::vector<model::Service>& own, std::string_view file,
+                  const model::InputFiles& inputs) {
+  spec.services = own;
+  if (!spec.compose.empty() && compose::read_compose(spec, file, inputs).empty())
+    for (const model::Service& service : spec.services)
+      if (std::ranges::count(own, service.name, &model::Service::name) == 0) own.push_back({.name = service.name});
+}
+
 std::set<std::string> names_of(const std::vector<model::Service>& services) {
   std::set<std::string> names;
   for (const model::Service& service : services) names.insert(service.name);
   return names;
 }
 
-void follow_spec(const std::vector<model::Service>& of_spec, model::Cluster& cluster) {
+void follow_spec(const std::vector<model::Service>& of_spec, Opened& opened) {
+  model::Cluster& cluster = *opened.cluster;
   std::map<std::string_view, model::Service*> by_name;
   for (model::Service& service : cluster.services) by_name.emplace(service.name, &service);
+  std::set<std::string> absent;
+  for (const model::Service& declared : of_spec)
+    if (!by_name.contains(declared.name)) opened.left_out.push_back(*absent.insert(declared.name).first);
+  std::erase_if(cluster.quorums, [&](const model::DataQuorum& quorum) {
+    const bool whole = std::ranges::all_of(quorum.services, [&](const auto& name) { return by_name.contains(name); });
+    if (!whole) absent.insert(quorum.id);
+    return !whole;
+  });
   for (const model::Service& declared : of_spec) {
     const auto found = by_name.find(declared.name);
     if (found == by_name.end()) continue;
-    found->second->uses = declared.uses;
+    if (std::optional<std::vector<model::Text>>& uses = found->second->uses = declared.uses)
+      std::erase_if(*uses, [&](const model::Text& name) { return absent.contains(*name); });
     for (const model::Pair& label : declared.labels)
       if (label.name->starts_with("swarmplan.")) found->second->labels.insert(found->second->labels.begin(), label);
   }
-  std::erase_if(cluster.quorums, [&](const model::DataQuorum& quorum) {
-    return !std::ranges::all_of(quorum.services, [&](const std::string& name) { return by_name.contains(name); });
-  });
   cluster.as_written->stack = cluster.name;
+}
+
+/// A layout knows its nodes by their names.
+void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
+  const std::vector<std::string> names = live::node_names(dump);
+  for (model::Service& service : services)
+    for (model::Text& constraint : service.constraints)
+      if (constraint) constraint = {live::by_host_name(*constraint, dump, names), constraint.where};
 }
 
 /// The stack gets the room that the other tasks have not reserved, as in `lint`.
@@ -72,9 +96,7 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
     if (const std::size_t prefix = stack.empty() ? service.name.find('_') + 1 : stack.size() + 1;
         (!stack.empty() && !service.name.starts_with(stack + "_")) || !names.contains(service.name.substr(prefix)))
       opened.left_out.push_back(service.name);
-  if (!opened.left_out.empty())
-    cluster.as_written->assumed.push_back(
-        fmt::format("The application does not need the other services that run: {}.", text::enumerate(opened.left_out)));
+  name_hosts(dump, cluster.services);
   if (!dump.tasks.empty()) {
     const live::Dump rest = live::with_free_resources(dump, stack, names);
     cluster.topology = live::make_cluster(rest, live::find_places(rest, inputs.places)).topology;
@@ -89,17 +111,25 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
 
 void tell_unseen_labels(model::Cluster& cluster) {
   if (!cluster.topology.labels_unknown) return;
+  assume_global_tasks(cluster.services);
   stackfile::EligibleNodes nodes(cluster.topology);
   std::set<std::string> labels;
-  for (const model::Service& service : cluster.services)
-    if (const std::string& unseen = nodes.of(service).unseen; !unseen.empty()) labels.insert(unseen);
-  if (labels.empty()) return;
-  assume_global_tasks(cluster.services);
-  cluster.as_written->assumed.push_back(fmt::format(
-      "The list of nodes does not show who has {}. Any node may, and only as many do as the service has replicas (up "
-      "to three for a global one). Members of a cluster that ask for different labels are on different nodes. `swarmplan "
-      "snapshot` shows the labels.",
-      text::enumerate({labels.begin(), labels.end()})));
+  bool excludes = false;
+  for (const model::Service& service : cluster.services) {
+    const std::set<std::string>& unseen = nodes.of(service).unseen;
+    labels.insert(unseen.begin(), unseen.end());
+    if (!unseen.empty() && service.count() > 1)
+      ask_for_nodes(service.count(), {unseen.begin(), unseen.end()}, *cluster.as_written);
+    for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints)
+      excludes = excludes || (!each.equal && each.key.find(".labels.") != std::string::npos);
+  }
+  if (excludes) cluster.as_written->assumed.emplace_back("No node has a label that a constraint with != excludes.");
+  if (!labels.empty())
+    cluster.as_written->assumed.push_back(fmt::format(
+        "The list of nodes does not show which ones have {}. Any node may, and only as many do as the service has "
+        "replicas. Members of a cluster that ask for different labels are on different nodes. `swarmplan snapshot` "
+        "shows the labels.",
+        text::enumerate({labels.begin(), labels.end()})));
 }
 
 void tell_open_values(model::Cluster& cluster) {
@@ -107,9 +137,9 @@ void tell_open_values(model::Cluster& cluster) {
   for (const model::Service& service : cluster.services)
     if (service.replicas.how() == model::Given::at_deploy) names.push_back(service.name);
   if (!names.empty())
-    cluster.as_written->assumed.push_back(fmt::format(
-        "{} {} one replica, because the number is a variable. --env-file or --interpolate gives its value.",
-        text::enumerate(names), names.size() == 1 ? "has" : "have"));
+    cluster.as_written->assumed.push_back(
+        fmt::format("{} {} one replica, because the number is a variable. --env-file or --interpolate gives its value.",
+                    text::enumerate(names), names.size() == 1 ? "has" : "have"));
 }
 
 }  // namespace
@@ -126,7 +156,8 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   Opened opened = layout ? std::move(*layout) : Opened{model::Cluster(), {}, {}};
   model::Cluster& cluster = *opened.cluster;
   if (!layout || opened.dump) cluster.name = layout::name_from_file(inputs.stacks.front().name);
-  const std::vector<model::Service> own = std::exchange(cluster.services, {});
+  std::vector<model::Service> own = std::exchange(cluster.services, {});
+  if (layout && !opened.dump) add_composed(cluster, own, file, inputs);
   if (opened.dump) cluster.quorums.clear();
   cluster.objects = {};
   opened.compose = read_stacks(cluster, inputs);
@@ -138,7 +169,11 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   else if (opened.dump)
     follow_dump(*opened.dump, inputs, opened);
   else
-    follow_spec(own, cluster);
+    follow_spec(own, opened);
+  if (!opened.left_out.empty())
+    cluster.as_written->conditions.push_back(
+        fmt::format("the application does not need the services that are not in the stack files: {}",
+                    text::enumerate(opened.left_out)));
   if (std::optional<text::Finding> refused = refuse_large_cluster(cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
   tell_unseen_labels(cluster);

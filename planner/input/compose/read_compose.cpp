@@ -330,7 +330,8 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
   yaml::YamlValue& services = yaml::mapping_in(root, "services");
   if (services.entries.empty())
     return conversion.error(root, "services", "it has no services",
-                            "add services, or remove the file from [stack] compose");
+                            conversion.as_written ? "add services"
+                                                  : "add services, or remove the file from [stack] compose");
   std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
   check_names(conversion, services, cluster, spec);
   choose_by_profile(conversion, services, cluster);

@@ -187,9 +187,7 @@ void add_policies(const model::Service& service, Entries& entries) {
 SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
   SpecServices result;
   result.stack = most_common_stack(dump);
-  std::set<std::string> names, used;  // the spec lacks the variables that show who uses a tool
-  for (const model::ServiceRole& role : running.roles)
-    if (role.optional == model::Optional::no) used.insert(role.uses.begin(), role.uses.end());
+  std::set<std::string> names;
   const std::string cluster = result.stack.empty() ? running.name : result.stack, prefix = cluster + "_";
   for (std::size_t i = 0; i < dump.services.size(); ++i) {
     const model::Service& service = running.services[i];
@@ -225,10 +223,9 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     add_policies(service, entries);
     if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
       entries.emplace_back("data", Toml::of(data));
-    if (i < running.roles.size() && running.roles[i].optional > model::Optional::tool)
-      entries.emplace_back("optional", Toml("true"));
-    if (i < running.roles.size() && running.roles[i].optional == model::Optional::tool && used.contains(service.name))
-      entries.emplace_back("optional", Toml("false"));
+    if (const std::string_view optional = service.label(model::kOptionalLabel);
+        optional == "true" || optional == "false")
+      entries.emplace_back("optional", optional == "true" ? Toml("true") : Toml("false"));
     result.text += Toml("\n[services.{}]\n{}", toml_text::toml_key(name), lines_of(entries));
     result.names.emplace(service.name, name);
   }
@@ -241,7 +238,7 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
   for (const model::Service& service : running.services) by_name.emplace(service.name, &service);
   std::set<std::string> ids;
   for (const model::DataQuorum& quorum : running.quorums) {
-    if (quorum.suspected || !quorum.doubt.empty()) continue;
+    if (quorum.suspected) continue;
     std::vector<std::string> names;
     std::int64_t members = 0;
     for (const std::string& service : quorum.services) {
@@ -256,8 +253,8 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
     const std::int64_t needs = quorum.needed_of(model::bounded(members));
     const std::string prefix = services.stack + "_";
     const std::string id = quorum.id.starts_with(prefix) ? quorum.id.substr(prefix.size()) : quorum.id;
-    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !docker::is_service_name(id) ||
-        !ids.insert(id).second) {
+    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !quorum.doubt.empty() ||
+        !docker::is_service_name(id) || !ids.insert(id).second) {
       services.left_out.push_back(
           fmt::format("the {} cluster {}: declare its members in [quorums]", quorum.system, quorum.id));
       continue;

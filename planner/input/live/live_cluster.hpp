@@ -27,6 +27,9 @@ bool nothing_runs(const Dump& dump);
 
 // The services of a running Swarm in the model's terms, and where their tasks run.
 
+/// A constraint on node.id as one on the name of that node; an id that no node has matches none. Others stay.
+std::string by_host_name(const std::string& text, const Dump& dump, const std::vector<std::string>& names);
+
 /// In the order of the dump. Constraints and preferences are those of the running service, so no role is assumed.
 /// A layout knows nodes by their `names`, so a constraint on node.id becomes one on node.hostname.
 std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names);

@@ -23,7 +23,8 @@ std::vector<model::Attachment> network_names(const Dump& dump, const std::vector
   return names;
 }
 
-/// An id that no node has matches none.
+}  // namespace
+
 std::string by_host_name(const std::string& text, const Dump& dump, const std::vector<std::string>& names) {
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(text);
   if (!constraint || !text::same_word(constraint->key, "node.id")) return text;
@@ -32,6 +33,8 @@ std::string by_host_name(const std::string& text, const Dump& dump, const std::v
     if (text::same_word(constraint->value, dump.nodes[i].id)) name = names[i];
   return (constraint->equal ? "node.hostname == " : "node.hostname != ") + name;
 }
+
+namespace {
 
 /// Takes what decides where tasks run and what data they hold. Only `drift` reads the other settings.
 model::Service service_of(const Dump& dump, const DumpedService& dumped, const std::vector<std::string>& names) {

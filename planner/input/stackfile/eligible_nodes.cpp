@@ -3,7 +3,6 @@
 #include "planner/input/stackfile/eligible_nodes.hpp"
 
 #include <algorithm>
-#include <set>
 
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/model/node_labels.hpp"
@@ -21,7 +20,7 @@ bool asks_for_host(const docker::Constraint& constraint) {
 /// `docker node ls` shows none of these.
 bool is_unseen(const docker::Constraint& constraint) {
   const std::string key = text::lower_case(constraint.key);
-  return key.starts_with(kNodeLabelPrefix) || key.starts_with("engine.labels.") || key == "node.ip" || key == "node.id";
+  return key.starts_with(kNodeLabelPrefix) || key.starts_with("engine.labels.") || key == "node.ip";
 }
 
 }  // namespace
@@ -105,13 +104,13 @@ bool EligibleNodes::is_undecided(const docker::Constraint& constraint) {
 Eligible EligibleNodes::find(docker::Placement placement) {
   Eligible eligible{{}, placement.unread, placement.unread.empty()};
   const std::vector<NodeRun>* fewest = &all_;
-  std::set<std::string> unseen;
   bool unnamed = false;  // only an autoscaled machine can get the host name that it asks for
   std::erase_if(placement.constraints, [&](const docker::Constraint& constraint) {
     if (topology_.labels_unknown && is_unseen(constraint)) {
       const bool label = constraint.key.starts_with(kNodeLabelPrefix);
       if (constraint.equal)
-        unseen.insert(constraint.key.substr(label ? kNodeLabelPrefix.size() : 0) + "=" + constraint.value);
+        eligible.unseen.insert(constraint.key.substr(label ? kNodeLabelPrefix.size() : 0) + "=" +
+                               text::lower_case(constraint.value));
       return true;
     }
     if (is_undecided(constraint)) {
@@ -125,7 +124,6 @@ Eligible EligibleNodes::find(docker::Placement placement) {
       fewest = &some;
     return false;
   });
-  for (const std::string& label : unseen) eligible.unseen += (eligible.unseen.empty() ? "" : " and ") + label;
   for (const NodeRun& run : unnamed ? autoscaled_ : *fewest)
     add_eligible(topology_, run, attributes_[run.pool], placement.constraints, eligible.runs);
   return eligible;

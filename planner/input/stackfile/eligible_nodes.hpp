@@ -1,6 +1,7 @@
 #pragma once
 // Says which nodes of a layout may run a service. The verdict, the capacity and the rules all ask here.
 #include <map>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -24,7 +25,8 @@ struct Eligible {
   std::string undecided;      // a constraint that the layout cannot decide; `runs` has the nodes that may meet it
   bool readable = true;       // false: a constraint has a variable without a value, or Swarm refuses it
   std::vector<docker::Constraint> decided = {};
-  std::string unseen = {};  // "db=true": the labels that it asks for if Topology::labels_unknown; `runs` ignores them
+  std::set<std::string> unseen =
+      {};  // "db=true": the labels that it asks for if Topology::labels_unknown; `runs` ignores them
 };
 
 /// The attributes of a pool's nodes that constraints use, without host names; `levels` is level_labels(topology).

@@ -23,7 +23,8 @@ struct Tally {
   std::vector<int> weights;  // of each task whose number is known
   bool open = false;         // the number of tasks depends on the nodes or on a variable
   int stopped = 0;           // services with no replicas
-  int listed = 0, expected = 0, at_least = 0, copies = 0, copies_needed = 0;
+  int listed = 0, expected = 0, at_least = 0, copies = 0, copies_at_most = 0, copies_needed = 0;
+  int followers = 0;  // voters that never lead
   std::set<std::string> localities;
 
   int tasks() const { return static_cast<int>(weights.size()); }
@@ -34,7 +35,11 @@ struct Tally {
 void add_settings(const Seat& seat, Tally& tally) {
   tally.at_least = std::max(tally.at_least, seat.at_least);
   tally.copies_needed = std::max(tally.copies_needed, seat.copies_needed);
-  if (seat.copies > 0 && (tally.copies == 0 || seat.copies < tally.copies)) tally.copies = seat.copies;
+  const auto lower = [](int& least, int number) {
+    least = number > 0 && (least == 0 || number < least) ? number : least;
+  };
+  lower(tally.copies, seat.copies);
+  lower(tally.copies_at_most, seat.copies_at_most);
   model::DataQuorum& quorum = tally.quorum;
   if (seat.tolerates) quorum.tolerates = std::min(*seat.tolerates, quorum.tolerates.value_or(*seat.tolerates));
   if (quorum.assumption.empty()) quorum.assumption = seat.assumption;
@@ -58,6 +63,7 @@ Tally tally_of(const System& system, const std::vector<Member>& group, bool vote
     }
     if (tally.quorum.services.empty()) tally.quorum.where = service.where;
     tally.quorum.services.push_back(service.name);
+    if (!seat.may_lead) tally.followers += service.count();
     if (service.is_global() || service.per_zone || service.replicas.how() == model::Given::at_deploy ||
         service.count() > kMostTasks)
       tally.open = true;
@@ -105,6 +111,9 @@ void count_majority(const System& system, Tally& voters) {
   const int votes = voters.listed > 0 ? voters.listed : system.most_voters > 0 ? system.most_voters : members;
   const int needs = votes < members ? members - (votes - 1) / 2 : quorum.unseen == 0 ? enough_of(voters.weights, 0) : 0;
   if (needs > members / 2 + 1) quorum.needs = needs;
+  if (voters.followers > 0 && voters.followers >= quorum.needed_of(members))
+    quorum.doubt =
+        fmt::format("{} of its {} voters can never lead, and they may be all that is left", voters.followers, members);
 }
 
 void count_votes(const System& system, Voting voting, Tally& voters) {
@@ -124,14 +133,17 @@ void count_copies(const System& system, const Tally& holders, model::DataQuorum&
   const bool shards = rule.of == "shard";
   const int most = holders.open ? std::max(rule.assumed, holders.copies)
                                 : std::max(1, holders.members() / (shards ? kFewestShards : 1));
-  const int copies = std::min(holders.copies > 0 ? holders.copies : rule.assumed, most);
+  const int usual = std::min(holders.copies > 0 ? holders.copies : rule.assumed, most);
+  const int copies = holders.copies_at_most > 0 ? std::min(usual, holders.copies_at_most) : usual;
   quorum.assumption = fmt::format("each {} has {} {}", rule.of, copies, copies == 1 ? "copy" : "copies");
-  if (holders.copies > 0)
+  if (copies == 1 && copies < usual)
+    quorum.assumption = fmt::format("some {}s have 1 copy, as its settings say", rule.of);
+  else if (holders.copies > 0)
     quorum.assumption += ", as its settings say";
   else if (!rule.basis.empty())
     quorum.assumption += fmt::format(" ({})", rule.basis);
   quorum.rests_on_it = holders.copies == 0 && !rule.by_default && copies > 1;
-  if (holders.localities.size() >= kFewestShards) {
+  if (std::ssize(holders.localities) == copies && copies > 2) {
     quorum.assumption += ", and its localities are the zones of the layout";
     return;
   }
@@ -139,8 +151,8 @@ void count_copies(const System& system, const Tally& holders, model::DataQuorum&
   if (shards && !holders.open) tolerates = std::min(tolerates, (holders.members() / copies - 1) / 2);
   quorum.tolerates = std::max(0, tolerates);
   if (tolerates <= 0)
-    quorum.needs_all = fmt::format("each {} has {} {}{}", rule.of, copies, copies == 1 ? "copy" : "copies",
-                                   copies == 1 ? "" : ", and a write needs all of them");
+    quorum.needs_all = copies == 1 ? "it keeps only one copy of some of its data"
+                                   : fmt::format("a write needs all {} copies of its {}", copies, rule.of);
   quorum.may_be_spared = tolerates > 0 && (holders.open || holders.members() > copies);
 }
 
@@ -172,6 +184,8 @@ std::vector<Counted> count_members(const System& system, const std::vector<Membe
   if (voting == Voting::majority) add_heavy_member(group, voters, counted);
   const bool same = voters.quorum.services == holders.quorum.services;
   if (copied && same) count_copies(system, holders, voters.quorum);
+  if (voters.quorum.tolerates == 0 && voters.quorum.needs_all.empty() && voters.members() > 2)
+    voters.quorum.needs_all = "its settings let no member be down";
   const bool apart = !same && !holders.quorum.services.empty() && (copied || count_beside_arbiters(voters, holders));
   if (!voters.quorum.services.empty()) counted.push_back({std::move(voters.quorum), "members"});
   if (!apart) return counted;

@@ -9,7 +9,7 @@ namespace planner::systems {
 
 /// A set of the servers, with its own rule.
 struct Counted {
-  model::DataQuorum quorum;     // without its id, its system and its evidence
+  model::DataQuorum quorum;      // without its id, its system and its evidence
   std::string_view suffix = {};  // tells it from the first one: "data"
 };
 

@@ -58,9 +58,16 @@ void read_columns(const System& system, const ProgramSettings& settings, Seat& s
   if (sign != nullptr && seat.sign.empty()) seat.sign = sign->written;
   if (const Setting* name = settings.find_listed(system.cluster); name != nullptr && seat.cluster.empty())
     seat.cluster = name->value;
-  for (const std::string& key : split_at(system.copies.keys, " "))
-    if (const int copies = number_in(settings.value({key})); copies > 0 && (seat.copies == 0 || copies < seat.copies))
-      seat.copies = copies;
+  for (const std::string& key : split_at(system.copies.keys, " ")) {
+    const Setting* copies = settings.find({key});
+    if (copies == nullptr) continue;
+    (system.copies.keys.starts_with(key) ? seat.copies : seat.copies_at_most) = number_in(copies->value);
+    if (number_in(copies->value) == 0) seat.doubt = "the input does not show the value of " + copies->written;
+  }
+  if (const Setting* needed = settings.find({"min_insync_replicas"})) {
+    seat.copies_needed = number_in(needed->value);
+    if (seat.copies_needed == 0) seat.doubt = "the input does not show the value of " + needed->written;
+  }
 }
 
 }  // namespace
@@ -105,8 +112,9 @@ std::optional<Server> server_of(const model::Service& service) {
     if (!started && (!by_image || runs_one_of(*settings, system.clients))) continue;
     // In an image of another name, only the first word of the command counts, and only if it names the system.
     const bool first = !settings->words.empty() && has_one_of(" " + settings->words.front() + " ", system.images);
-    const bool unmistakable = settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
-                              (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);
+    const bool unmistakable =
+        settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
+        (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);
     if (!by_image && !first && !unmistakable) continue;
     std::optional<Seat> seat = system.read == nullptr ? Seat() : system.read(*settings, by_image ? image : "", name);
     if (!seat) continue;

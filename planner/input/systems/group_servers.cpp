@@ -34,7 +34,7 @@ std::vector<NamedService> named_of(const std::vector<Member>& servers) {
 
 class Groups {
  public:
-  explicit Groups(std::vector<Member> servers) 
+  explicit Groups(std::vector<Member> servers)
       : servers_(std::move(servers)), parent_(servers_.size()), names_(named_of(servers_)) {
     std::iota(parent_.begin(), parent_.end(), std::size_t{0});
     for (const Member& server : servers_) clusters_.push_back(server.seat.cluster);
@@ -54,7 +54,8 @@ class Groups {
         if (!named.empty()) placed_.insert(i);
         const bool itself = contains_any(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
         const bool everywhere = contains_any(address, {"."}) && !address.starts_with("tasks.");
-        if (named.empty() && !itself && (!is_replicated(i) || servers_[i].seat.weight == 0)) meet((everywhere ? "" : stack) + " at " + address, i);
+        if (named.empty() && !itself && (!is_replicated(i) || servers_[i].seat.weight == 0))
+          meet((everywhere ? "" : stack) + " at " + address, i);
       }
   }
 
@@ -68,8 +69,12 @@ class Groups {
         const std::span<const std::size_t> named = names_.resolve(address, stack);
         for (const std::size_t i : named.first(std::min(named.size(), kMostInReplicaSet))) {
           if (contains_any(part, {"votes: 0", "votes:0", "votes\": 0", "votes\":0"})) servers_[i].seat.weight = 0;
-          if (contains_any(part, {"arbiteronly: true", "arbiteronly:true", "arbiteronly\": true", "arbiteronly\":true"}))
+          if (contains_any(part,
+                           {"arbiteronly: true", "arbiteronly:true", "arbiteronly\": true", "arbiteronly\":true"}))
             servers_[i].seat.holds_data = false;
+          if (const std::string_view priority = after(part, "priority");
+              number_in(priority, 1) == 0 && !contains_any(priority.substr(0, 6), {"0."}))
+            servers_[i].seat.may_lead = false;
           if (first && *first != i) join_listed(*first, i, replica_set);
           if (!first) first = i;
           listed_.insert(i);

@@ -32,12 +32,14 @@ struct Seat {
   std::string locality = {};            // the failure domain that the server is told it is in
   bool guessed = false;                 // the value that says whether it votes is not known
   bool by_image = false;                // the name of its image is the only sign
-  bool plain = false;  // several such servers are a cluster even without a sign: nobody runs them separately
-  bool by_file = false;               // a file that swarmplan does not read is the only sign
-  bool holds_data = true;             // it keeps copies: it is not an arbiter or a controller
-  int copies = 0;                     // of each piece of data; 0: not shown
-  int copies_needed = 0;              // for a write, if a setting raises that number
-  bool named_by_host = false;         // its identity is its host name, unless a setting of System::identity says more
+  bool plain = false;          // several such servers are a cluster even without a sign: nobody runs them separately
+  bool by_file = false;        // a file that swarmplan does not read is the only sign
+  bool holds_data = true;      // it keeps copies: it is not an arbiter or a controller
+  int copies = 0;              // of each piece of data; 0: not shown
+  int copies_at_most = 0;      // some pieces have only so many; 0: not shown
+  bool may_lead = true;        // false: it votes, but never becomes the primary
+  int copies_needed = 0;       // for a write, if a setting raises that number
+  bool named_by_host = false;  // its identity is its host name, unless a setting of System::identity says more
   std::optional<int> tolerates = {};  // members that may be down, if its settings say it
   std::optional<Voting> voting = {};  // in place of System::voting
   std::string assumption = {};        // as in model::DataQuorum
@@ -46,12 +48,12 @@ struct Seat {
 
 /// For a system that keeps each piece of its data on only some of its members.
 struct Copies {
-  std::string_view of = {};    // "topic"; empty: every member has all data
-  int assumed = 0;             // unless a setting shows the number
-  std::string_view basis = {}; // a remark on that number: "the default"
-  std::string_view keys = {};  // settings with the number; the least counts
-  bool majority = false;       // a piece needs more than half of its copies; otherwise one
-  bool by_default = false;     // the system keeps `assumed` copies unless it is told otherwise
+  std::string_view of = {};     // "topic"; empty: every member has all data
+  int assumed = 0;              // unless a setting shows the number
+  std::string_view basis = {};  // a remark on that number: "the default"
+  std::string_view keys = {};   // the setting with the number, then others that can only lower it
+  bool majority = false;        // a piece needs more than half of its copies; otherwise one
+  bool by_default = false;      // the system keeps `assumed` copies unless it is told otherwise
 };
 
 /// One row of the table. Lists have spaces between their words. A key is the end of the name of a variable or a flag,
@@ -74,6 +76,7 @@ struct System {
   Voting voting = Voting::majority;
   int most_voters = 0;  // of any number of servers, only this many vote; 0: all
   Copies copies = {};
+  bool clients_learn = false;  // a client that is given one member learns the others from it
   std::string_view uses = {};  // the systems in which it elects its primary, with commas between them
 
   // What keeps the cluster from forming on Swarm: see traps.hpp.

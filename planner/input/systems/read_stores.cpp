@@ -43,23 +43,26 @@ int tolerated_by_pool(int drives, int servers, int parity) {
 
 }  // namespace
 
-Found patroni(const ProgramSettings& in, std::string_view image, std::string_view) {
+Found patroni(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting* sign = in.find({"patroni_scope", "patroni_name", "patroni_configuration"});
   if (sign == nullptr && !in.runs({"patroni", "patroni.py"}) && !contains_any(image, {"patroni", "spilo"})) return {};
   Seat seat{.sign = sign != nullptr ? sign->written : "its name", .by_image = sign == nullptr && !in.runs({"patroni"})};
+  seat.cluster = in.value({"scope"}) + in.value({"patroni_namespace"}) + in.value({"citus_group"});
+  if (contains_any(seat.cluster, {"{{"})) seat.cluster += name;
   if (const Setting* partners = in.find({"raft_partner_addrs"})) {
     seat.voting = Voting::majority;
     seat.peers = addresses_in(partners->value);
   }
   const std::string_view strict = after(in.text, "synchronous_mode_strict").substr(0, 8);
   if (contains_any(strict, {"true", "on"})) seat.at_least = 2;
-  if (contains_any(after(in.text, "nofailover").substr(0, 8), {"true"})) seat.weight = 0;
+  if (is_on(in.find({"nofailover"})) || contains_any(after(in.text, "nofailover").substr(0, 8), {"true"}))
+    seat.weight = 0;
   return seat;
 }
 
 Found repmgr(const ProgramSettings& in, std::string_view, std::string_view) {
   Seat seat{.peers = addresses_in(in.value({"repmgr_primary_host"})),
-            .weight = in.value({"repmgr_node_type"}) == "witness" ? 0 : 1};
+            .weight = in.value({"repmgr_node_type"}) == "witness" || in.value({"node_priority"}) == "0" ? 0 : 1};
   if (in.value({"repmgr_failover"}) == "manual") seat.tolerates = 0;
   if (number_in(in.value({"num_synchronous_replicas"})) > 0)
     seat.assumption = "writes do not wait for a synchronous standby that is lost";
@@ -69,7 +72,7 @@ Found repmgr(const ProgramSettings& in, std::string_view, std::string_view) {
 Found stolon(const ProgramSettings& in, std::string_view, std::string_view) {
   const Setting* sign = in.find({"stkeeper_cluster_name"});
   if (!in.runs({"stolon-keeper"}) && (sign == nullptr || in.runs({"stolon-proxy", "stolon-sentinel"}))) return {};
-  return Seat{.sign = sign != nullptr ? sign->written : "its command"};
+  return Seat{.sign = sign != nullptr ? sign->written : "its command", .assumption = "a sentinel of Stolon runs"};
 }
 
 Found redis_cluster(const ProgramSettings& in, std::string_view image, std::string_view name) {
@@ -116,6 +119,7 @@ Found elasticsearch(const ProgramSettings& in, std::string_view, std::string_vie
   Seat seat{.weight = votes ? 1 : 0,
             .at_least = number_in(in.value({"minimum_master_nodes"})),
             .holds_data = shown ? contains_any(roles->value, {"data"}) : unless_off({"node_data"}),
+            .may_lead = !contains_any(in.value({"node_roles"}), {"voting_only"}) && !is_on(in.find({"voting_only"})),
             .named_by_host = votes && in.find({"initial_master_nodes", "initial_cluster_manager_nodes"}) != nullptr};
   if (roles != nullptr && !shown) seat.doubt = "the roles of its nodes are in a variable without a value";
   return seat;

@@ -157,7 +157,7 @@ Found sentinel(const ProgramSettings& in, std::string_view image, std::string_vi
     return word.ends_with(".sh") && contains_any(word, {"sentinel"});
   };
   const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel", "sentinel.conf"}) ||
-                       (contains_any(name, {"sentinel"}) && 
+                       (contains_any(name, {"sentinel"}) &&
                         (std::ranges::any_of(in.words, is_script) || contains_any(in.files, {"sentinel.conf"})));
   if (!program && !contains_any(image, {"sentinel"}) && quorum == nullptr) return {};
   if (!program && !contains_any(image, {"sentinel"}) &&
@@ -181,10 +181,11 @@ Found sentinel(const ProgramSettings& in, std::string_view image, std::string_vi
 
 Found mongodb(const ProgramSettings& in, std::string_view, std::string_view name) {
   if (in.runs({"mongos"}) || in.value({"sharding_mode"}) == "mongos") return {};
-  return Seat{.sign = name_of(in.find({"replset", "replica_set_mode", "replica_set_name"})),
-              .cluster = in.value({"replset", "replica_set_name"}),
-              .peers = addresses_in(in.value({"primary_host"})),
-              .holds_data = in.value({"replica_set_mode"}) != "arbiter" && !contains_any(name, {"arbiter", "-arb", "_arb"})};
+  return Seat{
+      .sign = name_of(in.find({"replset", "replica_set_mode", "replica_set_name"})),
+      .cluster = in.value({"replset", "replica_set_name"}),
+      .peers = addresses_in(in.value({"primary_host"})),
+      .holds_data = in.value({"replica_set_mode"}) != "arbiter" && !contains_any(name, {"arbiter", "-arb", "_arb"})};
 }
 
 Found rabbitmq(const ProgramSettings& in, std::string_view, std::string_view) {
@@ -206,14 +207,12 @@ Found rabbitmq(const ProgramSettings& in, std::string_view, std::string_view) {
 Found kafka(const ProgramSettings& in, std::string_view, std::string_view name) {
   const Setting* roles = in.find({"process_roles"});
   const Setting* zookeeper = in.find({"zookeeper_connect"});
-  const int in_sync = number_in(in.value({"min_insync_replicas"}));
   const bool named_by_host = in.image.starts_with("wurstmeister/");  // the name of its data folder
-  if (roles == nullptr && in.find({"quorum_voters"}) == nullptr)  // some images have a default for the roles
+  if (roles == nullptr && in.find({"quorum_voters"}) == nullptr)     // some images have a default for the roles
     return Seat{.sign = name_of(zookeeper),
                 .cluster = std::string(after(in.value({"zookeeper_connect"}), "/")),
                 .peers = addresses_in(in.value({"zookeeper_connect"})),
                 .weight = 0,
-                .copies_needed = in_sync,
                 .named_by_host = named_by_host};
   const bool unknown = roles == nullptr || roles->value.empty() || roles->value.starts_with('$');
   const bool controller = unknown || contains_any(roles->value, {"controller"});
@@ -227,8 +226,7 @@ Found kafka(const ProgramSettings& in, std::string_view, std::string_view name) 
               .listed = static_cast<int>(voters.size()),
               .weight = controller && (id < 0 || voters.empty() || std::ranges::any_of(voters, is_own)) ? 1 : 0,
               .guessed = unknown && !contains_any(name, {"controller"}),
-              .holds_data = unknown ? !contains_any(name, {"controller"}) : contains_any(roles->value, {"broker"}),
-              .copies_needed = in_sync};
+              .holds_data = unknown ? !contains_any(name, {"controller"}) : contains_any(roles->value, {"broker"})};
 }
 
 Found nats(const ProgramSettings& in, std::string_view, std::string_view) {
@@ -236,9 +234,9 @@ Found nats(const ProgramSettings& in, std::string_view, std::string_view) {
   const Setting* sign = in.find({"routes", "cluster_name", "cluster"});
   const bool by_file = streams && sign == nullptr && contains_any(in.text + in.files, {"cluster.conf"});
   if (!streams) return {};
-  return Seat{.sign = by_file                  ? "its configuration file"
+  return Seat{.sign = by_file       ? "its configuration file"
                       : is_on(sign) ? sign->written
-                                               : "",
+                                    : "",
               .cluster = in.value({"cluster_name"}),
               .peers = addresses_in(in.all({"routes"}))};
 }

@@ -135,6 +135,7 @@ class Recogniser {
   std::span<const NamedService> services_;
   ServiceNames names_;
   std::set<std::string> ids_;
+  std::set<std::string> watched_;  // the Sentinels that have servers already
   std::map<std::pair<std::string_view, std::string>, std::vector<Cluster>> clusters_;  // by system and stack
   std::map<std::string, int> shard_copies_;                                            // by stack
   std::multimap<const NamedService*, model::DataQuorum> assumed_;                      // by the first service
@@ -166,7 +167,10 @@ std::vector<std::string> Recogniser::used_by(const System& system, const std::ve
 int Recogniser::shard_copies(const std::string& stack) {
   const auto [found, fresh] = shard_copies_.try_emplace(stack, 0);
   for (const NamedService& named : fresh ? services_ : std::span<const NamedService>()) {
-    const int copies = named.stack == stack ? number_in(settings_of(*named.service).value({"cluster_replicas"}), -1) + 1 : 0;
+    const ProgramSettings settings = named.stack == stack ? settings_of(*named.service) : ProgramSettings();
+    const bool creates = contains_any(settings.command, {"--cluster create"});  // by default without replicas
+    const Setting* replicas = settings.find({"cluster_replicas"});
+    const int copies = replicas == nullptr ? static_cast<int>(creates) : number_in(replicas->value, -1) + 1;
     if (copies > 0 && (found->second == 0 || copies < found->second)) found->second = copies;
   }
   return found->second;
@@ -181,7 +185,14 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   if (system.copies.of == "shard") group.front().seat.copies = shard_copies(group.front().named->stack);
   std::vector<Counted> counted = count_members(system, group);
   if (counted.empty()) return;
-  const std::string trap = why_it_may_not_form(system, group, services_, names_);
+  std::string trap = why_it_may_not_form(system, group, services_, names_);
+  if (system.name == "Redis" && !used.empty() && !watched_.insert(used.front()).second && trap.empty())
+    trap = fmt::format("the input does not show whether {} watches it too", used.front());
+  const bool votes = std::ranges::any_of(group, [](const Member& each) { return each.seat.weight > 0; });
+  if (model::DataQuorum& first = counted.front().quorum;
+      used.empty() && !system.uses.empty() && system.name != "Redis" && (first.has_primary || !votes))
+    first.assumption += fmt::format("{}the {} that it uses stays up", first.assumption.empty() ? "" : ", and ",
+                                    text::join(split_at(system.uses, ","), " or "));
   for (auto& [quorum, suffix] : counted) {
     quorum.system = system.name;
     quorum.assumed = true;
@@ -195,7 +206,7 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   std::set<std::string_view> members;
   for (const Counted& each : counted) members.insert(each.quorum.services.begin(), each.quorum.services.end());
   for (const Member& member : group)
-    if (!members.contains(member.named->service->name))
+    if (!members.contains(member.named->service->name) && system.copies.of.empty())  // else it passes requests on
       counted.front().quorum.bystanders.push_back(member.named->service->name);
   const NamedService* first = group.front().named;
   clusters_[{system.name, first->stack}].push_back({counted.front().quorum.id, std::move(group)});
@@ -212,7 +223,7 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
                                                  std::vector<model::DataQuorum> declared) {
   add_labelled(services, declared);
   std::multimap<std::string_view, model::DataQuorum*> by_service;
-  std::set<std::string> ids;
+  std::set<std::string> ids{"swarm", "entry"};
   for (model::DataQuorum& quorum : declared) {
     ids.insert(quorum.id);
     for (const std::string& service : quorum.services) by_service.emplace(service, &quorum);

@@ -18,6 +18,7 @@ namespace planner::systems {
 namespace {
 
 constexpr std::size_t kMostNamesSuggested = 100;  // each compares a name with all services
+constexpr std::size_t kMostWithOneName = 50;      // services that share an alias
 
 const model::Pair* label_named(const model::Service& service, std::string_view key) {
   const auto found = std::ranges::find_if(service.labels, [&](const model::Pair& each) { return each.name == key; });
@@ -28,16 +29,19 @@ const model::Pair* label_named(const model::Service& service, std::string_view k
 bool runs_once(const model::Service& service, const std::string& name) {
   const bool never = service.restart_condition() == "none";
   if (!service.ports.empty() || (!never && service.restart_condition() != "on-failure")) return false;
+  constexpr std::string_view kChores =
+      " migrate migration migrations migrator init initdb initializer initialize create createbucket createbuckets "
+      "setup flyway liquibase configurator ";
+  constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
   const auto is_chore = [&](const std::string& word) {
-    return word.starts_with("migrat") || word.starts_with("init") || word.starts_with("create") || word == "setup" ||
-           word == "flyway" || word == "liquibase" || word == "configurator" ||
-           (never && (word.starts_with("seed") || word == "bootstrap" || word == "job" || word == "mc"));
+    return contains_any(kChores, {" " + word + " "}) || (never && contains_any(kChoresIfNever, {" " + word + " "}));
   };
   std::string words = name + " " + image_word(service);
   // A server may migrate its database before it starts, so only a command that is nothing else counts.
-  if (const ProgramSettings settings = settings_of(service); never && !contains_any(settings.text, {"&&", ";"}))
+  if (const ProgramSettings settings = settings_of(service);
+      never && service.volumes.empty() && !contains_any(settings.command, {"&&", ";"}))
     for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
-  return std::ranges::any_of(split_at(words, " -_."), is_chore);
+  return std::ranges::any_of(split_at(words, " -_.0123456789"), is_chore);
 }
 
 /// True if its labels, or a variable for nginx-proxy, ask a proxy of this image for requests.
@@ -59,7 +63,8 @@ class RoleFinder {
     for (const model::DataQuorum& quorum : quorums) {
       quorums_.insert(quorum.id);
       bystanders_.insert(quorum.bystanders.begin(), quorum.bystanders.end());
-      if (!quorum.suspected) members_.insert(quorum.services.begin(), quorum.services.end());
+      for (const std::string& name : quorum.suspected ? std::vector<std::string>() : quorum.services)
+        members_.emplace(name, &quorum);
     }
     for (const NamedService& named : services) roles_.of.push_back(role_of(named));
   }
@@ -68,6 +73,7 @@ class RoleFinder {
     for (std::size_t i = 0; i < services_.size(); ++i) {
       const model::Service& service = *services_[i].service;
       follow_optional(service, roles_.of[i]);
+      check_labels(service);
       if (service.uses)
         follow_uses(i, *service.uses, "uses", roles_.in_spec);
       else if (const model::Pair* label = label_named(service, model::kUsesLabel))
@@ -82,16 +88,20 @@ class RoleFinder {
  private:
   model::ServiceRole role_of(const NamedService& named) const;
   static std::vector<model::Text> names_in(const model::Pair& label);
+  void check_labels(const model::Service& service);
   void follow_optional(const model::Service& service, model::ServiceRole& role);
   void follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
                    std::vector<text::Finding>& errors);
   std::string nearest_name(std::string_view name);
   void infer_uses(std::size_t user);
+  void add_bonds(std::size_t user, const std::set<std::size_t>& named);
   void add_routes(std::size_t proxy);
+  void add_use(std::size_t user, std::size_t used);
 
   std::span<const NamedService> services_;
   ServiceNames names_;
-  std::set<std::string> quorums_, members_, bystanders_;
+  std::set<std::string> quorums_, bystanders_;
+  std::map<std::string, const model::DataQuorum*> members_;
   std::map<std::string, std::vector<std::size_t>> routed_;  // by the image of a proxy
   std::size_t suggested_ = 0;
   Roles roles_;
@@ -109,9 +119,11 @@ model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
   const bool member = members_.contains(service.name);
   role.store = member || is_store(service);
   role.sealed = sealed_of(service);
-  if (!member && catalogue::is_tool_image(image)) role.optional = model::Optional::tool;
+  const std::optional<Server> server = service.restart ? server_of(service) : std::nullopt;
+  const bool serves = role.store || (server && !server->seat.sign.empty());
+  if (!serves && catalogue::is_tool_image(image)) role.optional = model::Optional::tool;
   if (bystanders_.contains(service.name) && !role.published) role.optional = model::Optional::tool;
-  if (service.is_job() || (!member && runs_once(service, short_name(named)))) role.optional = model::Optional::job;
+  if (service.is_job() || (!serves && runs_once(service, short_name(named)))) role.optional = model::Optional::job;
   return role;
 }
 
@@ -136,6 +148,21 @@ void RoleFinder::follow_optional(const model::Service& service, model::ServiceRo
        .help = "write \"true\" or \"false\""});
 }
 
+void RoleFinder::check_labels(const model::Service& service) {
+  constexpr std::string_view kKeys[] = {model::kUsesLabel, model::kOptionalLabel, model::kDataLabel,
+                                        model::kQuorumLabel, model::kNeedsLabel};
+  for (const model::Pair& label : service.labels) {
+    const std::string_view meant = label.name->starts_with("swarmplan.") ? text::nearest(*label.name, kKeys) : "";
+    if (!meant.empty() && meant != *label.name && text::edit_distance(meant, *label.name) <= 2)
+      roles_.in_label.push_back(
+          {.message = fmt::format("services.{}.deploy.labels: swarmplan has no label {}, and ignores it", service.name,
+                                  text::shortened(*label.name)),
+           .where = label.name.where,
+           .place = service.name,
+           .help = fmt::format("write {}", meant)});
+  }
+}
+
 std::string RoleFinder::nearest_name(std::string_view name) {
   if (++suggested_ > kMostNamesSuggested) return "";
   std::vector<std::string> known{"database", "storage"};
@@ -153,7 +180,7 @@ void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& n
   for (const model::Text& name : names) {
     const std::span<const std::size_t> found = names_.named(text::lower_case(*name), named.stack);
     const std::string in_stack = named.stack + "_" + *name;
-    for (const std::size_t used : found) role.uses.push_back(services_[used].service->declared_name());
+    for (const std::size_t used : found) add_use(user, used);
     if (!found.empty()) continue;
     if (quorums_.contains(*name) || quorums_.contains(in_stack) || name == "database" || name == "storage") {
       role.uses.push_back(quorums_.contains(in_stack) ? in_stack : *name);
@@ -162,19 +189,19 @@ void RoleFinder::follow_uses(std::size_t user, const std::vector<model::Text>& n
     role.doubt = fmt::format("it is declared to use {}, which is not a service or a quorum", text::shortened(*name));
     if (name->starts_with('$')) continue;
     const std::string near = nearest_name(*name);
-    errors.push_back({.message = fmt::format("services.{}.{}: there is no service or quorum {}{}", named.service->name,
-                                             key, text::shortened(*name),
-                                             near.empty() ? "" : fmt::format("; did you mean {}?", near)),
-                      .where = name.where,
-                      .place = named.service->name,
-                      .help = "name services or quorums of this input, or database or storage for those outside it"});
+    errors.push_back(
+        {.message = fmt::format("services.{}.{}: there is no service or quorum {}{}", named.service->name, key,
+                                text::shortened(*name), near.empty() ? "" : fmt::format("; did you mean {}?", near)),
+         .where = name.where,
+         .place = named.service->name,
+         .help = "name services or quorums of this input, or database or storage for those outside it"});
   }
 }
 
 /// A job in `depends_on` has ended before its user starts. A proxy names the services behind it, and tools.
 void RoleFinder::infer_uses(std::size_t user) {
   const NamedService& named = services_[user];
-  std::set<std::size_t> used, routed;
+  std::set<std::size_t> used, routed, hosts;
   const bool front = roles_.of[user].proxy && roles_.of[user].published;
   for (const std::string& name : named.service->depends_on)
     for (const std::size_t other : names_.named(text::lower_case(name), named.stack))
@@ -185,13 +212,44 @@ void RoleFinder::infer_uses(std::size_t user) {
     const std::span<const std::size_t> found = names_.resolve(word.name, named.stack);
     if (found.empty() || (!word.certain && !roles_.of[found.front()].store) || !followed.insert(found.data()).second)
       continue;
-    for (const std::size_t other : found)
+    for (const std::size_t other : found.first(std::min(found.size(), kMostWithOneName))) {
       (front && roles_.of[other].optional == model::Optional::tool ? routed : used).insert(other);
+      hosts.insert(other);
+    }
   }
   for (const std::size_t other : used)  // a member lists all its peers
     if (!members_.contains(named.service->name) || !bystanders_.contains(services_[other].service->name))
-      roles_.of[user].uses.push_back(services_[other].service->declared_name());
+      add_use(user, other);
+  add_bonds(user, hosts);
   for (const std::size_t other : routed) roles_.of[user].routes.push_back(services_[other].service->declared_name());
+}
+
+void RoleFinder::add_use(std::size_t user, std::size_t used) {
+  const model::Service& service = *services_[used].service;
+  roles_.of[user].uses.push_back(service.declared_name());
+  if (!service.is_global() && service.count() == 0 && roles_.of[used].optional == model::Optional::no &&
+      !members_.contains(services_[user].service->name))
+    roles_.of[user].doubt = fmt::format("it uses {}, which has no replicas", service.name);
+}
+
+/// A client that names one member stops with it, unless it learns the others from that member or from Sentinels.
+void RoleFinder::add_bonds(std::size_t user, const std::set<std::size_t>& named) {
+  if (image_word(*services_[user].service) == "mysql-router") return;  // it reads them from the cluster
+  std::map<const model::DataQuorum*, std::vector<const model::Service*>> known;
+  for (const std::size_t other : named)
+    if (const auto member = members_.find(services_[other].service->name); member != members_.end())
+      known[member->second].push_back(services_[other].service);
+  const auto own = members_.find(services_[user].service->name);
+  const bool asks_sentinels =
+      std::ranges::any_of(known, [](const auto& each) { return each.first->system == "Redis Sentinel"; });
+  for (const auto& [quorum, members] : known) {
+    const System* system = find_system(quorum->system);
+    if (system == nullptr || system->clients_learn || members.size() > 1 || quorum->services.size() < 2 ||
+        members.front()->count() > 1 || (asks_sentinels && system->name == "Redis") ||
+        (own != members_.end() && (own->second == quorum || system->name != "ZooKeeper")))
+      continue;
+    roles_.of[user].bound_to.push_back(members.front()->declared_name());
+  }
 }
 
 void RoleFinder::add_routes(std::size_t proxy) {

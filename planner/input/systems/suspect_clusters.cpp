@@ -19,7 +19,8 @@ using Siblings = std::vector<const NamedService*>;
 
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
   if (service.listed) return false;  // the judge doubts these in any case
-  if (catalogue::is_proxy_image(plain_text(service.image)) && !contains_any(image_word(service), {"nginx", "openresty"}))
+  if (catalogue::is_proxy_image(plain_text(service.image)) &&
+      !contains_any(image_word(service), {"nginx", "openresty"}))
     return false;  // each task gets its own certificates
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
     return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));

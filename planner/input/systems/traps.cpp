@@ -25,7 +25,8 @@ bool is_new_with_each_task(std::string_view name) { return contains_any(name, {"
 std::string check_that_needs_peers(const System& system, const Member& member, const ServiceNames& names) {
   const model::Service& service = *member.named->service;
   if (!service.healthcheck || is_on_host_network(service)) return "";
-  if (const yaml::YamlValue* health = service.other_keys.get("healthcheck"); health != nullptr && health->get("disable"))
+  if (const yaml::YamlValue* health = service.other_keys.get("healthcheck");
+      health != nullptr && health->get("disable"))
     return "";
   const auto is_service = [&](const std::string& peer) { return !names.resolve(peer, member.named->stack).empty(); };
   if (!member.seat.peers.empty() && std::ranges::none_of(member.seat.peers, is_service)) return "";
@@ -50,7 +51,8 @@ const model::PortMapping* port_that_may_be_announced(const System& system, const
     return nullptr;
   for (const std::string& key : split_at(system.announce, " "))
     if (const Setting* setting = settings.find({key}); setting != nullptr && setting->value != "0.0.0.0" &&
-                                                       setting->value != "auto" && !contains_any(setting->value, {"_site_"}))
+                                                       setting->value != "auto" &&
+                                                       !contains_any(setting->value, {"_site_"}))
       return nullptr;
   return &*port;
 }
@@ -59,7 +61,8 @@ std::string changing_identity(const System& system, const Member& member) {
   const ProgramSettings settings = settings_of(*member.named->service);
   const std::string& hostname = member.named->hostname;
   const bool host_changes = hostname.empty() || is_new_with_each_task(hostname);
-  if (const Setting* own = settings.find_listed(system.identity); own != nullptr && !own->key.ends_with("cluster_name")) {
+  if (const Setting* own = settings.find_listed(system.identity);
+      own != nullptr && !own->key.ends_with("cluster_name")) {
     const bool of_host = own->value == "$hostname" || own->value == "${hostname}" || own->value == "$(hostname)";
     return is_new_with_each_task(own->value) || (of_host && host_changes) ? "its setting " + own->written : "";
   }
@@ -93,7 +96,8 @@ std::string why_it_may_not_form(const System& system, const std::vector<Member>&
   for (const Member& member : group) {
     const std::string& name = member.named->service->name;
     if (!check_that_needs_peers(system, member, names).empty())
-      return fmt::format("the health check of {} needs its peers, whose names resolve only once they are healthy", name);
+      return fmt::format("the health check of {} needs its peers, whose names resolve only once they are healthy",
+                         name);
     if (system.name == "Redis" && primary_behind_virtual_ip(*member.named, services, names) != nullptr)
       return fmt::format("{} reaches its primary through a virtual IP, so Sentinel cannot promote it", name);
   }

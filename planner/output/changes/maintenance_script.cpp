@@ -40,7 +40,7 @@ Shell emit_maintenance_script(const Maintained& maintained) {
   script += Shell("\n# What a batch must not stop.\nkeeping_data=({})\n",
                   Shell::join(maintained.risks.value_or(failure::StopRisks()).data_left, " "));
   script += quorum_lines(layout.cluster, layout.stack);
-  if (layout.cluster.as_written) {
+  if (layout.cluster.as_written && layout.stack.name == model::kUnknownStack) {
     std::vector<std::string> names;
     for (const model::Service& service : layout.stack.services)
       if (!service.is_job()) names.push_back(service.name);

@@ -153,7 +153,7 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
   report::Story story{maintained.layout.cluster.name,
                       fmt::format("{} in {} {}", upgrade ? "upgrade to " + upgrade->target : "reboot all nodes",
                                   batches, batches == 1 ? "batch" : "batches"),
-                      maintained.layout.file,
+                      report::files_words(maintained.layout.cluster, maintained.layout.file),
                       {},
                       columns};
   if (batches == 0) {
@@ -169,10 +169,13 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
   story.sections.push_back(routine_section(maintained));
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
+  if (maintained.layout.stack.name == model::kUnknownStack && cluster.as_written)
+    notes.blocks.emplace_back(item("STACK stands for the name under which the stack is deployed."));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
   if (cluster.as_written) story.sections.push_back(report::assumed_section(cluster, maintained.application));
   if (!cluster.has_layout())
-    story.sections.push_back({"", {plain("For a script, name the output of `docker node ls` in front of the stack file.")}});
+    story.sections.push_back(
+        {"", {plain("For a script, name the output of `docker node ls` in front of the stack file.")}});
   else
     story.sections.push_back({"",
                               {plain("This prints a script that checks the Swarm before each batch:"),

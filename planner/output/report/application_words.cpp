@@ -33,7 +33,9 @@ std::vector<std::string> required_names(const Application& application, const In
   return required_names(parts);
 }
 
-std::string all_of_names(std::vector<std::string> names) { return application::any_of_names(std::move(names), " and "); }
+std::string all_of_names(std::vector<std::string> names) {
+  return application::any_of_names(std::move(names), " and ");
+}
 
 /// Such as the voters of a cluster and the members that hold its data.
 bool are_one_cluster(const Application& application, const Part& one, const Part& other) {
@@ -86,12 +88,27 @@ std::string why_it_matters(const Application& application, const Part& part) {
   std::erase_if(users.direct, [&](const Part* user) { return are_one_cluster(application, part, *user); });
   const std::vector<std::string> direct = required_names(users.direct), further = required_names(users.further);
   if (direct.empty())
-    return further.empty() ? "" : fmt::format("{} {} it", all_of_names(further), further.size() == 1 ? "needs" : "need");
+    return further.empty() ? ""
+                           : fmt::format("{} {} it", all_of_names(further), further.size() == 1 ? "needs" : "need");
   std::string words = fmt::format("{} {} it", all_of_names(direct), direct.size() == 1 ? "uses" : "use");
   if (!further.empty())
     words += fmt::format(", and {} {} it through {}", all_of_names(further), further.size() == 1 ? "needs" : "need",
                          direct.size() == 1 ? direct.front() : "them");
   return words;
+}
+
+std::vector<std::string> condition_words(const model::Cluster& cluster, const Application& application) {
+  std::map<std::string, std::vector<std::string>> parts;
+  for (const Part& part : application.parts)
+    for (const std::string& condition : part.required ? part.conditions : std::vector<std::string>())
+      parts[condition].push_back(part.id);
+  std::vector<std::string> sentences;
+  sentences.reserve(parts.size() + 1);
+  for (const auto& [condition, names] : parts)
+    sentences.push_back(fmt::format("This holds for {} only if {}", all_of_names(names), condition));
+  if (cluster.as_written && !cluster.as_written->conditions.empty())
+    sentences.push_back(fmt::format("This holds only if {}", fmt::join(cluster.as_written->conditions, ", and if ")));
+  return sentences;
 }
 
 std::string flow_words(const Application& application) {

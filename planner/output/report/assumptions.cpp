@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/not_judged.hpp"
@@ -20,6 +21,16 @@ bool is_absent(const model::Cluster& cluster, const application::Part& part) {
          (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
 }
 
+bool lacks_values(const model::Cluster& cluster) {
+  bool some = false;
+  for (const model::Service& service : cluster.services)
+    for (const model::Pair& variable : service.env) {
+      if (!variable.value->empty()) return false;
+      some = true;
+    }
+  return some;
+}
+
 struct Unchecked {
   std::vector<std::string> absent;                      // topics that the input does not describe
   std::map<std::string, std::vector<std::string>> why;  // the others, by their reason
@@ -31,8 +42,8 @@ void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
   for (const application::Part& part : facts.application.parts) {
     if (is_absent(facts.cluster, part))
       list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers"
-                               : has_application(facts.cluster)    ? outside_name(facts.cluster, part)
-                                                                   : part.id);
+                               : has_application(facts.cluster)      ? outside_name(facts.cluster, part)
+                                                                     : part.id);
     else if (!part.checked() && part.gap != application::Gap::idle && (!part.required || part.stands_for_all))
       list.why[part.not_checked].push_back(part_name(part));
   }
@@ -64,7 +75,7 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
   if (!part.assumed || !part.checked() || !part.quorum || part.suspected) return "";
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
   std::vector<std::string> assumed{quorum.assumption};
-  if (quorum.has_primary && quorum.system != "MongoDB")
+  if (quorum.has_primary && quorum.system != "MongoDB" && quorum.needs_all.empty())
     assumed.emplace_back("it fails over by itself, and its clients or the proxy in front of it find the new primary");
   std::erase(assumed, "");
   return fmt::format("{} is a {} that needs {} of its {}, going by {}.{}", part.id,
@@ -95,7 +106,8 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
     sentences.push_back(
         cluster.as_written || cluster.live
             ? "To correct a cluster, give its services the labels swarmplan.quorum=NAME and swarmplan.needs=N."
-            : "To correct a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` says that one member is enough.");
+            : "To correct a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` says that one member is "
+              "enough.");
   for (const application::Part& part : application.parts) {
     if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
       sentences.push_back(text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".");
@@ -112,7 +124,15 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   if (!cluster.compose.empty() && planned != nullptr && std::ranges::any_of(planned->services, gets_spread))
     sentences.emplace_back("You deploy the output of `swarmplan stack`, which adds a spread to services without one.");
   std::ranges::move(assumed_storage(application), std::back_inserter(sentences));
-  if (cluster.as_written) std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));
+  if (cluster.live && lacks_values(cluster) && !unneeded_words(application).empty())
+    sentences.emplace_back(
+        "No variable names a tool. The dump has no values of variables; `swarmplan snapshot --env` keeps them.");
+  if (cluster.as_written) {
+    std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));
+    for (const std::string& clause : cluster.as_written->conditions)
+      if (!text::is_digit(clause.front()))
+        sentences.push_back(text::upper(clause.substr(0, 1)) + clause.substr(1) + ".");
+  }
   Section section{"Assumed", {}};
   for (std::string& sentence : sentences) section.blocks.emplace_back(Paragraph{std::move(sentence), "", "-", 0});
   return section;
@@ -120,10 +140,11 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
 
 Section not_checked_section(const Report& report) {
   if (!report.facts.cluster.has_layout())
-    return {"",
-            {Paragraph{"the managers, zones, and whatever runs outside the stack. Save the output of `docker node ls` as "
-                       "nodes.txt, or write a spec.",
-                       "Not checked:", "", 0}}};
+    return {
+        "",
+        {Paragraph{"the managers, zones, and whatever runs outside the stack. Save the output of `docker node ls` as "
+                   "nodes.txt, or write a spec.",
+                   "Not checked:", "", 0}}};
   Unchecked list;
   add_unchecked_parts(report.facts, list);
   add_unchecked_topics(report, list);
@@ -134,7 +155,10 @@ Section not_checked_section(const Report& report) {
   if (!list.absent.empty())
     section.blocks.emplace_back(
         Paragraph{fmt::format("{}. The {} does not describe {}.", text::join(list.absent, " and "),
-                              report.facts.cluster.as_written ? "input" : report.facts.cluster.live ? "dump" : "spec", list.absent.size() == 1 ? "this" : "them"),
+                              report.facts.cluster.as_written ? "input"
+                              : report.facts.cluster.live     ? "dump"
+                                                              : "spec",
+                              list.absent.size() == 1 ? "this" : "them"),
                   "Not checked:", "", 0});
   return section;
 }

@@ -56,7 +56,7 @@ std::string fix_of_managers(const rules::Facts& facts) {
 std::vector<std::string> fixes_of_parts(const Survey& survey) {
   std::map<application::Cause, std::vector<std::string>> services;
   for (const Weakness& weak : survey.verdict.weaknesses)
-    if (weak.hit.outcome.stops() && weak.hit.part->kind == application::Kind::service)
+    if (weak.hit.outcome.stops() && weak.hit.part->kind == application::Kind::service && !weak.hit.part->is_member())
       services[weak.hit.outcome.cause].push_back(weak.hit.part->id);
   const rules::Facts& facts = survey.facts;
   std::string managers = fix_of_managers(facts);
@@ -67,7 +67,7 @@ std::vector<std::string> fixes_of_parts(const Survey& survey) {
     const std::vector<std::string>& alike = services[weak.hit.outcome.cause];
     if (part.kind == application::Kind::swarm)
       fixes.push_back(std::exchange(managers, ""));
-    else if (part.kind != application::Kind::service || alike.size() <= kOwnFixesAtMost)
+    else if (part.kind != application::Kind::service || part.is_member() || alike.size() <= kOwnFixesAtMost)
       fixes.push_back(as_sentence(rules::hit_fix_words(facts, weak.hit, weak.worst)));
     else if (part.id == alike.front())
       fixes.push_back(fix_of_many(weak.hit.outcome.cause, alike));
@@ -95,7 +95,8 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
     if (!lines.empty())
       words += cluster.as_written ? " To declare it, adapt this and add it to deploy.labels of each of its services:"
-               : cluster.live     ? " To declare it, adapt and run:" : " To declare it, adapt this and add it to the spec:";
+               : cluster.live     ? " To declare it, adapt and run:"
+                                  : " To declare it, adapt this and add it to the spec:";
     advice.push_back({std::move(words), std::move(lines)});
   };
   for (const Weakness& weak : survey.verdict.weaknesses)
@@ -116,7 +117,11 @@ std::string optional_hint(const Survey& survey) {
   if (why_it_matters(all, *weak->hit.part).empty())
     return fmt::format("If the application works without {}, say so with {}.", weak->hit.part->id,
                        labels ? "the label swarmplan.optional=true" : "`optional = true`");
-  if (weak->hit.outcome.cause != application::Cause::data) return "";
+  const std::vector<model::Service>& services = survey.facts.cluster.services;
+  const auto service = std::ranges::find(services, weak->hit.part->id, &model::Service::name);
+  if (weak->hit.outcome.cause != application::Cause::data ||
+      !survey.facts.cluster.roles[static_cast<std::size_t>(service - services.begin())].proxy)
+    return "";
   return fmt::format("If {} may lose its data, such as certificates that it can fetch again, say so with {}.",
                      weak->hit.part->id, labels ? "the label swarmplan.data=disposable" : "`data = \"disposable\"`");
 }
@@ -124,7 +129,7 @@ std::string optional_hint(const Survey& survey) {
 /// A path may be network storage that its name does not show.
 std::string shared_hint(const Survey& survey) {
   const auto on_path = [](const Weakness& weak) {
-    return weak.hit.outcome.cause == application::Cause::data && !weak.hit.part->data.path.empty();
+    return weak.hit.outcome.cause == application::Cause::data && weak.hit.part->data.path.starts_with('/');
   };
   const auto weak = std::ranges::find_if(survey.verdict.weaknesses, on_path);
   if (weak == survey.verdict.weaknesses.end()) return "";
@@ -143,8 +148,9 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
     const rules::Rule* rule = rules::find_rule(finding.rule);
     if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) continue;
     if (shown.size() < kErrorsAtMost && shown.insert(finding.rule).second)
-      fixes.push_back({fmt::format("Error {}: {}.{}", finding.rule, finding.message,
-                                   finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
+      fixes.push_back(
+          {fmt::format("Error {}: {}{}{}", finding.rule, finding.message, finding.message.ends_with('?') ? "" : ".",
+                       finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
   }
   Section section{"What to change", {}, Purpose::changes};
   int number = 0;

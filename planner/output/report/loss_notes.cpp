@@ -32,7 +32,8 @@ std::string spare_note(const Outlook& outlook) {
 }
 
 std::string restart_note(const Survey& survey) {
-  if (survey.facts.cluster.control == model::Control::decentralized) return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
+  if (survey.facts.cluster.control == model::Control::decentralized)
+    return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
   const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
   std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise

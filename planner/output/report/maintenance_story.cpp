@@ -273,7 +273,7 @@ Section careful_section(const Simulated& simulated) {
 }  // namespace
 
 Story maintenance_story(const Simulated& simulated) {
-  Story story{simulated.cluster.name, answer_of(simulated), simulated.file, {}};
+  Story story{simulated.cluster.name, answer_of(simulated), files_words(simulated.cluster, simulated.file), {}};
   if (simulated.stop) story.name = simulated.stop->allowed() ? "YES" : "NO";
   if (simulated.stop) story.sections.push_back(reasons_section(simulated));
   story.sections.push_back(largest_section(simulated));

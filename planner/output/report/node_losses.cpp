@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
+#include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
@@ -13,7 +15,7 @@ namespace {
 
 using application::Cause;
 
-constexpr std::size_t kNodesInARow = 3, kRowsOfNodes = 8;
+constexpr std::size_t kNodesInARow = 6, kRowsOfNodes = 8;
 
 /// Losses that have the same name, with what each does to its part.
 using Rows = std::vector<std::pair<std::string, Hits>>;
@@ -46,6 +48,7 @@ Rows weak_rows(const Survey& survey) {
 std::string short_reason(const Hit& hit) {
   const std::string name = part_name(*hit.part);
   if (hit.outcome.state == State::unknown) return name + ": see above";
+  if (hit.part->is_member()) return fmt::format("a client names only {}", name);
   if (hit.outcome.cause == Cause::data)
     return fmt::format("{} {} its data there", name, hit.outcome.by_choice() ? "may have" : "has");
   if (hit.outcome.cause == Cause::pinned) return name + " cannot move";
@@ -59,9 +62,18 @@ void add_row(std::string loss, State state, std::string word, std::string why, T
 
 /// What is left when no weak part is hit.
 void add_other_nodes(const Survey& survey, Table& table) {
+  const application::Application& all = survey.facts.application;
+  std::set<model::NodeIndex> fatal;
+  for (const Weakness& weak : survey.verdict.weaknesses)
+    fatal.insert(weak.hit.part->fatal_nodes.begin(), weak.hit.part->fatal_nodes.end());
+  if (fatal.size() == survey.facts.cluster.topology.nodes.size()) return;
+  const auto is_other = [&](const std::pair<application::SpotIndex, int>& each) {
+    return !all.spots[each.first].node || !fatal.contains(*all.spots[each.first].node);
+  };
   std::vector<std::string> names;
   double seconds = 0;
   for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
+    if (!fatal.empty() && std::ranges::none_of(application::most_on_spots(all, *part), is_other)) continue;
     names.push_back(part->id);
     seconds = std::max(seconds, longest);
   }
@@ -74,7 +86,7 @@ void add_other_nodes(const Survey& survey, Table& table) {
     add_row(loss, State::works, "works", "every part has enough tasks elsewhere", table);
   else
     add_row(loss, State::recovers, fmt::format("back within {:.0f} s", std::ceil(seconds)),
-            "Swarm restarts " + any_of_names(names, " or "), table);
+            "Swarm restarts " + any_of_names(names, " and "), table);
 }
 
 }  // namespace

@@ -93,8 +93,10 @@ Section pointers_section(const Report& report, bool details) {
   Pointers pointers;
   if (!report.findings.empty())
     pointers.lines.emplace_back(count_findings(report.findings), "swarmplan lint " + input_words(facts, true));
-  if (!details && facts.cluster.has_layout()) pointers.lines.emplace_back("All details", fmt::format("swarmplan report {} --details", input));
-  if (!facts.cluster.has_layout()) pointers.lines.emplace_back("Your nodes", "swarmplan report nodes.txt " + input);
+  if (!details && facts.cluster.has_layout())
+    pointers.lines.emplace_back("All details", fmt::format("swarmplan report {}{} --details", input, facts.options));
+  if (!facts.cluster.has_layout())
+    pointers.lines.emplace_back("Your nodes", "swarmplan report nodes.txt " + input + facts.options);
   if (!facts.cluster.has_layout()) return {"", {std::move(pointers)}, Purpose::pointers};
   pointers.lines.emplace_back("In an outage", facts.cluster.live ? "swarmplan explain quorum-lost"
                                               : facts.quorum
@@ -140,7 +142,8 @@ std::string layout_sentence(const model::Topology& topology) {
 
 Story report_story(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
-  Story story{facts.cluster.name, "", files_words(facts.cluster, facts.file), main_sections(report), report.columns, false};
+  Story story{facts.cluster.name, "",   files_words(facts.cluster, facts.file), main_sections(report),
+              report.columns,     false};
   story.sections.push_back(other_goals_section(facts));
   if (details && facts.cluster.has_layout()) append(story.sections, detail_sections(report));
   story.sections.push_back(appwrite_limits_section(facts));

@@ -216,9 +216,10 @@ JsonText emit_simulation_json(const Simulated& simulated) {
     json["application"]["because"].push_back(part->id);
   if (simulation.application.state == application::State::recovers) {
     double seconds = 0;
-    for (const application::Part* part : simulation.application.because)
-      seconds = std::max(
-          seconds, simulation.parts[static_cast<std::size_t>(part - simulated.application.parts.data())].seconds.value_or(0));
+    for (const application::Part* part : simulation.application.because) {
+      const auto index = static_cast<std::size_t>(part - simulated.application.parts.data());
+      seconds = std::max(seconds, simulation.parts[index].seconds.value_or(0));
+    }
     json["application"]["seconds"] = std::ceil(seconds);
   }
   json["nodes"] = json_roles(simulation.nodes);

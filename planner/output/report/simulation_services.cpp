@@ -186,6 +186,11 @@ std::vector<Section> service_sections(const Simulated& simulated) {
   const failure::Forecast& forecast = *simulated.forecast;
   Section section{"Services", {}};
   Table table = table_of(forecast);
+  if (simulated.cluster.topology.levels.size() == 1) {  // there are no zones
+    constexpr std::size_t kOwnColumns = 4;
+    table.head.resize(kOwnColumns);
+    for (std::vector<std::string>& row : table.rows) row.resize(kOwnColumns);
+  }
   const auto untouched = static_cast<int>(forecast.services.size() - table.rows.size());
   if (!table.rows.empty()) section.blocks.emplace_back(std::move(table));
   if (untouched > 0)

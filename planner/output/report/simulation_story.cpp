@@ -155,7 +155,7 @@ Section replacement_section(const Simulated& simulated) {
         replaced.insert(service.name);
   for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
-    if (part.kind != application::Kind::service) continue;
+    if (part.kind != application::Kind::service || part.optional == model::Optional::job) continue;
     if (simulation.parts[i].seconds && part.groups.front().delay_s == 0 && replaced.contains(part.id))
       names.push_back(part.id);
     if (part.leaves_data && part.tie == application::Tie::data && replaced.contains(part.id))
@@ -212,7 +212,8 @@ bool Simulated::holds() const {
 
 Story simulation_story(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
-  Story story{simulated.cluster.name, what_happens(simulation.asked), files_words(simulated.cluster, simulated.file), {}};
+  Story story{
+      simulated.cluster.name, what_happens(simulation.asked), files_words(simulated.cluster, simulated.file), {}};
   if (simulated.maintenance) {
     story = maintenance_story(simulated);
   } else {

@@ -157,8 +157,9 @@ void add_application_stops(const Simulated& simulated, const Hits& hits, std::ve
   const std::string matters = why_it_matters(simulated.application, *worst.part);
   const bool lost = simulated.simulation.quorum && !simulated.simulation.quorum->kept;
   blocks.insert(blocks.begin() + (lost ? 1 : 0),
-                Paragraph{fmt::format("{} {}{}.", part_name(*worst.part), worst.outcome.by_choice() ? "may stop" : "stops",
-                                      matters.empty() ? "" : ", and " + matters),
+                Paragraph{matters.empty() ? fmt::format("it needs {}.", part_name(*worst.part))
+                                          : fmt::format("{} {}, and {}.", part_name(*worst.part),
+                                                        worst.outcome.by_choice() ? "may stop" : "stops", matters),
                           worst.outcome.by_choice() ? "THE APPLICATION MAY STOP:" : "THE APPLICATION STOPS:", "", 0});
 }
 
@@ -180,9 +181,10 @@ void add_blocked(const Simulated& simulated, std::vector<Block>& blocks) {
     if (++told > kOwnSentencesAtMost)
       others.insert(others.end(), names.begin(), names.end());
     else
-      tell(blocks, "",
-           fmt::format("{} {}, but {} work without {}", any_of_names(names, " and "), names.size() == 1 ? "runs" : "run",
-                       certain ? "cannot" : "may not", any_of_names(part_names(stopped), " and ")));
+      tell(
+          blocks, "",
+          fmt::format("{} {}, but {} work without {}", any_of_names(names, " and "), names.size() == 1 ? "runs" : "run",
+                      certain ? "cannot" : "may not", any_of_names(part_names(stopped), " and ")));
   }
   if (!others.empty()) tell(blocks, "", "What stops also affects " + any_of_names(others, " and "));
 }
@@ -200,7 +202,10 @@ void add_unneeded(const Simulated& simulated, std::vector<Block>& blocks) {
     if (const bool one = names->size() == 1; !names->empty())
       tell(blocks, "",
            fmt::format("{} {}, but the application does not need {}", text::enumerate(*names),
-                       names == &possible ? "may stop" : one ? "stops" : "stop", one ? "it" : "them"));
+                       names == &possible ? "may stop"
+                       : one              ? "stops"
+                                          : "stop",
+                       one ? "it" : "them"));
   if (const application::ApplicationAfter& all = simulated.simulation.application;
       all.tool_stops && all.state < State::may_stop)
     tell(blocks, "", "The exit code is 1 unless a service that stops is declared optional");
@@ -271,6 +276,9 @@ Section simulation_verdict(const Simulated& simulated) {
          has_application(simulated.cluster) ? "THE APPLICATION KEEPS WORKING:" : "EVERY CHECKED PART KEEPS WORKING:",
          managers ? parts_in_short(parts) : "the remaining hosts carry the load");
   }
+  if (simulated.simulation.application.state <= State::recovers)
+    for (const std::string& sentence : condition_words(simulated.cluster, simulated.application))
+      tell(blocks, "", sentence);
   add_unneeded(simulated, blocks);
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);

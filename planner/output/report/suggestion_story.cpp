@@ -200,8 +200,9 @@ Story suggestion_story(const Suggestion& suggestion) {
   }
   if (!facts.cluster.has_layout()) {
     story.sections.push_back(assumed_section(facts.cluster, facts.application));
-    story.sections.push_back({"", {plain("To place the managers and the members of clusters, name a spec or the output "
-                                         "of `docker node ls` in front of the stack file.")}});
+    story.sections.push_back({"",
+                              {plain("To place the managers and the members of clusters, name a spec or the output "
+                                     "of `docker node ls` in front of the stack file.")}});
   } else if (facts.advice.managers) {
     for (Section& section : managers_advice_sections(facts)) story.sections.push_back(std::move(section));
     story.sections.push_back(machines_section(suggestion));

@@ -94,16 +94,18 @@ void add_headline(const std::vector<const Weakness*>& group, Section& section) {
 void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
   const bool named = !weak.hit.outcome.by_choice() && (weak.level != "node" || weak.lost.size() <= kNodesNamed);
   const application::Part& part = *weak.hit.part;
-  const bool on_node = weak.hit.outcome.cause == application::Cause::data && part.data.reach == stackfile::Reach::node;
+  const bool on_node = !part.is_member() && weak.hit.outcome.cause == application::Cause::data &&
+                       part.data.reach == stackfile::Reach::node;
   const std::string matters = why_it_matters(survey.facts.application, part);
   say(section,
       fmt::format("LOSING {} THE APPLICATION:", named ? any_of_names(weak.lost, " OR ") + " STOPS"
                                                       : fmt::format("ONE {} CAN STOP", text::upper(weak.level))),
-      on_node ? fmt::format("{} keeps its data {} ({}){}", part.id, named ? "there" : "on one node", part.data.what,
-                            matters.empty() ? "" : ", and " + matters)
-              : fmt::format("{} {}, because {}{}", part_name(part), named ? "stops" : "can stop",
-                            why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
-                            matters.empty() ? "" : "; " + matters));
+      on_node
+          ? fmt::format("{} keeps its data {} ({}){}", part.id, named ? "there" : "on one node", part.data.what,
+                        matters.empty() ? "" : ", and " + matters)
+          : fmt::format("{} {}, because {}{}", part_name(part), named ? "stops" : "can stop",
+                        why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
+                        matters.empty() ? "" : "; " + matters));
 }
 
 void add_weaknesses(const Survey& survey, Section& section) {
@@ -115,8 +117,8 @@ void add_weaknesses(const Survey& survey, Section& section) {
       groups.push_back({first = &each});
       continue;
     }
-    const auto group =
-        std::ranges::find_if(groups, [&](const auto& of) { return of.front() != first && share_a_headline(*of.front(), each); });
+    const auto group = std::ranges::find_if(
+        groups, [&](const auto& of) { return of.front() != first && share_a_headline(*of.front(), each); });
     (group == groups.end() ? groups.emplace_back() : *group).push_back(&each);
   }
   std::vector<std::string> others;
@@ -200,6 +202,14 @@ std::string largest_losses(const Survey& survey) {
   return "one " + text::join(kinds, " or ");
 }
 
+std::string failover_words(const Survey& survey) {
+  std::vector<std::string> names;
+  for (const application::Part* part : survey.verdict.parts)
+    if (part->kind == application::Kind::quorum && survey.facts.cluster.quorums[*part->quorum].has_primary)
+      names.push_back(part->id);
+  return names.empty() ? "" : fmt::format(". Writes pause if {} has to fail over", any_of_names(names, " or "));
+}
+
 /// No single loss stops any part.
 void add_all_clear(const Survey& survey, bool first, Section& section) {
   const std::string loss = largest_losses(survey);
@@ -211,9 +221,10 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
   }
   const std::string matters = interrupted.size() == 1 ? why_it_matters(survey.facts.application, *interrupted[0]) : "";
   const std::string down =
-      interrupted.empty() ? ""
-                          : fmt::format("it may be down for up to {:.0f} s while Swarm restarts {}{}", std::ceil(seconds),
-                                        any_of_names(part_names(interrupted), " or "), matters.empty() ? "" : "; " + matters);
+      interrupted.empty()
+          ? ""
+          : fmt::format("it may be down for up to {:.0f} s while Swarm restarts {}{}", std::ceil(seconds),
+                        any_of_names(part_names(interrupted), " and "), matters.empty() ? "" : "; " + matters);
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   if (!first)
     say(section,
@@ -224,17 +235,14 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
         "Only the managers were checked, not the application");
   else if (has_application(survey.facts.cluster))
     say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
-        down.empty() ? "it keeps working, with " + parts_in_short(survey.verdict.parts) : down);
+        down.empty() ? "it keeps working, with " + parts_in_short(survey.verdict.parts) + failover_words(survey)
+                     : down);
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         parts_in_short(survey.verdict.parts));
-  std::map<std::string, std::vector<std::string>> resting;
-  for (const application::Part* part : survey.verdict.parts)
-    if (part->kind == application::Kind::quorum && survey.facts.cluster.quorums[*part->quorum].rests_on_it)
-      resting[survey.facts.cluster.quorums[*part->quorum].assumption].push_back(part->id);
-  for (const auto& [assumption, names] : resting)
-    say(section, fmt::format("This holds for {} only if {}", any_of_names(names, " and "), assumption));
-  if (!first && !down.empty()) say(section, "After such a loss, " + down);
+  for (const std::string& sentence : condition_words(survey.facts.cluster, survey.facts.application))
+    say(section, sentence);
+  if (!first && !down.empty() && survey.verdict.stopped.empty()) say(section, "After such a loss, " + down);
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
     say(section, "The managers survive the loss of " + survived.words);
 }
@@ -272,6 +280,8 @@ void add_losses(const Survey& survey, Section& section) {
   const bool doubt = add_doubts(survey, section);
   const bool promised = survey.verdict.weaknesses.empty() && survey.verdict.unchecked.empty();
   if (!doubt && promised && !survey.verdict.parts.empty()) add_all_clear(survey, section.blocks.empty(), section);
+  if (section.blocks.empty() && survey.verdict.parts.empty() && has_application(survey.facts.cluster))
+    say(section, "NO SERVICE WAS CHECKED:", "each one is optional, is a job, or has no replicas");
   if (!doubt && !promised && survey.managers) add_managers(survey, section);
   add_lack_of_room(survey.facts, section);
 }

@@ -21,9 +21,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const model::Service& service = *member.named->service;
     findings.push_back(
         {.severity = text::Severity::warning,
-         .message = fmt::format("the health check of services.{} uses \"{}\", which needs a quorum of {}, and Swarm "
-                                "resolves the name of a task only once it is healthy: the members never find each other",
-                                service.name, part, system.name),
+         .message =
+             fmt::format("the health check of services.{} uses \"{}\", which needs a quorum of {}, and Swarm "
+                         "resolves the name of a task only once it is healthy: the members never find each other",
+                         service.name, part, system.name),
          .where = service.healthcheck->test.back().where,
          .place = service.name,
          .help = fmt::format("use a check that asks only this member, such as `{}`, or none", system.own_check)});

@@ -22,9 +22,10 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                                 service.name, system.name),
          .where = port->where,
          .place = service.name,
-         .help = fmt::format("publish the port with mode: host or not at all, or let its setting {} name the address in "
-                             "the network of the cluster",
-                             system.announce.substr(0, system.announce.find(' ')))});
+         .help =
+             fmt::format("publish the port with mode: host or not at all, or let its setting {} name the address in "
+                         "the network of the cluster",
+                         system.announce.substr(0, system.announce.find(' ')))});
   }
   return findings;
 }

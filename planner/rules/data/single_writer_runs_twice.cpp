@@ -41,7 +41,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
                                 service.name, places.of(service, *shared).name),
          .where = shared->where,
          .place = service.name,
-         .help = "pin it to one node, use storage that only one node can attach, or let the program replicate its data"});
+         .help =
+             "pin it to one node, use storage that only one node can attach, or let the program replicate its data"});
   }
   return findings;
 }

@@ -9,7 +9,8 @@ namespace planner::rules::dependency_label_unusable {
 namespace {
 
 bool has_such_label(const model::Service& service) {
-  return !service.label(model::kUsesLabel).empty() || !service.label(model::kOptionalLabel).empty();
+  return std::ranges::any_of(service.labels,
+                             [](const model::Pair& each) { return each.name->starts_with("swarmplan."); });
 }
 
 /// The names may also be those of the other files, and of the layout.
