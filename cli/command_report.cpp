@@ -24,7 +24,8 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   const std::string emitter = "report-" + arguments.format + (details ? "-details" : "");
   const planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
   std::vector<planner::text::Finding> linted;
-  if (!input.stacks.empty()) linted = lint_stacks(input, planner::text::Sources(read), files);  // `files` adds to `read`
+  // On a copy of `read`, because `files` adds to the original.
+  if (!input.stacks.empty()) linted = lint_stacks(input, planner::text::Sources(read), files);
   const planner::pipeline::Printed printed =
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
                                streams.columns_out.value_or(planner::text::kPageWidth), std::move(linted));
