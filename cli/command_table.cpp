@@ -557,7 +557,7 @@ constexpr std::array<CommandEntry, 22> kCommands{{
      add_simulate, kSimulate},
     {kCheck, "rehearse", "Try failures on real engines that it boots on this machine", start<RehearseArguments>,
      add_rehearse, kRehearse},
-    {kCheck, "diagram", "Print a picture of the layout and the services, also after a failure",
+    {kCheck, "diagram", "Draw the layout and the services, also after a failure",
      start<DiagramArguments>, add_diagram,
      kDiagram},
     {kCheck, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},

@@ -31,7 +31,7 @@ constexpr auto kHeads = std::to_array<Head>({
     {"bunny.json", 14,
      "{\n  \"Domain\": *\n  \"Records\": [\n    {\n      \"Type\": *\"SmartRoutingType\": "
      "*\"MonitorType\": *\"Comment\": "},
-    {"diagram.svg", 40, "<svg *</title>\n<style>\n*.sea{*</style>\n<rect class=\"page\" "},
+    {"diagram.svg", 100, "<svg *</title>\n<style>\n*.sea{*</style>\n<rect class=\"page\" "},
     {"diagram.mmd", 2, "flowchart TB\n  subgraph p0[\""},
     {"diagram.mmd", 2, "flowchart TB\n  p0[\""},
     {"diagram.mmd", 2, "flowchart TB\n  none[\"no place\"]"},
