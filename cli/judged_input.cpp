@@ -10,11 +10,13 @@
 namespace cli {
 namespace {
 
-/// Of the kinds that are told by their content, only a stack file is wanted as one and refused as a layout.
-bool is_stack_file(const std::string& name, const std::string& text) {
+/// Of the kinds that are told by their content, only a stack file is wanted as one and refused as a layout. If the
+/// content does not tell, the name of a `further` file does.
+bool is_stack_file(const std::string& name, const std::string& text, bool further) {
   using planner::intake::refuse_kind;
   using planner::intake::Wanted;
-  return refuse_kind(text, name, Wanted::layout) && !refuse_kind(text, name, Wanted::stack);
+  const bool named = further && planner::intake::kind_of(name, text) == planner::intake::FileKind::stack;
+  return (named || refuse_kind(text, name, Wanted::layout)) && !refuse_kind(text, name, Wanted::stack);
 }
 
 }  // namespace
@@ -54,7 +56,7 @@ JudgedInput read_judged_input(const std::string& first, const LiveArguments& swa
     if (planner::intake::kind_of(name, text) == planner::intake::FileKind::stack &&
         text.find_first_not_of(" \t\r\n") == std::string::npos)
       throw Error(ExitCode::bad_input, Message("{}: is empty; a stack file lists its services below services:", name));
-    if (is_stack_file(name, text))
+    if (is_stack_file(name, text, name != first))
       input.stacks.push_back({shown_name(name), std::move(text)});
     else
       parts.push_back({name, std::move(text)});

@@ -176,6 +176,9 @@ TEST_CASE("a stack file that cannot be read gets no green verdict") {
   CHECK(has(GivenStack::words({"report", "stack.yml"}), "missing.env cannot be read"));
   given.folder.write("broken.yml", "services:\n  web: [\n");
   CHECK(run({"report", "broken.yml"}).code == 2);
+  given.folder.write("pasted.yml", "version:\u00A0\"3.8\"\n\nservices:\n  web: {image: shop}\n");
+  CHECK(has(run({"report", "pasted.yml"}).err, "no-break space"));
+  CHECK(has(run({"report", "stack.yml", "pasted.yml"}).err, "no-break space"));
 }
 
 }  // namespace cli::test::stack_files_test

@@ -56,7 +56,9 @@ void reword_syntax(text::Finding& finding, const text::TextIndex& index) {
   for (int number = 1; number <= finding.where.line && !cause; ++number)
     if (const std::string_view each = text::line_at(index, number); has_pasted_indentation(each))
       cause = cause_in(each, number, true);
-  for (int number = finding.where.line; number >= finding.where.line - 1 && !cause; --number)
+  int before = finding.where.line - 1;
+  while (before > 1 && trimmed(text::line_at(index, before)).empty()) --before;
+  for (int number = finding.where.line; number >= before && !cause; --number)
     cause = cause_in(text::line_at(index, number), number, number != finding.where.line);
   if (!cause) return;
   finding.message = cause->character.described;

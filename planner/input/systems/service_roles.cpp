@@ -152,8 +152,9 @@ void RoleFinder::check_labels(const model::Service& service) {
   constexpr std::string_view kKeys[] = {model::kUsesLabel, model::kOptionalLabel, model::kDataLabel,
                                         model::kQuorumLabel, model::kNeedsLabel};
   for (const model::Pair& label : service.labels) {
-    const std::string_view meant = label.name->starts_with("swarmplan.") ? text::nearest(*label.name, kKeys) : "";
-    if (!meant.empty() && meant != *label.name && text::edit_distance(meant, *label.name) <= 2)
+    if (!label.name->starts_with("swarmplan.") || std::ranges::count(kKeys, *label.name) > 0) continue;
+    const std::string_view meant = text::nearest(*label.name, kKeys);
+    if (!meant.empty() && text::edit_distance(meant, *label.name) <= 2)
       roles_.in_label.push_back(
           {.message = fmt::format("services.{}.deploy.labels: swarmplan has no label {}, and ignores it", service.name,
                                   text::shortened(*label.name)),
