@@ -155,7 +155,7 @@ add_oracle_test(NAME recovery_on_engines ENGINE SLOW COST 3000
   COMMAND env RUNS=1 ${ANEW} recovery ${SWARM}/recovery_on_engines recovery/results /)
 add_oracle_test(NAME recovery_on_newer_engines NEWER SLOW COST 3000
   COMMAND env RUNS=1 ${ANEW} newer_recovery ${SWARM}/recovery_on_engines newer_recovery/results ${NEWER_ENGINE})
-foreach(trouble autolock promoted expired restored)
+foreach(trouble autolock promoted expired restored aged)
   add_oracle_test(NAME ${trouble}_on_newer_engines NEWER SLOW
     COMMAND ${SWARM}/locked_on_engines ${CMAKE_SOURCE_DIR}/tests/golden/three-zones/RUNBOOK.md ${trouble} ${NEWER_ENGINE})
 endforeach()

@@ -159,7 +159,7 @@ bool Recovery::begin_anew(double start) {
 bool Recovery::replace_dead(double start) {
   const std::vector<RunbookStep> found = steps_of(context, planner::runbook::kNothingToSpare);
   const Steps steps(found);
-  const std::size_t replaced = steps_before(steps, "systemctl restart"), back = steps_before(steps, "demote NAME"),
+  const std::size_t replaced = steps_before(steps, "docker ps"), back = steps_before(steps, "demote NAME"),
                     joined = steps_before(steps, "./bootstrap.sh");
   follower.values = {{"LEADER", {context.at(drill.survivor).address}}, {"DEAD", {}}, {"NODE", {}}};
   for (const EngineIndex dead : drill.down) {

@@ -83,6 +83,23 @@ TEST_CASE("NEXT.md does not ask for known values") {
   CHECK(contains(runbook, "--advertise-addr 10.0.0.9:2377"));
 }
 
+TEST_CASE("each cluster and zone has a CloudFormation stack of its own") {
+  const pipeline::Assessed assessed = pipeline::assess(R"([cluster]
+name = "my_shop"
+[dns]
+zone = "cdn.example"
+records = ["www"]
+[eu.fra]
+location = { lat = 50.1, lon = 8.7 }
+a = { managers = 1, workers = 1, nodes = [{ hostname = "lb", role = "loadbalancer", public = "198.51.100.1" }] }
+)",
+                                                       "cluster.toml");
+  REQUIRE(assessed.report);
+  const std::string text = emit::emit_next_markdown(*assessed.report);
+  CHECK(contains(text, "--stack-name dns-my-shop-cdn-example --template-file"));
+  CHECK(contains(text, "such as `dns`, keep that name"));
+}
+
 TEST_CASE("without a manager there is no runbook, decentralized there is no Swarm") {
   CHECK_FALSE(contains(emit::emit_runbook_markdown(report_of(test::layout({{"r.a", 0, 1, 1}}))), "quorum-lost"));
   model::Cluster cluster = test::layout({{"r.a", 0, 1, 0, 10}, {"r.b", 0, 1, 0, 10}});

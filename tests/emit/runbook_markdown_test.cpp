@@ -19,6 +19,29 @@ report::Report documents() {
   return report;
 }
 
+/// Three zones with ZooKeeper; `head` follows the name of the cluster.
+std::string with_zookeeper(const std::string& head = "") {
+  std::string spec = "[cluster]\nname = \"shop\"\n" + head;
+  for (const int zone : {1, 2, 3})
+    spec += fmt::format(R"([eu.z{0}]
+nodes = [{{ hostname = "m{0}", role = "manager", address = "172.30.0.{0}", public = "192.0.2.{0}" }},
+         {{ hostname = "w{0}", role = "worker", address = "172.30.1.{0}", public = "192.0.2.1{0}" }}]
+)",
+                        zone);
+  spec += "[services.zk]\nimage = \"zookeeper:3.9\"\nreplicas = 3\n[quorums.zk]\nservices = [\"zk\"]\n";
+  const pipeline::Assessed assessed = pipeline::assess(spec, "cluster.toml");
+  REQUIRE(assessed.report);
+  return emit::emit_runbook_markdown(*assessed.report);
+}
+
+/// Whether the section with this heading has these texts, in this order.
+bool in_order(const std::string& text, std::string_view heading, std::initializer_list<std::string_view> parts) {
+  std::size_t at = text.find("# " + std::string(heading));
+  const std::size_t end = text.find("\n#", at);
+  for (const std::string_view part : parts) at = text.find(part, at);
+  return at < end;
+}
+
 }  // namespace
 
 TEST_CASE("the runbook has this layout's host names") {
@@ -180,6 +203,43 @@ TEST_CASE("the runbook says how to back up the state, and speaks of autolock onl
   const std::string locked = emit::emit_runbook_markdown(report);
   CHECK(contains(locked, "ssh -t HOST docker swarm unlock\n"));
   CHECK(locked.find("--autolock=false", locked.find("## Back up")) < locked.find("-czf - swarm"));
+}
+
+TEST_CASE("before a promotion: what runs on the worker, and its firewall") {
+  const std::string text = with_zookeeper();
+  for (const char* heading : {"nothing-to-spare", "4. Replace the dead managers"})
+    CHECK(in_order(text, heading,
+                   {"stops its containers", "a member of a data quorum (`zk`)", "ssh HOST docker ps\n",
+                    "ssh HOST sudo systemctl restart docker\n", "2377/tcp", "`./firewall.sh NAME`", "node promote"}));
+  CHECK_FALSE(contains(emit::emit_runbook_markdown(documents()), "firewall.sh"));  // that plan has none
+}
+
+TEST_CASE("the members of a data quorum get no forced update") {
+  const std::string text = with_zookeeper();
+  CHECK_FALSE(contains(text, "docker service update"));
+  CHECK(contains(text, "Do not force an update of `shop_zk`: it restarts the members of a data quorum"));
+}
+
+TEST_CASE("a backup is restored even if its certificate has expired") {
+  for (const char* head : {"", "autolock = true\n"})
+    CHECK(in_order(with_zookeeper(head), "Restore the state",
+                   {"-xzf -", "rm /var/lib/docker/swarm/docker-state.json", "systemctl start", "--force-new-cluster",
+                    "-checkend", "systemctl restart"}));
+}
+
+TEST_CASE("an autolocked Swarm is restored if there is a backup, and copied before it is given up") {
+  const std::string text = with_zookeeper("autolock = true\n");
+  CHECK(in_order(text, "2. Only if they never come back",
+                 {"\"Restore the state from a backup\"", "**b. Copy the state", "cp -a", "**c. Leave the old Swarm"}));
+  CHECK(in_order(text, "Restore the state", {"b and c of step 2", "--force-new-cluster", "--autolock=true"}));
+}
+
+TEST_CASE("with tunnels, the address for ssh is never advertised") {
+  const std::string text = with_zookeeper("[network]\nwireguard_port = 51820\n");
+  CHECK_FALSE(contains(text, "--advertise-addr HOST"));
+  CHECK(contains(text, "ssh HOST docker swarm init --force-new-cluster --advertise-addr TUNNEL-IP:2377\n"));
+  CHECK(contains(text, "`./wireguard.sh --accept-new-keys`"));
+  CHECK_FALSE(contains(with_zookeeper(), "tunnel"));
 }
 
 }  // namespace planner::test::runbook_markdown_test

@@ -174,6 +174,16 @@ TEST_CASE("what a spec cannot say is named in a comment") {
   read(spec);
 }
 
+TEST_CASE("the name of the cluster is marked as a guess unless the dump shows a stack") {
+  Json dump = Json::parse(dump_of({{"a", true, {}}}));
+  CHECK(import(dump.dump()).find("# a guess, since the dump shows no stack") != std::string::npos);
+  dump.push_back(Json::parse(R"({"ID": "s", "Spec": {"Name": "shop_web", "Mode": {"Replicated": {"Replicas": 1}},
+    "Labels": {"com.docker.stack.namespace": "shop"}, "TaskTemplate": {"ContainerSpec": {"Image": "web:1"}}}})"));
+  const std::string spec = import(dump.dump());
+  CHECK(spec.find("name = \"shop\"\n") != std::string::npos);
+  CHECK(spec.find("a guess") == std::string::npos);
+}
+
 TEST_CASE("a reservation that no Swarm has is none, in the spec and in what differs from it") {
   Json dump = Json::parse(dump_of({{"m", true}}));
   const Json reserved = {{"NanoCPUs", 999'999}, {"MemoryBytes", (4 << 20) - 1}};

@@ -50,6 +50,23 @@ TEST_CASE("Traefik before 3.6.1: an error on 29, a warning where nothing is said
   CHECK(on(split, traefik("v3.5.0", managers), rule).empty());
 }
 
+TEST_CASE("a tag that moves may still run an old release: a warning where the engine is known to refuse it") {
+  constexpr std::string_view rule = "client-too-old-for-engine";
+  const std::string refusing = zones("29.2.1", "29.2.1", "29.2.1");
+  for (const auto& [tag, release] : {std::pair{"v2.11", "2.11.31"},
+                                     {"v2", "2.11.31"},
+                                     {"v3", "3.6.1"},
+                                     {"latest", "3.6.1 (of version 2: 2.11.31)"}}) {
+    const std::vector<text::Finding> found = on(refusing, traefik(tag), rule);
+    REQUIRE(found.size() == 1);
+    CHECK(found[0].severity == text::Severity::warning);
+    CHECK(found[0].help.starts_with(fmt::format("check that this is {} or later", release)));
+  }
+  for (const char* mended : {"v2.11.31", "v3.7"}) CHECK(on(refusing, traefik(mended), rule).empty());
+  CHECK(on(zones("28.5", "28.5", "28.5"), traefik("v2.11"), rule).empty());
+  CHECK(on(zones("", "", ""), traefik("v2.11"), rule).empty());
+}
+
 TEST_CASE("DOCKER_API_VERSION holds a program to a version that engine 29 refuses") {
   constexpr std::string_view rule = "client-too-old-for-engine";
   const auto agent = [](std::string_view version) {

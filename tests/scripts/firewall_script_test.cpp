@@ -102,7 +102,7 @@ TEST_CASE("the overlay port is that of the spec, and tunnels end at public addre
   cluster.network.wireguard_port = 51820;
   CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "udp", 4789).empty());
   CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "udp", 7777) == "manager loadbalancer worker service");
-  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "tcp", 2377) == "manager");
+  CHECK(receivers(scripts::flows_of(cluster, {}), Origin::swarm, "tcp", 2377) == "manager loadbalancer worker service");
   CHECK(receivers(scripts::flows_of(cluster, {}), Origin::anyone, "udp", 51820) ==
         "manager loadbalancer worker service");
   for (model::Node& node : cluster.topology.nodes) node.public_address = "198.51.100.1";

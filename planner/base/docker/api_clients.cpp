@@ -72,4 +72,21 @@ const ApiClient* api_client(std::string_view image) {
   return nullptr;
 }
 
+std::optional<MovingTag> moving_tag(std::string_view image) {
+  const std::optional<ImageName> name = parse_image_name(image);
+  if (!name || api_client(image) != nullptr) return std::nullopt;
+  const std::string path = hub_path(*name);
+  const std::string_view tag = name->tag;
+  const std::optional<Releases> releases = parse_releases(tag.substr(tag.starts_with('v') ? 1 : 0));
+  for (const ApiClient& client : kClients) {
+    if (client.image != path) continue;
+    if (tag.empty() || tag == "latest") return MovingTag{&client, std::string(client.mended)};
+    std::optional<Release> mended;
+    for (const Releases& range : client.in)
+      if (releases && range.from < releases->until && releases->from < range.until) mended = range.until;
+    if (mended) return MovingTag{&client, write_release(*mended)};
+  }
+  return std::nullopt;
+}
+
 }  // namespace planner::docker

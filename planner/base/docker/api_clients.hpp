@@ -2,7 +2,9 @@
 // Programs in containers that speak to Docker Engine in a version of its API that newer engines refuse. Which engine
 // refuses which version: engine_facts.hpp.
 #include <array>
+#include <optional>
 #include <span>
+#include <string>
 #include <string_view>
 
 #include "planner/base/docker/release.hpp"
@@ -23,5 +25,13 @@ std::span<const ApiClient> api_clients();
 /// The client in an image such as "traefik:v3.5". Returns null if it is not known, and for a tag that moves on to
 /// releases which are mended, such as "v3".
 const ApiClient* api_client(std::string_view image);
+
+struct MovingTag {
+  const ApiClient* client = nullptr;
+  std::string mended;  // the first release under that tag that is mended
+};
+
+/// For a tag that has named both old and mended releases, such as "v2.11" or "latest"; nullopt for any other.
+std::optional<MovingTag> moving_tag(std::string_view image);
 
 }  // namespace planner::docker

@@ -179,7 +179,8 @@ inline constexpr EngineFact kEngineFactRows[] = {
     // Containers.
     {"few-open-files",
      {{{{29, 0, 0}, kAfterAll}}},
-     "a container may open 1024 files unless its service says more; before, it was 1048576",
+     "a container may open 1024 files unless its service says more; before, it was 1048576. The limit comes with the "
+     "package containerd.io 2, so an older engine has it too once that is installed",
      "`ulimits: {nofile: 65536}`",
      "https://github.com/moby/moby/issues/51485"},
 
@@ -205,7 +206,7 @@ inline constexpr EngineFact kEngineFactRows[] = {
     {"format-3.13-unknown",
      {{{{}, {27, 0, 0}}}},
      "`docker stack deploy` refuses files of format 3.13",
-     "version: \"3.8\", without oom_score_adj",
+     "version: \"3.8\", without driver_opts in the networks of a service, and without oom_score_adj, which needs 27.1",
      "https://github.com/docker/cli/pull/5125",
      "20.10.24 and 26.1.5"},
     {"jobs-unknown",

@@ -277,7 +277,10 @@ Toml import_spec(const Dump& dump, const model::Cluster& running) {
   text += places_comment(running);
   for (const std::string& sentence : dump.not_shown) text += toml_comment(sentence);
   text += "# Add what it must survive: [goals] survive = { zone = 1 }\n\n[cluster]\n";
-  text += Toml("name = {}\n", services.stack.empty() ? running.name : services.stack);
+  if (services.stack.empty())
+    text += Toml("name = {}  # a guess, since the dump shows no stack: write the name of yours\n", running.name);
+  else
+    text += Toml("name = {}\n", services.stack);
   if (!nodes.engine().empty()) text += Toml("engine = {}  # the lowest here\n", nodes.engine());
   if (running.autolock) text += "autolock = true\n";
   text += "place_labels = false  # nodes keep the labels that they have; without this line swarmplan sets its own\n";

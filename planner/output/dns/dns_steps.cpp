@@ -8,6 +8,7 @@
 
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/dns/dns_text.hpp"
 #include "planner/output/languages/languages.hpp"
@@ -39,15 +40,26 @@ Markdown warning_of(const std::optional<geodns::ProviderLimit>& limit) {
   return limit ? Markdown("  Warning: {}.\n\n", limit->what) : Markdown();
 }
 
+/// "dns-shop-example-com". A deploy under the name of another plan's stack would replace that plan's records.
+/// CloudFormation allows 128 letters, digits and hyphens.
+std::string cloudformation_stack(const model::Cluster& cluster) {
+  std::string name = fmt::format("dns-{}-{}", cluster.name, cluster.dns->zone).substr(0, 128);
+  std::ranges::replace_if(
+      name, [](char c) { return !text::is_ascii_alnum(c); }, '-');
+  return name;
+}
+
 Markdown route53_way(const rules::Facts& facts) {
   // https://docs.aws.amazon.com/cli/latest/reference/cloudformation/deploy.html
   constexpr std::size_t kMostBytesWithoutBucket = 51200;
   const bool large = route53_template(facts).size() > kMostBytesWithoutBucket;
   return Markdown(
-             "- Route 53, where the zone exists already{}:\n\n  ```sh\n  aws cloudformation deploy --stack-name dns "
-             "--template-file route53.json --parameter-overrides HostedZoneId=ITS-ID{}\n  ```\n\n",
+             "- Route 53, where the zone exists already{}:\n\n  ```sh\n  aws cloudformation deploy --stack-name {} "
+             "--template-file route53.json --parameter-overrides HostedZoneId=ITS-ID{}\n  ```\n\n  If an earlier plan "
+             "deployed these records under another stack name, such as `dns`, keep that name: a second stack cannot "
+             "create them again.\n\n",
              large ? Markdown(". The template has over 51,200 bytes, so it goes through an S3 bucket of yours") : "",
-             large ? Markdown(" --s3-bucket YOUR-BUCKET") : "") +
+             Markdown::of(cloudformation_stack(facts.cluster)), large ? Markdown(" --s3-bucket YOUR-BUCKET") : "") +
          warning_of(geodns::route53_quota_exceeded(facts.cluster, *facts.dns));
 }
 

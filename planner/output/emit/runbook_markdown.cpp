@@ -9,9 +9,20 @@
 namespace planner::emit {
 namespace {
 
+Markdown tunnels_note() {
+  return "The Swarm runs inside WireGuard tunnels, and your machine is outside. So where a step calls HOST, LEADER or "
+         "OTHER an address, take the `public` address or the host name; the table of managers has the addresses inside "
+         "the tunnels. If hosts run and do not see each other, `ssh HOST sudo wg show swarmplan` shows the last "
+         "handshakes. A new host needs its tunnels before it joins or takes over: run `./wireguard.sh "
+         "--accept-new-keys`, which changes nothing until every host of the plan answers.\n\n";
+}
+
 Markdown swarm_runbook(const rules::Facts& facts) {
   const Markdown tight = runbook::nothing_to_spare(facts.cluster, *facts.quorum);
-  Markdown text = "Run the commands in this folder, on a machine that reaches every host by `ssh`.\n\n";
+  Markdown text =
+      "Run the commands in this folder, on a machine that reaches every host by `ssh`. A restart of docker stops the "
+      "containers on that host.\n\n";
+  if (facts.cluster.network.wireguard_port) text += tunnels_note();
   text += "| situation | section |\n| --- | --- |\n";
   if (!tight.empty())
     text += Markdown("| Managers are down, and `docker node ls` still works | {} |\n", runbook::kNothingToSpare);

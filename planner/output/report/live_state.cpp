@@ -41,11 +41,12 @@ Section state_section(const Outlook& outlook, const std::string& down) {
 /// https://github.com/moby/moby/issues/36852
 void add_force_step(const Outlook& outlook, const std::string& condition, Section& section) {
   if (outlook.cluster.autolock) {
-    section.blocks.emplace_back(
-        Paragraph{fmt::format("Only {}: make a new Swarm. This one is autolocked: each manager that starts needs "
-                              "`docker swarm unlock`, and none can take over by --force-new-cluster.",
-                              condition),
-                  "", "2.", 0});
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("Only {}: make a new Swarm, unless you can restore a backup. This one is autolocked: each "
+                    "manager that starts needs `docker swarm unlock`, and none can take over by "
+                    "--force-new-cluster.",
+                    condition),
+        "", "2.", 0});
     return;
   }
   const std::vector<model::NodeIndex> up = model::managers_up(outlook.cluster.topology);
@@ -94,8 +95,10 @@ Section steps_section(const Outlook& outlook, const std::vector<std::string>& do
   const int wanted = now.managers % 2 == 0 ? now.managers - 1 : now.managers;
   if (now.managers - static_cast<int>(down.size()) < wanted)
     section.blocks.emplace_back(Paragraph{
-        fmt::format("Restart docker on a worker, then promote it, until there are {} managers again.", wanted), "", "",
-        1});
+        fmt::format("Restart docker on a worker, then promote it, until there are {} managers again. Its containers "
+                    "stop, so take none with a last replica or a member of a data quorum.",
+                    wanted),
+        "", "", 1});
   return section;
 }
 

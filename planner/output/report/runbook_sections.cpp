@@ -180,7 +180,8 @@ Section one_down_section(const Outlook& outlook) {
   section.blocks.emplace_back(Command{"docker node demote NODE && docker node rm --force NODE", 0});
   const int wanted = quorum.managers % 2 == 0 ? quorum.managers - 1 : quorum.managers;
   section.blocks.emplace_back(
-      Paragraph{fmt::format("Restart docker on a worker, then promote it, until there are {} again.",
+      Paragraph{fmt::format("Restart docker on a worker, then promote it, until there are {} again. Its containers "
+                            "stop, so take none with a last replica or a member of a data quorum.",
                             text::counted(wanted, "manager")),
                 "", "", 0});
   return section;

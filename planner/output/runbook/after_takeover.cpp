@@ -20,17 +20,16 @@ namespace {
 Shell on_leader(const Shell& command) { return on({"LEADER", ""}, command); }
 Shell on_host(const Shell& command) { return on({"HOST", ""}, command); }
 
-Markdown more_managers(const quorum::Quorum& quorum) {
+Markdown more_managers(const model::Cluster& cluster, const quorum::Quorum& quorum) {
   const int wanted = quorum.managers % 2 == 0 ? quorum.managers - 1 : quorum.managers;
   RunbookSteps steps;
-  steps.add("Restart docker on it.", " Otherwise it may ask a dead manager:", on_host("sudo systemctl restart docker"));
-  steps.add("Promote it.", " This prints that it is promoted:", on_leader("docker node promote NAME"));
+  add_promotion(steps, cluster);
   steps.add("Wait until it works",
             Markdown(", two minutes at most. It must print `{}`; if not, see step 3:", docker::kWorkingManager),
             membership_check({"HOST", ""}));
   return Markdown(
              "### 4. {}\n\nFor one worker after another, until {} are managers again. LEADER is "
-             "the host that took over, HOST the worker's address, NAME its host name.\n\n",
+             "the host that took over.\n\n",
              kReplaceDead, text::counted(std::max(wanted, 3), "node")) +
          steps.text();
 }
@@ -77,9 +76,10 @@ Markdown services(const rules::Facts& facts, const report::Outlook& outlook) {
 Markdown new_hosts(const model::Cluster& cluster) {
   RunbookSteps steps;
   add_way_back(steps, cluster);
-  steps.add(
-      "Restart docker on the host that took over.",
-      " On Docker 20.10 new tasks there may stay in Preparing until then:", on_leader("sudo systemctl restart docker"));
+  steps.add("Restart docker on the host that took over",
+            ", once the services and all members of data quorums run again: its containers stop. On Docker 20.10 new "
+            "tasks there may stay in Preparing until then:",
+            on_leader("sudo systemctl restart docker"));
   return Markdown("### 6. {}\n\nLEADER, HOST and NAME are those of step 4.\n\n", kNewHosts) + steps.text() +
          "If a host rejects tasks with \"error creating vxlan interface: file exists\", reboot it: a restart of docker "
          "does not remove that device.\n\n"
@@ -90,7 +90,7 @@ Markdown new_hosts(const model::Cluster& cluster) {
 }  // namespace
 
 Markdown after_takeover(const rules::Facts& facts, const report::Outlook& outlook) {
-  return more_managers(outlook.quorum) + services(facts, outlook) + new_hosts(facts.cluster);
+  return more_managers(facts.cluster, outlook.quorum) + services(facts, outlook) + new_hosts(facts.cluster);
 }
 
 }  // namespace planner::runbook

@@ -189,6 +189,8 @@ Markdown new_swarm(const model::Topology& topology, const quorum::Quorum& quorum
   const Host host{"HOST", ""};
   RunbookSteps steps;
   add_fence(steps, {});
+  steps.add("Copy the state of the Swarm", ", on every host that is left, because leaving deletes it:",
+            on(host, "sudo cp -a /var/lib/docker/swarm /var/lib/docker/swarm.before"));
   steps.add("Leave the old Swarm", ", on every host that is left, workers too. Its containers there stop:",
             on(host, "docker swarm leave --force"));
   steps.add("Make a new Swarm",
@@ -196,11 +198,11 @@ Markdown new_swarm(const model::Topology& topology, const quorum::Quorum& quorum
   steps.add("Keep the new unlock key.", " HOST is any manager:", on(host, "docker swarm unlock-key"));
   steps.add("Deploy the stack", ", after its secrets, configs and external networks: see `NEXT.md`.");
   return Markdown(
-             "### 2. {}\n\nThe Swarm is autolocked, so no manager can take over by `--force-new-cluster`. Do this only "
-             "when {}: services, secrets, configs and the list of nodes are lost. "
-             "Volumes "
+             "### 2. {}\n\nThe Swarm is autolocked, so no manager can take over by `--force-new-cluster`. **If you "
+             "have a backup, go on with \"{}\" instead:** it keeps services, secrets and configs. Make a new Swarm "
+             "only without one, and only when {}: services, secrets, configs and the list of nodes are lost. Volumes "
              "stay on the disks of their nodes.\n\n",
-             kLockedLoss, hopeless(quorum)) +
+             kLockedLoss, kRestore, hopeless(quorum)) +
          steps.text();
 }
 

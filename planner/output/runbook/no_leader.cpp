@@ -120,7 +120,7 @@ void add_last_resort(const live::NoLeader& lost, NumberedSteps& steps) {
   steps.add("Switch off the managers that you give up, so that none returns by itself.");
   steps.add(
       "Choose ONE manager that is left, and run there the command below. It must print 0: otherwise the Swarm is "
-      "autolocked, no manager can take over, and only a new Swarm helps.",
+      "autolocked, no manager can take over, and only a backup made without the lock or a new Swarm helps.",
       kCountLockedKeys);
   steps.add(fmt::format("On Docker before {}, restart docker on the other managers that are left.",
                         docker::over_since(docker::engine_fact("promotion-asks-dead-manager"))));

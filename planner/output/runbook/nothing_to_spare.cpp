@@ -34,12 +34,10 @@ std::vector<std::pair<std::string, std::vector<std::string>>> tight_losses(const
   return losses;
 }
 
-void add_replacement(RunbookSteps& steps, const Host& leader, bool autolock) {
+void add_replacement(RunbookSteps& steps, const model::Cluster& cluster) {
   const Host host{"HOST", ""};
-  steps.add("Choose a worker elsewhere to replace it",
-            ", and restart docker there. Otherwise it may ask the dead manager. HOST is its address, NAME its host name:",
-            on(host, "sudo systemctl restart docker"));
-  steps.add("Promote it.", " This prints that it is promoted:", on(leader, "docker node promote NAME"));
+  const bool autolock = cluster.autolock;
+  add_promotion(steps, cluster);
   steps.add("Wait until it works", Markdown(", two minutes at most. It must print `{}`:", docker::kWorkingManager),
             membership_check(host));
   steps.add(Markdown("If it prints `{}`", docker::kCountedManager),
@@ -70,7 +68,7 @@ Markdown nothing_to_spare(const model::Cluster& cluster, const quorum::Quorum& q
   steps.add("Only if a manager never comes back", ", demote it. DEAD is its host name. One dead manager after another:",
             on(leader, "docker node demote DEAD"));
   steps.add("Remove it", ", and each other NODE that never comes back:", on(leader, "docker node rm --force NODE"));
-  add_replacement(steps, leader, cluster.autolock);
+  add_replacement(steps, cluster);
   steps.add("When new hosts of the same names are there", ", go on:");
   add_way_back(steps, cluster);
   return Markdown(

@@ -65,17 +65,17 @@ Markdown manager_table(const model::Topology& topology) {
 }
 
 /// Only services with several tasks that may move: one task is even, and data does not move with it.
-Markdown even_out(int step, const stackfile::Stack& stack) {
+Markdown even_out(int step, const model::Cluster& cluster, const stackfile::Stack& stack) {
   Markdown text = Markdown("### {}. Even out the spread\n\n", step);
   Shell commands;
-  std::vector<std::string> held;
+  std::vector<std::string> held, members;
   bool changes_order = false;
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& service = stack.services[i];
     if (service.is_global() || service.is_job() || service.count() < 2) continue;
     const failure::ForceUpdate update = failure::force_update_of(stack, i);
-    if (!update.risk.empty()) {
-      held.push_back("`" + update.service + "`");
+    if (const bool votes = failure::quorum_of(cluster, service) != nullptr; votes || !update.risk.empty()) {
+      (votes ? members : held).push_back("`" + update.service + "`");
       continue;
     }
     commands += report::force_update_command(update) + "\n";
@@ -90,6 +90,9 @@ Markdown even_out(int step, const stackfile::Stack& stack) {
   if (!held.empty())
     text += Markdown("\nDo not force an update of {}: a task that moves to another node leaves its data behind.\n",
                      markdown_sentence(text::enumerate(held)));
+  if (!members.empty())
+    text += Markdown("\nDo not force an update of {}: it restarts the members of a data quorum, which may stop.\n",
+                     markdown_sentence(text::enumerate(members)));
   if (changes_order)
     text +=
         "\nThese updates stop the old task first: otherwise Swarm counts it when it places the new one, and the spread "
@@ -103,8 +106,8 @@ Markdown quorum_lost_runbook(const rules::Facts& facts) {
   const report::Outlook outlook = report::outlook_of(facts.cluster, *facts.quorum);
   const bool recovers = can_take_over(outlook);
   return signs(outlook.quorum) + start_first(outlook) + manager_table(facts.cluster.topology) + lost_for_good(outlook) +
-         (recovers ? after_takeover(facts, outlook) : "") + uncounted_managers(recovers ? 7 : 3, facts.cluster.autolock) +
-         even_out(recovers ? 8 : 4, facts.stack);
+         (recovers ? after_takeover(facts, outlook) : "") + uncounted_managers(recovers ? 7 : 3, facts.cluster) +
+         even_out(recovers ? 8 : 4, facts.cluster, facts.stack);
 }
 
 }  // namespace planner::runbook

@@ -2,8 +2,12 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <vector>
+
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/membership.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/output/languages/languages.hpp"
 
 namespace planner::runbook {
@@ -25,6 +29,47 @@ void RunbookSteps::add(const Markdown& title, const Markdown& text, const Shell&
 }
 
 void RunbookSteps::add_block(const Shell& commands) { text_ += markdown_commands(commands) + "\n"; }
+
+void add_promotion(RunbookSteps& steps, const model::Cluster& cluster) {
+  const Host leader{"LEADER", ""}, host{"HOST", ""};
+  std::vector<std::string> quorums;
+  for (const model::DataQuorum& quorum : cluster.quorums) quorums.push_back("`" + quorum.id + "`");
+  steps.add("Choose a worker to promote.",
+            Markdown(" HOST is its address, NAME its host name. The next step stops its containers, so take another "
+                     "worker if this one has the last replica of a service or a member of a data quorum{}. If every "
+                     "worker has one, wait for new hosts. These list its containers, and the replicas that run:",
+                     quorums.empty() ? Markdown() : " (" + markdown_sentence(text::enumerate(quorums)) + ")"),
+            on(host, "docker ps") + on(leader, "docker service ls"));
+  steps.add("Restart docker there.",
+            " Otherwise it may ask a dead manager:", on(host, "sudo systemctl restart docker"));
+  const bool has_firewall =
+      std::ranges::none_of(cluster.topology.nodes, [](const model::Node& node) { return node.address.empty(); });
+  steps.add("Promote it.",
+            Markdown(" Its port 2377/tcp must be open for the managers, or it hangs and cannot be demoted.{} This "
+                     "prints that it is promoted:",
+                     has_firewall ? Markdown(" If it has the firewall of an earlier release of swarmplan, which closed "
+                                             "that port on workers, run `./firewall.sh NAME` first.")
+                                  : Markdown()),
+            on(leader, "docker node promote NAME"));
+}
+
+void add_take_over_from_disk(RunbookSteps& steps, const model::Cluster& cluster) {
+  const Host host{"HOST", ""};
+  const bool tunnels = cluster.network.wireguard_port.has_value();
+  steps.add("Remove the file that makes docker join by the old certificate.", "",
+            on(host, "sudo rm /var/lib/docker/swarm/docker-state.json"));
+  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
+  steps.add("Take over.",
+            Markdown("{} This must print `Swarm initialized`:",
+                     tunnels ? Markdown(" TUNNEL-IP is the address of this host inside the tunnels.") : Markdown()),
+            on(host, take_over_command(tunnels ? "TUNNEL-IP" : "HOST")));
+  steps.add("Wait until its certificate is valid.",
+            " If docker restarts before, it does not start the manager. This must print `will not expire`:",
+            on(host, "sudo openssl x509 -noout -checkend 3600 -in /var/lib/docker/swarm/certificates/swarm-node.crt"));
+  steps.add("Restart docker there.",
+            " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
+  steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"));
+}
 
 void add_way_back(RunbookSteps& steps, const model::Cluster& cluster) {
   const bool autolock = cluster.autolock;

@@ -46,6 +46,13 @@ class RunbookSteps {
   char letter_ = 'a';
 };
 
+/// The steps that choose the worker HOST, restart docker there, and promote it.
+void add_promotion(RunbookSteps& steps, const model::Cluster& cluster);
+
+/// The steps by which HOST, where docker is stopped, takes over with the state on its disk. Its certificate may have
+/// expired.
+void add_take_over_from_disk(RunbookSteps& steps, const model::Cluster& cluster);
+
 /// The steps after the dead hosts were replaced: promoted workers are workers again, and the new hosts join.
 void add_way_back(RunbookSteps& steps, const model::Cluster& cluster);
 
@@ -61,7 +68,7 @@ bool can_take_over(const report::Outlook& outlook);
 Markdown lost_for_good(const report::Outlook& outlook);
 
 /// `step`: its number in the runbook.
-Markdown uncounted_managers(int step, bool autolock);
+Markdown uncounted_managers(int step, const model::Cluster& cluster);
 
 /// How to back up the state of the Swarm, and how to restore it.
 Markdown state_backup(const model::Cluster& cluster, const quorum::Quorum& quorum);

@@ -37,9 +37,8 @@ Markdown back_up(const model::Cluster& cluster, const quorum::Quorum& quorum) {
               " Keep the new key that this prints:", on(host, "docker swarm update --autolock=true"));
   return Markdown(
              "## {}\n\nThe backup holds services, networks, secrets, configs and the list of nodes. It does not hold "
-             "volumes or images. Make one after every change, and at least once a month: its certificate expires "
-             "within 90 days.\n\nHOST is the address of one manager. Begin only when all managers are up: docker and "
-             "its containers stop on HOST, and {}.\n\n",
+             "volumes or images. Make one after every change.\n\nHOST is the address of one manager. Begin only when "
+             "all managers and all members of data quorums are up: docker and its containers stop on HOST, and {}.\n\n",
              kBackUp, cost_of_a_backup(quorum)) +
          steps.text();
 }
@@ -51,17 +50,24 @@ Markdown restore(const model::Cluster& cluster) {
   steps.add("Move its own state aside.", "",
             on(host, "sudo mv -T /var/lib/docker/swarm /var/lib/docker/swarm.replaced"));
   steps.add("Unpack the backup.", "", on(host, "sudo tar -C /var/lib/docker -xzf - <swarm-backup.tar.gz"));
-  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
-  steps.add("Take over.", " This must print `Swarm initialized`:", on(host, take_over_command("HOST")));
-  steps.add("Restart docker there.",
-            " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
-  steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"));
+  add_take_over_from_disk(steps, cluster);
+  if (cluster.autolock)
+    steps.add("Lock the Swarm again.",
+              " Keep the new key that this prints:", on(host, "docker swarm update --autolock=true"));
+  const Markdown when =
+      cluster.autolock
+          ? Markdown(
+                "the managers can never have a leader again, and the dead ones are switched off. On each manager that "
+                "is left, first copy the state and leave, as in b and c of step 2; the workers stay")
+          : Markdown("no manager is left, and all of them are switched off");
   return Markdown(
-             "## {}\n\nDo this only when no manager is left, and all of them are switched off. Changes since the "
-             "backup are lost. HOST is a machine with Docker that has the name and the address of the manager that "
-             "was backed up.\n\n",
-             kRestore) +
-         steps.text() + "Then remove each dead node with `docker node rm --force NODE`, and let new hosts join:\n\n" +
+             "## {}\n\nDo this only when {}. Changes since the backup are lost. The steps also work if the certificate "
+             "in the backup has expired, which it may after 18 days. HOST is a machine with Docker that has the name "
+             "and the address of the manager that was backed up.\n\n",
+             kRestore, when) +
+         steps.text() +
+         "Then remove every other manager and each dead node with `docker node rm --force NODE`, and let the hosts "
+         "join:\n\n" +
          markdown_commands(Shell("./bootstrap.sh{}\n", hosts_option(cluster.topology)));
 }
 

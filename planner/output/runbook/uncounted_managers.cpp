@@ -20,10 +20,12 @@ Markdown autolocked() {
              "only when it has it.\n\n",
              kUnlock) +
          steps.text() +
-         "Start and unlock managers until they have a leader. `--force-new-cluster` cannot work on an autolocked "
-         "Swarm: if you ran it, restart docker on that host and unlock it. If too few managers can ever return, only a "
-         "new Swarm helps: `docker swarm leave --force` on every host, then `bootstrap.sh`, secrets, configs and the "
-         "stack. While there is a leader, `docker swarm update --autolock=false` switches the lock off.\n\n";
+         Markdown(
+             "Start and unlock managers until they have a leader. `--force-new-cluster` cannot work on an autolocked "
+             "Swarm: if you ran it, restart docker on that host and unlock it. If too few managers can ever return, or "
+             "the certificates of all have expired, go on with \"{}\"; without a backup only the new Swarm of step 2 "
+             "helps. While there is a leader, `docker swarm update --autolock=false` switches the lock off.\n\n",
+             kRestore);
 }
 
 /// Docker starts the manager anew when it gets the key. If it does so before the network controller has let go of the
@@ -54,22 +56,13 @@ Markdown without_networks() {
          steps.text();
 }
 
-Markdown expired() {
+Markdown expired(const model::Cluster& cluster) {
   const Host host{"HOST", ""};
   RunbookSteps steps;
   steps.add("Stop docker.", "", on(host, "sudo systemctl stop docker.socket docker"));
   steps.add("Copy the state of the Swarm.", "",
             on(host, "sudo cp -a /var/lib/docker/swarm /var/lib/docker/swarm.before"));
-  steps.add("Remove the file that makes docker join by the old certificate.", "",
-            on(host, "sudo rm /var/lib/docker/swarm/docker-state.json"));
-  steps.add("Start docker.", "", on(host, "sudo systemctl start docker"));
-  steps.add("Take over.", " This must print `Swarm initialized`:", on(host, take_over_command("HOST")));
-  steps.add("Wait until its certificate is renewed.",
-            " If docker restarts before, it does not start the manager. This must print `will not expire`:",
-            on(host, "sudo openssl x509 -noout -checkend 3600 -in /var/lib/docker/swarm/certificates/swarm-node.crt"));
-  steps.add("Restart docker there.",
-            " Until then its engine rejects new tasks:", on(host, "sudo systemctl restart docker"));
-  steps.add("Wait until it leads.", " This must print `Leader`:", on(host, "docker node ls"));
+  add_take_over_from_disk(steps, cluster);
   return Markdown(
              "#### \"certificate has expired\"\n\nThe host was off for too long. Certificates last 90 days and are "
              "renewed only while docker runs. If other managers have a leader, go on with \"{}\". If the certificates "
@@ -98,11 +91,11 @@ Markdown expired_host() {
 
 }  // namespace
 
-Markdown uncounted_managers(int step, bool autolock) {
+Markdown uncounted_managers(int step, const model::Cluster& cluster) {
   return Markdown("### {}. A manager is up and does not count\n\nHOST is its address. This prints the reason:\n\n",
                   step) +
          markdown_commands(on({"HOST", ""}, "docker info --format '{{.Swarm.Error}}'")) + "\n" +
-         (autolock ? autolocked() + without_networks() : expired()) + expired_host();
+         (cluster.autolock ? autolocked() + without_networks() : expired(cluster)) + expired_host();
 }
 
 }  // namespace planner::runbook

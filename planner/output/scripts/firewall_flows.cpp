@@ -141,7 +141,8 @@ std::vector<Flow> flows_of(const model::Cluster& cluster, const stackfile::Stack
   const int data_path = network.data_path_port.value_or(docker::kDefaultDataPathPort);
   std::vector<Flow> flows{
       {network.ssh_from.empty() ? Origin::anyone : Origin::operators, kAllRoles, "tcp", {22}, "ssh", ""},
-      {Origin::swarm, {Role::manager}, "tcp", {2377}, "joins, orders to nodes, and the Raft log", kSwarmPorts},
+      // Any node may be promoted, and becomes a manager only when the leader reaches this port there.
+      {Origin::swarm, kAllRoles, "tcp", {2377}, "joins, orders to nodes, and the Raft log", kSwarmPorts},
       {Origin::swarm, kAllRoles, "tcp", {7946}, "gossip about networks", kSwarmPorts},
       {Origin::swarm, kAllRoles, "udp", {7946}, "gossip about networks", kSwarmPorts},
       {Origin::swarm, kAllRoles, "udp", {data_path}, "overlay networks", kSwarmPorts},

@@ -70,13 +70,31 @@ std::string engine_of(const Refused& refused) {
   return fmt::format("engine {} takes", refused.engine->version);
 }
 
+/// A service keeps the digest that its tag had at the deploy. A new deploy gets a mended release, so this is reported
+/// only where the engine is known to refuse the old ones.
+std::vector<text::Finding> check_moving_tag(const ServiceInFile& in, const std::vector<std::string>& words) {
+  const model::Service& service = in.service;
+  const std::optional<docker::MovingTag> tag = docker::moving_tag(service.image.value_or(""));
+  if (!tag || !uses_engine(service, words)) return {};
+  const Refused by = refused(tag->client->speaks, held_to_role(service, "manager") != nullptr, in.layout.engines);
+  if (by.holds != docker::Holds::yes) return {};
+  return {{.severity = text::Severity::warning,
+           .message = fmt::format("services.{}: a running service keeps the image of its last deploy, so {} may still "
+                                  "speak version 1.{} of Docker's API, and {} 1.{} or later: then {}",
+                                  service.name, text::shortened(*service.image), tag->client->speaks, engine_of(by),
+                                  by.oldest, tag->client->effect),
+           .where = service.image.where,
+           .help = fmt::format("check that this is {} or later, and write the release in the tag", tag->mended)}};
+}
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   if (!service.image.is_given()) return {};
   const std::vector<std::string> words = words_of(service);
   const std::optional<int> stated = stated_version(words);
   const docker::ApiClient* client = docker::api_client(service.image.value_or(""));
-  if ((client == nullptr && !stated) || !uses_engine(service, words)) return {};
+  if (client == nullptr && !stated) return check_moving_tag(in, words);
+  if (!uses_engine(service, words)) return {};
   const int speaks = client != nullptr ? client->speaks : *stated;
   const Refused by = refused(speaks, held_to_role(service, "manager") != nullptr, in.layout.engines);
   if (by.holds == docker::Holds::no) return {};
