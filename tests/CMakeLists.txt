@@ -89,8 +89,13 @@ add_oracle_test(NAME wireguard_in_namespaces NEWER COMMAND ${CMAKE_SOURCE_DIR}/t
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/network/tunnels.toml ${NEWER_ENGINE})
 add_oracle_test(NAME maintain_on_newer_engines NEWER
   COMMAND ${SWARM}/maintain_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
-add_oracle_test(NAME scripts_on_mock COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/scripts_on_mock.py
+add_oracle_test(NAME etcd_on_newer_engines NEWER COMMAND ${SWARM}/etcd_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
+set_tests_properties(etcd_on_newer_engines PROPERTIES RUN_SERIAL ON)  # it measures pauses, which other engines would cause
+add_oracle_test(NAME scripts_on_model COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/scripts_on_model.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas)
+set(RANDOM_SCRIPTS ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/random_scripts.py $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME random_scripts COMMAND ${RANDOM_SCRIPTS} 30)
+add_oracle_test(NAME many_random_scripts SLOW COMMAND ${RANDOM_SCRIPTS} 1000)
 set(STACK_ON_ENGINE ${SWARM}/stack_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
 add_oracle_test(NAME stack_on_engine ENGINE SLOW COMMAND ${STACK_ON_ENGINE})
 add_oracle_test(NAME stack_on_newer_engine NEWER COMMAND ${STACK_ON_ENGINE} ${NEWER_ENGINE})

@@ -234,16 +234,19 @@ const model::DataQuorum* quorum_of(const model::Cluster& cluster, const model::S
 ForceUpdate force_update_of(const stackfile::Stack& stack, std::size_t service) {
   const model::Service& deployed = stack.services[service];
   const stackfile::KeptData data = stackfile::DataPlaces(stack).of(deployed);
-  return {stackfile::deployed_name(stack.name, deployed.name),
-          stackfile::update_policy(deployed).order == "start-first",
+  const model::UpdatePolicy policy = stackfile::update_policy(deployed);
+  const std::int64_t at_once = policy.parallelism.value_or(0);
+  return {stackfile::deployed_name(stack.name, deployed.name), policy.order == "start-first",
           !data.may_stay_behind() ? ""
           : data.what.empty()     ? data.doubt + ": a task that moves may leave its data behind"
-                              : data.what + ": a task that moves leaves the data behind, unless all nodes share it"};
+                              : data.what + ": a task that moves leaves the data behind, unless all nodes share it",
+          deployed.count() > 1 && (at_once == 0 || at_once >= deployed.count())};
 }
 
 std::vector<std::string> words_of(const ForceUpdate& update) {
   std::vector<std::string> words{"docker", "service", "update", "--force"};
   if (update.changes_order) words.insert(words.end(), {"--update-order", "stop-first"});
+  if (update.changes_parallelism) words.insert(words.end(), {"--update-parallelism", "1"});
   words.push_back(update.service);
   return words;
 }

@@ -47,6 +47,7 @@ struct ForceUpdate {
   std::string service;         // as deployed: shop_api
   bool changes_order = false;  // the service's own policy is start-first
   std::string risk = {};       // what it may break: a sentence without a full stop; empty: nothing that is known
+  bool changes_parallelism = false;  // its own policy would stop all replicas at once
 };
 
 /// The data quorum in which the tasks of the service vote or may vote; null if there is none. A forced update would

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 
+#include "planner/analysis/failure/approved_state.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/failure/reach.hpp"
 #include "planner/analysis/failure/stop_search.hpp"
@@ -153,20 +153,17 @@ std::int64_t steps_with_services(const model::Topology& topology) {
       1'000'000 / std::max<std::int64_t>(1, static_cast<std::int64_t>(topology.nodes.size())), 100, 2'000);
 }
 
-}  // namespace
-
-StopRisks stop_risks(const application::Application& application, const stackfile::Stack& stack) {
+StopRisks stop_risks(const model::Cluster& cluster, const ServiceNeeds& needs) {
   StopRisks risks;
-  std::set<std::string_view> not_replaced;
-  for (const model::Service& service : stack.services)
-    if (!service.is_global() && service.restart_condition() == "none") not_replaced.insert(service.declared_name());
-  for (const application::Part& part : application.parts) {
-    if (part.kind != application::Kind::service) continue;
-    if (not_replaced.contains(part.id)) risks.not_replaced.push_back(part.id);
-    if (part.leaves_data) risks.data_left.push_back(part.id);
-  }
+  for (const model::Service& service : needs.stack().services)
+    if (!service.is_global() && !service.is_job() && service.count() > 0 && service.restart_condition() == "none")
+      risks.not_replaced.push_back(service.name);
+  for (const ApprovedService& service : approved_state(cluster, needs.stack(), needs.application()).services)
+    if (service.has_data && service.strays()) risks.data_left.push_back(service.name);
   return risks;
 }
+
+}  // namespace
 
 Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, std::string_view level,
                          std::int64_t steps, ServiceNeeds* needs) {
@@ -186,7 +183,7 @@ Maintenance largest_stop(const model::Cluster& cluster, const Failure& failure, 
     result.with_services = stop(false, needs);
     result.services = needs->has_services();
     result.room = needs->asks_room();
-    result.risks = stop_risks(needs->application(), needs->stack());
+    result.risks = stop_risks(cluster, *needs);
     result.reserves = needs->model().reserves;
     result.unsized = needs->model().unsized;
     result.missed.insert(result.missed.end(), needs->missed().begin(), needs->missed().end());

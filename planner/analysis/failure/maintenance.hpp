@@ -14,13 +14,11 @@
 
 namespace planner::failure {
 
-/// Names of services, as the spec has them.
+/// Names of services in the stack.
 struct StopRisks {
   std::vector<std::string> not_replaced;  // their restart condition is none
   std::vector<std::string> data_left;     // they may move to another node, and their data does not
 };
-
-StopRisks stop_risks(const application::Application& application, const stackfile::Stack& stack);
 
 /// One step tries one set. This limit takes about half a second for ordinary layouts.
 constexpr std::int64_t kMaintenanceSteps = 20'000;

@@ -9,9 +9,12 @@
 namespace planner::migration {
 namespace {
 
+constexpr int kHarmful = 3;  // a disturbance with which no worker is promoted for a while
+
 class StepList {
  public:
-  StepList(const Side& from, const Side& to)
+  /// `unsafe`: changes of roles because of which all managers that are up keep their role.
+  StepList(const Side& from, const Side& to, std::vector<HeldBack> unsafe)
       : from_(from),
         to_(to),
         result_{match_hosts(from, to)},
@@ -21,11 +24,13 @@ class StepList {
     for (const model::PoolIndex pool : to.cluster.topology.pools.indices())
       for (const auto& [key, value] : target_.of(pool).attributes.labels) keys_.insert(key);
     add_stage(roles::members_before(result_.all.machines));
+    result_.held_back = std::move(unsafe);
   }
 
   Migration finish() {
-    const std::vector<roles::RoleChange> changes = order_changes();
+    std::vector<roles::RoleChange> changes = order_changes();
     const std::size_t lost = std::min(changes.size(), result_.stages.front().members.lost.size());
+    if (!result_.held_back.empty()) changes.resize(lost);
     for (std::size_t i = 0; i < lost; ++i) add_role_change(changes[i], false);
     for (std::size_t host = 0; host < hosts().size(); ++host)
       if (must_join(host, changes)) add_join(host);
@@ -33,15 +38,21 @@ class StepList {
       add_role_change(changes[i], changes[i].promote != result_.all.machines[changes[i].machine].after);
     std::vector<std::size_t> losing_tasks;
     for (std::size_t host = 0; host < hosts().size(); ++host)
-      if (!hosts()[host].scaled && !add_harmless_label(host)) losing_tasks.push_back(host);
+      if (!hosts()[host].scaled && !keeps_old_role(host, changes) && !add_harmless_label(host))
+        losing_tasks.push_back(host);
     for (const std::size_t host : losing_tasks) add_retreat(host);
-    result_.keeping_data = workload_.keeping_data();
+    result_.approved = workload_.approved();
     result_.notes = notes_on(result_, from_, to_, workload_.known());
     return std::move(result_);
   }
 
  private:
   const std::vector<Host>& hosts() const { return result_.all.hosts; }
+
+  bool keeps_old_role(std::size_t host, const std::vector<roles::RoleChange>& changes) const {
+    const roles::Machine& machine = result_.all.machines[host];
+    return machine.before != machine.after && std::ranges::count(changes, host, &roles::RoleChange::machine) == 0;
+  }
 
   NodeState with_role(std::size_t host, bool manager) const {
     NodeState state = workload_.state(host);
@@ -53,7 +64,7 @@ class StepList {
   int disturbance(std::size_t host) const {
     if (!result_.all.machines[host].spare) return 0;
     const Effect effect = workload_.effect(host, with_role(host, true));
-    if (!effect.stopped.empty()) return effect.data.empty() && !effect.stops_a_part() ? 2 : 3;
+    if (!effect.stopped.empty()) return effect.data.empty() && !effect.stops_a_part() ? 2 : kHarmful;
     const Host& named = hosts()[host];
     const model::Topology& topology = (named.to ? to_ : from_).cluster.topology;
     return model::role_of(topology, named.to ? *named.to : *named.from) == model::Role::loadbalancer ? 1 : 0;
@@ -68,7 +79,10 @@ class StepList {
     for (std::size_t host = 0; host < all.size(); ++host) ranked.emplace_back(disturbance(host), host);
     std::ranges::sort(ranked);
     std::vector<roles::Machine> machines;
-    for (const auto& [rank, host] : ranked) machines.push_back(all[host]);
+    for (const auto& [rank, host] : ranked) {
+      machines.push_back(all[host]);
+      if (rank == kHarmful) machines.back().spare = false;
+    }
     roles::RoleOrder order = roles::order_roles(machines, roles::Detours::allowed);
     for (roles::RoleChange& change : order.changes) change.machine = ranked[change.machine].second;
     result_.proved = order.proved;
@@ -187,6 +201,12 @@ std::string_view name_of(Action action) {
 
 int Migration::exposed_states() const { return static_cast<int>(std::ranges::count_if(stages, &Stage::is_exposed)); }
 
-Migration plan_migration(const Side& from, const Side& to) { return StepList(from, to).finish(); }
+Migration plan_migration(const Side& from, const Side& to) {
+  Migration all = StepList(from, to, {}).finish();
+  std::vector<HeldBack> unsafe;
+  for (const Step& step : all.steps)
+    if (step.changes_role() && step.effect.stops_a_part()) unsafe.push_back({step.host, step.action, step.effect});
+  return unsafe.empty() ? std::move(all) : StepList(from, to, std::move(unsafe)).finish();
+}
 
 }  // namespace planner::migration

@@ -3,7 +3,8 @@
 //
 // Lost managers are demoted first, because they count in the majority. New nodes join as drained workers and get their
 // labels. Then the roles change, in the order of roles/role_order.hpp. Then come the labels that stop no task, and last
-// the nodes that lose tasks, one at a time, when all other nodes can take them.
+// the nodes that lose tasks, one at a time, when all other nodes can take them. If a change of a role would stop a part
+// of the application, only lost managers are demoted: half of the changes would leave managers that nobody has judged.
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -56,8 +57,8 @@ struct Migration {
   std::vector<Step> steps = {};
   std::vector<HeldBack> held_back = {};
   roles::Proved proved = roles::Proved::fewest_changes;
-  std::vector<std::string> keeping_data = {};  // services, as deployed
-  std::vector<std::string> notes = {};         // whole sentences
+  failure::ApprovedState approved = {};  // of the start
+  std::vector<std::string> notes = {};   // whole sentences
 
   int exposed_states() const;
 };

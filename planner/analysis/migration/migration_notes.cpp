@@ -66,11 +66,18 @@ class Notes {
 
   void on_services(bool known) {
     if (has(Action::join) && to_.dump == nullptr)
-      notes.emplace_back("Before the first step, new machines need Docker Engine and must reach the other nodes.");
-    if (!known && has(Action::drain))
       notes.emplace_back(
-          "Neither layout lists services, so the plan does not judge them. The script checks the running tasks before "
-          "each drain.");
+          "Before the first step, new machines need Docker Engine and must reach the other nodes. If you use "
+          "firewall.sh or wireguard.sh, add the new machines to a copy of the old spec, and run these scripts from its "
+          "plan. After the last step, run those of the new plan.");
+    if (has(Action::promote))
+      notes.emplace_back(
+          "All nodes must reach the TCP port 2377 of a worker before it is promoted. The firewall.sh of swarmplan "
+          "0.3.0 and earlier closes it: if you use that, plan again and run the new one.");
+    if (!known && (has(Action::drain) || has(Action::demote) || has(Action::promote)))
+      notes.emplace_back(
+          "Neither layout lists services, so the plan does not judge them. The script takes every writable mount "
+          "for data, and needs every service to be complete before and after each step.");
     if (known && to_.dump == nullptr && !migration_.steps.empty())
       notes.push_back(
           fmt::format("The steps change nodes only, and Swarm moves no task to a new node by itself. Afterwards deploy "

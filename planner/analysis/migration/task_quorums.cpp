@@ -12,8 +12,8 @@
 namespace planner::migration {
 namespace {
 
-bool has_member(const TaskQuorum& quorum, const std::vector<std::string>& services) {
-  return std::ranges::find_first_of(services, quorum.services) != services.end();
+bool has_member(const std::vector<std::string>& members, const std::vector<std::string>& services) {
+  return std::ranges::find_first_of(services, members) != services.end();
 }
 
 application::SpotRuns with_node(const application::SpotRuns& runs, model::NodeIndex node) {
@@ -22,21 +22,19 @@ application::SpotRuns with_node(const application::SpotRuns& runs, model::NodeIn
 
 }  // namespace
 
-QuorumMembers::QuorumMembers(const model::Cluster& cluster, const stackfile::Stack& stack) {
-  if (cluster.quorums.empty()) return;
-  application_ = application::find_parts(cluster, stack);
+QuorumMembers::QuorumMembers(const model::Cluster& cluster, const stackfile::Stack& stack)
+    : application_(application::find_parts(cluster, stack)) {
   for (std::size_t i = 0; i < application_.parts.size(); ++i) {
     const application::Part& part = application_.parts[i];
     if (part.kind != application::Kind::quorum || !part.checked()) continue;
     const model::DataQuorum& declared = cluster.quorums[*part.quorum];
     if (part.needs < 2 && !declared.has_primary) continue;
-    TaskQuorum quorum{part.id, part.needs, declared.unseen, {}};
-    for (const application::Group& group : part.groups) quorum.others += group.services.empty() ? group.count : 0;
+    std::vector<std::string> services;
     for (const model::Service& service : stack.services)
       if (std::ranges::count(declared.services, service.declared_name()) > 0)
-        quorum.services.push_back(stackfile::deployed_name(stack.name, service.name));
-    if (quorum.services.empty()) continue;
-    quorums_.push_back(std::move(quorum));
+        services.push_back(stackfile::deployed_name(stack.name, service.name));
+    if (services.empty()) continue;
+    quorums_.push_back(std::move(services));
     parts_.push_back(i);
   }
   gone_.resize(quorums_.size());

@@ -9,19 +9,11 @@
 
 namespace planner::migration {
 
-/// A data quorum whose members are tasks, at least in part.
-struct TaskQuorum {
-  std::string id;
-  int needs = 0;
-  int others = 0;                     // members that are up and are not tasks
-  std::vector<std::string> services;  // as deployed
-};
-
 class QuorumMembers {
  public:
   QuorumMembers(const model::Cluster& cluster, const stackfile::Stack& stack);
 
-  const std::vector<TaskQuorum>& quorums() const { return quorums_; }
+  const application::Application& application() const { return application_; }
 
   /// The quorums that are lost if the tasks of these services stop on this node, each as a clause with its numbers.
   /// Members that stopped earlier stay lost unless Swarm can restart them with their data: a task on a new node is not
@@ -31,9 +23,9 @@ class QuorumMembers {
 
  private:
   application::Application application_;
-  std::vector<TaskQuorum> quorums_;
-  std::vector<std::size_t> parts_;           // by quorum
-  std::vector<application::SpotRuns> gone_;  // by quorum
+  std::vector<std::vector<std::string>> quorums_;  // the services of each, as deployed
+  std::vector<std::size_t> parts_;                 // by quorum
+  std::vector<application::SpotRuns> gone_;        // by quorum
 };
 
 }  // namespace planner::migration

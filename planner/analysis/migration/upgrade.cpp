@@ -48,6 +48,10 @@ std::vector<std::string> upgrade_notes(std::span<const model::EngineGroup> engin
     else if (now->from >= wanted.until)
       notes.push_back(fmt::format("Some nodes run {}, so for them this is a downgrade.", group.version));
   }
+  if (docker::holds(docker::engine_fact("few-open-files"), target) == Holds::no)
+    notes.emplace_back(
+        "If the upgrade also installs containerd.io 2, a container may open only 1024 files unless its service sets "
+        "`ulimits`.");
   if (wanted.from > docker::kNewestRead)
     notes.push_back(fmt::format("swarmplan knows the releases up to {}. Read Docker's release notes for later ones.",
                                 docker::write_release(docker::kNewestRead)));

@@ -31,7 +31,8 @@ IndexedVector<model::PlaceIndex, model::PlaceIndex> add_places(const model::Topo
 }
 
 bool leaves_data(const application::Part& part) {
-  return part.tie == application::Tie::data || (part.tie != application::Tie::global && !part.data.doubt.empty());
+  return part.tie == application::Tie::data || !part.data.doubt.empty() ||
+         (part.tie == application::Tie::global && part.data.may_stay_behind());
 }
 
 }  // namespace
@@ -63,7 +64,8 @@ Workload::Workload(const Side& from, const Side& to, const Hosts& hosts)
   cluster_.network = from.cluster.network;
   parts();
   for (const Running& running : services_)
-    if (leaves_data(*part_of_.at(running.service->declared_name()))) keeping_data_.insert(running.name);
+    if (!running.service->listed && leaves_data(*part_of_.at(running.service->declared_name())))
+      keeping_data_.insert(running.name);
 }
 
 void Workload::add_services(const Side& side) {
@@ -138,6 +140,8 @@ void Workload::add_part(const Running& running, const application::Loss& loss, E
   const application::Hit hit{&part, application::outcome_of(*parts_, part, loss)};
   const Cause cause = hit.outcome.cause;
   if (cause == Cause::server) return;  // add_others names it
+  if (hit.outcome.state == application::State::stops && cause == Cause::data)
+    return effect.others.push_back(running.name + " would stop: " + application::why_it_stops(hit));
   if (hit.outcome.state == application::State::stops && cause != Cause::room && cause != Cause::attempts &&
       cause != Cause::no_managers && (cause != Cause::too_few || part.tie != application::Tie::no_restart))
     return effect.stranded.push_back(running.name);
@@ -185,7 +189,8 @@ void Workload::apply(std::size_t host, NodeState next) {
     if (!stops(running, host, next)) continue;
     stopped.push_back(running.name);
     running.seen.reset();
-    if (parts_ && leaves_data(*part_of_.at(running.service->declared_name()))) keeping_data_.insert(running.name);
+    if (parts_ && !running.service->listed && leaves_data(*part_of_.at(running.service->declared_name())))
+      keeping_data_.insert(running.name);
   }
   if (hosts_[host].from) members_.stop(*hosts_[host].from, stopped);
   if (next.availability == model::Availability::drain && next.attributes.role == nodes_[host].attributes.role) {
@@ -197,11 +202,18 @@ void Workload::apply(std::size_t host, NodeState next) {
   nodes_[host] = std::move(next);
 }
 
-std::vector<std::string> Workload::keeping_data() const {
-  std::vector<std::string> names;
-  for (const Running& running : services_)
-    if (keeping_data_.contains(running.name)) names.push_back(running.name);
-  return names;
+failure::ApprovedState Workload::approved() const {
+  failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, members_.application());
+  for (failure::ApprovedService& service : state.services) {
+    service.hold.reset();  // no node comes back
+    if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
+      continue;
+    service.mounts.reset();
+    service.updatable = false;
+  }
+  for (failure::ApprovedQuorum& quorum : state.quorums)  // no step stops a host
+    quorum.keep -= static_cast<int>(std::erase_if(quorum.seats, [](const auto& seat) { return seat.service.empty(); }));
+  return state;
 }
 
 }  // namespace planner::migration

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/failure/approved_state.hpp"
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/migration/task_quorums.hpp"
 #include "planner/base/docker/node_match.hpp"
@@ -25,7 +26,7 @@ struct Effect {
   std::vector<std::string> stopped = {};   // their tasks on this node stop
   std::vector<std::string> stranded = {};  // of those: no other node may run them
   std::vector<std::string> single = {};    // of the others: they have one replica
-  std::vector<std::string> data = {};      // of the others: a task that moves leaves its data behind
+  std::vector<std::string> data = {};      // of the others: a task that stops here leaves its data behind
   std::vector<std::string> quorums = {};   // data quorums that are lost, each as a clause with its numbers
   std::vector<std::string> others = {};    // other parts of the application that stop or may stop, each as a clause
 
@@ -42,8 +43,8 @@ class Workload {
   Effect effect(std::size_t host, const NodeState& next) const;
   void apply(std::size_t host, NodeState next);
 
-  /// All services that leave data behind when a task moves.
-  std::vector<std::string> keeping_data() const;
+  /// Of the services of the start. Call it after the last step: new nodes may be where a task lacks its data.
+  failure::ApprovedState approved() const;
 
  private:
   struct Running {

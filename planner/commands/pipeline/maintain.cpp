@@ -65,15 +65,6 @@ void leave_out_upgraded(failure::RebootOrder& order, const model::Topology& topo
   std::erase_if(order.batches, [](const failure::RebootBatch& batch) { return batch.nodes.empty(); });
 }
 
-/// The names under which the services are deployed; one that is split into zones has several.
-std::vector<std::string> deployed_names(const stackfile::Stack& stack, const std::vector<std::string>& declared) {
-  const std::set<std::string> wanted(declared.begin(), declared.end());
-  std::vector<std::string> names;
-  for (const model::Service& service : stack.services)
-    if (wanted.contains(service.declared_name())) names.push_back(stackfile::deployed_name(stack.name, service.name));
-  return names;
-}
-
 changes::Maintained plan_order(const migration::Side& layout) {
   const model::Cluster& cluster = layout.cluster;
   failure::ServiceNeeds needs(cluster, layout.stack, failure::read_failure(cluster.topology, {}).failure);
@@ -82,17 +73,7 @@ changes::Maintained plan_order(const migration::Side& layout) {
                                  needs.application()};
   for (failure::ForceUpdate& update : maintained.order.spread_again)
     if (layout.dump != nullptr) add_stopped_update(update, *layout.dump);
-  if (needs.model().services.empty()) return maintained;
-  const failure::StopRisks risks = failure::stop_risks(maintained.application, layout.stack);
-  maintained.risks = {deployed_names(layout.stack, risks.not_replaced), deployed_names(layout.stack, risks.data_left)};
-  std::set<std::string> members;
-  for (const model::DataQuorum& quorum : cluster.quorums)
-    if (!quorum.suspected) members.insert(quorum.services.begin(), quorum.services.end());
-  for (const application::Part& part : maintained.application.parts)
-    if (part.optional == model::Optional::job) members.insert(part.id);  // it has ended, so nothing is interrupted
-  for (const model::Service& service : layout.stack.services)
-    if (!service.is_global() && !service.is_job() && service.count() == 1 && !members.contains(service.declared_name()))
-      maintained.single.push_back(stackfile::deployed_name(layout.stack.name, service.name));
+  maintained.approved = failure::approved_state(cluster, layout.stack, maintained.application);
   return maintained;
 }
 
@@ -107,7 +88,7 @@ std::optional<text::Finding> refuse_script(const Opened& opened, std::string_vie
                              text::enumerate(opened.left_out),
       .file = std::string(file),
       .help = alone ? "name the output of docker node ls or of swarmplan snapshot in front of the stack file"
-                    : "leave the stack files out; the dump shows what runs"};
+                    : "leave the stack files out"};
 }
 
 }  // namespace

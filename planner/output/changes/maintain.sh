@@ -1,296 +1,280 @@
 ## The fixed text of maintain.sh, which reboots or upgrades all nodes. maintenance_script.cpp adds the data.
 # shellcheck shell=bash
-# shellcheck disable=SC2034,SC2154  # the data and watch_swarm.sh have the other half of some variables
+# shellcheck disable=SC2034,SC2154  # the data and the shared functions have the other half of some variables
 ## [head]
 #
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `maintain.sh --help` explains the options.
-# Printed by swarmplan maintain. The batches are near the end.
-#
-# Every remote command goes through `on HOST COMMAND ARGUMENT...`, as in bootstrap.sh: ssh, or the program that
-# SWARMPLAN_ON names. HOST is the machine's address or, without one, its host name.
+# Printed by swarmplan maintain. Every remote command goes through ssh, or the program that SWARMPLAN_ON names.
 #
 # Docker templates are in single quotes on purpose:
-# shellcheck disable=SC1003,SC2016,SC2034,SC2004,SC2119,SC2120
+# shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2034,SC2119,SC2120,SC2254,SC2317
 set -euo pipefail
+shopt -s extglob
 export LC_ALL=C
+## [usage] follows the data.
 
 usage() {
   cat <<'END'
-usage: maintain.sh [--run COMMAND] [--reboot] [--dry-run] [--hosts FILE] [--allow NAME]... [--timeout SECONDS]
-                   [--progress FILE]
+usage: maintain.sh [--run COMMAND] [--reboot] [--before COMMAND] [--check COMMAND] [--dry-run] [--hosts FILE]
+                   [--allow NAME]... [--timeout SECONDS] [--progress FILE]
 
 Takes the nodes of a Swarm one batch at a time: drains them, runs a command or reboots them, waits until they are back,
-and gives them the availability that they had.
+and gives them the availability that they had. Commands run with sh on each machine, and get its name as $1.
 
-  --run COMMAND      run this with sh on each drained machine, such as an upgrade; it must be safe to repeat
-  --reboot           reboot each drained machine, after COMMAND: systemctl reboot, with sudo unless the user is root
+  --run COMMAND      run this after the drain, such as an upgrade; it must be safe to repeat
+  --reboot           then reboot the machine: systemctl reboot, with sudo unless the user is root
+  --before COMMAND   run this before the drain, such as a switchover; it must be safe to repeat
+  --check COMMAND    wait until this passes, before the drain and again when the machine is back
   --dry-run          look at the Swarm, say which batches are left and which are not safe now, change nothing
   --hosts FILE       addresses, one machine a line: NAME ADDRESS; they replace those of the layout
-  --allow NAME       go on even if a batch interrupts this service or data quorum; "swarm" is the managers' quorum
-  --timeout SECONDS  how long to wait for a node or a service; default 900
+  --allow NAME       accept one risk; the message with which the script stops has the NAME
+  --timeout SECONDS  how long to wait for a node, a service or the check; default 900
   --progress FILE    where it records what is done; default ./maintain.progress, removed at the end
 
-Before each batch every manager must be reachable. It takes the leader last of the managers. It does not stop the last
-running replica of a service, or a member that a data quorum needs. A task counts as soon as it runs, so give such
-members a health check. After an interruption run it again; you may correct COMMAND first.
-
+It stops unless the managers, nodes and services are as the plan expects. After an interruption run it again.
 SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
 
 Exit code: 0 done, 1 stopped or incomplete, 2 wrong arguments.
 END
 }
-## [batches] follows watch_swarm.sh.
+## [batches] follows approve_step.sh.
 
-patience=900 command='' reboot='' progress=maintain.progress batches=() left_out=() current='' unsafe=''
-declare -A noted=() update_order=()
+own_flags=reboot own_options='run|before|check|progress' reboot='' run='' before='' check='' progress=maintain.progress
+patience=900 batches=() unfinished=() left_out=() current=''
+declare -A noted=() apart=() held_by=()
 
-# batch NAME... [@QUORUM]...: the data quorums are lost while these nodes are down.
 batch() { batches+=("$*"); }
-spread_again() { update_order[$1]=$2; }
+one_at_a_time() { apart[${#batches[@]}]=yes && batch "$@"; }
+risk() { risks+=("$@"); }
+stays() { plain "${@:2}" && held_by[$1]=$plain; }
+step_stops() { true; }
 
-own_option() {
+# cannot_move SERVICE: its tasks wait until their node is back.
+cannot_move() {
+  local words word list id labels role most
+  [[ -z ${is_global[$1]-} ]] || return 0
+  [[ ${held_by[$1]-} ]] || return 1
+  IFS='|' read -ra words <<<"${held_by[$1]}"
+  most=${words[0]} words=("${words[@]:1}")
+  for word in "${words[@]}"; do [[ ${settings_of[$1]-|$word|} == *"|$word|"* ]] || return 1; done
+  list=$(swarm node inspect --format \
+    'node|{{.ID}}|{{range $k, $v := .Spec.Labels}}node.labels.{{$k}}=={{json $v}}|{{end}}' "${!state_of[@]}") || return 1
+  while IFS='|' read -r word id labels; do
+    [[ $word == node && (${availability_of[$id]} != drain || ${away[$id]-}) ]] || continue
+    role=${vote_of[$id]:+manager}
+    plain '' "node.id==$id" "node.hostname==${name_of[$id]}" "node.role==${role:-worker}" "${labels//\"/}" ''
+    for word in "${words[@]}"; do
+      case $word in
+        *!=*) [[ $plain != *"|${word/!=/==}|"* ]] ;;
+        *==*) [[ $plain == *"|$word|"* ]] ;;
+      esac || continue 2
+    done
+    most=$((most - 1))
+  done <<<"$list"
+  ((most >= 0))
+}
+
+# remember KEY VALUE: one line of the progress file. `done` ends the work on all nodes that `was` has begun.
+remember() {
+  noted[$1]=$2
   case $1 in
-    --run) command=$2 ;;
-    --progress) progress=$2 ;;
-    *) return 1 ;;
+    was/*) unfinished+=("${1#*/}") && noted[worked/${1#*/}]='' noted[boot/${1#*/}]='' ;;
+    tasks/*) [[ $2 != +([0-9]) ]] || had[${1##*/}]=$2 ;;
+    done/*) unfinished=() had=() ;;
   esac
 }
-own_flag() { [[ $1 == --reboot ]] && reboot=yes; }
-
-# note KEY VALUE: one line of the progress file.
-note() {
-  noted[$1]=$2
-  printf '%s %s\n' "$1" "$2" >>"$progress" || die "cannot write $progress"
-}
+note() { remember "$@" && printf '%s %s\n' "$1" "$2" >>"$progress" || die "cannot write $progress"; }
 
 read_progress() {
-  local key value task
-  task=$(printf '%s\n' "$reboot" "$release" "${batches[@]}" | cksum)
-  if [[ -s $progress ]]; then
-    while read -r key value; do [[ -z $key ]] || noted[$key]=$value; done <"$progress"
-    [[ $dry_run || ${noted[task]-} == "$task" ]] ||
-      refuse "$progress belongs to another script or other options: finish that run, or choose a file with --progress"
-  elif [[ -z $dry_run ]]; then
-    note task "$task"
-  fi
-}
-
-all_managers_reachable() {
-  local id
-  read_nodes || return 1
-  trouble="the managers are $(managers_found)"
-  for id in "${managers[@]}"; do [[ ${vote_of[$id]} == @(Leader|Reachable) ]] || return 1; done
+  local key value fits=yes
+  [[ -s $progress ]] || return 0
+  while read -r key value; do
+    [[ -z $key || ($key == tasks/* && ${allowed[missing:${key##*/}]-}) ]] || remember "$key" "$value"
+  done <"$progress"
+  for key in "${!noted[@]}"; do
+    case $key:${noted[$key]:+set} in
+      was/?*:*) [[ ${planned_as[${key#*/}]-} ]] ;;
+      boot/*:set) [[ $reboot || $dry_run ]] ;;
+      worked/*:set) [[ -z $reboot || ${noted[boot/${key#*/}]-} ]] ;;
+    esac || fits=''
+  done
+  [[ $fits && ${noted[task]-} ]] ||
+    refuse "$progress belongs to another script or other options: finish that run, or choose a file with --progress"
+  settling=${unfinished[*]}
 }
 
 has_release() { [[ $release && $1 == "$release"?([!0-9]*) ]]; }
-
-# Sets `names` and `ids` to the nodes of the batch that need work, and `problems` to what the plan knows against it.
-choose_nodes() {
-  local word id
-  for word in "${words[@]}"; do
-    if [[ $word == @* ]]; then
-      [[ ${allowed[${word#@}]-} ]] || problems+=("${word#@} would lose its quorum (--allow ${word#@})")
-      continue
-    fi
-    id=${id_of[$word]-}
-    [[ $id ]] || die "the Swarm has no node $word: print this script again from a new snapshot"
-    if [[ -z ${noted[was/$word]-} ]]; then
-      if has_release "${engine_of[$id]}"; then continue; fi
-      if [[ ${state_of[$id]} != Ready ]]; then left_out+=("$word") && continue; fi
-    fi
-    names+=("$word") ids+=("$id")
-    if [[ ${vote_of[$id]} && ${#managers[@]} -lt 3 && -z ${allowed[swarm]-} ]]; then
-      problems+=("the managers would have no quorum without $word (--allow swarm)")
-    fi
-  done
-}
-
-# Tasks that no other node may run wait until their node is back.
-are_empty() {
-  local service
-  read_nodes && read_tasks "${ids[@]}" || return 1
-  for service in "${!here[@]}"; do
-    trouble="$service still runs there"
-    [[ ${here[$service]} == 0 ]] || return 1
-    [[ -z ${expected[$service]-} || ${is_global[$service]-}${allowed[$service]-} ]] ||
-      ! is_short "$service" "${waiting[$service]}" || return 1
-  done
-}
-
-drain_batch() {
-  local index service
-  for service in "${!expected[@]}"; do note "tasks/$current/$service" "${expected[$service]}"; done
-  for index in "${!ids[@]}"; do
-    [[ ${noted[was/${names[index]}]-} ]] || note "was/${names[index]}" "${availability_of[${ids[index]}]}"
-    change node update --availability drain "${ids[index]}"
-  done
-  wait_until 'the nodes to run no tasks' are_empty
-  note "drained/$current" yes
-}
-
 boot_id() { on_machine "$1" cat /proc/sys/kernel/random/boot_id; }
 has_rebooted() {
   local now
   now=$(boot_id "$1" 2>/dev/null) && [[ $now && $now != "${noted[boot/$1]}" ]]
 }
+is_worked() {
+  [[ ${noted[boot/$1]-} ]] || { [[ ${noted[worked/$1]-} ]]; return; }
+  wait_until "$1 to answer" boot_id "$1" >/dev/null
+  has_rebooted "$1"
+}
+command_on() { on_machine "$1" sh -c "$2" sh "$1"; }
+check_passes() { [[ -z $check ]] || trouble=$(command_on "$1" "$check" 2>&1); }
 
-# ssh ends with 255 when the machine goes down.
-work_on() {
-  local boot code=0 sudo=(sudo -n)
-  [[ -z ${noted[worked/$1]-} ]] || return 0
-  if [[ ${noted[boot/$1]-} ]]; then
-    wait_until "$1 to answer" boot_id "$1" >/dev/null
-    if has_rebooted "$1"; then return; fi
-  else
-    [[ -z $command ]] || on_machine "$1" sh -c "$command" || die "the command failed on $1, which stays drained"
-    [[ $reboot ]] || { note "worked/$1" yes && return; }
-    boot=$(boot_id "$1") || die "$1 does not answer"
-    note "boot/$1" "$boot"
-  fi
-  [[ $(on_machine "$1" id -u) != 0 ]] || sudo=()
-  on_machine "$1" "${sudo[@]}" systemctl reboot || code=$?
-  ((code == 0 || code == 255)) || die "systemctl reboot failed on $1, which stays drained"
-  note "worked/$1" yes
+# While its engine is down, as after an upgrade that failed, a machine is known by the boot in which it last answered.
+know_machine() {
+  is_the_machine "$1" || [[ ${noted[seen/$1]-} && $(boot_id "$1") == "${noted[seen/$1]}" ]] || die "$trouble"
 }
 
-# is_back NAME ID
+approve_work_on() {
+  emptied=yes approve
+  [[ ${availability_of[${id_of[$1]-none}]-} == drain ]] || die "$1 is no longer drained"
+  know_machine "$1"
+}
+
+# ssh ends with 255 when the machine goes down, but also when it cannot connect.
+work_on() {
+  local boot code=0 sudo=(sudo -n)
+  if [[ $run && -z ${noted[boot/$1]} ]]; then
+    approve_work_on "$1"
+    command_on "$1" "$run" || die "the command failed on $1"
+  fi
+  [[ $reboot ]] || { note "worked/$1" yes && return; }
+  boot=$(boot_id "$1") || die "$1 does not answer"
+  [[ $(on_machine "$1" id -u) != 0 ]] || sudo=()
+  approve_work_on "$1"
+  note "boot/$1" "$boot"
+  on_machine "$1" "${sudo[@]}" systemctl reboot || code=$?
+  ((code == 0 || code == 255)) || die "systemctl reboot failed on $1"
+}
+
 is_back() {
   trouble='it has not rebooted yet'
-  [[ -z $reboot ]] || has_rebooted "$1" || return 1
-  ask_engine "$1" || return 1
+  { [[ -z $reboot ]] || has_rebooted "$1"; } && ask_engine "$1" || return 1
   if [[ $membership == locked/* && -z ${asked_to_unlock-} ]]; then
     asked_to_unlock=yes && say "      $1 is locked: run docker swarm unlock there"
   fi
-  [[ $membership == active/* ]] && all_managers_reachable || return 1
+  [[ $membership == active/* ]] && read_nodes || return 1
   [[ $membership != */true ]] || docker_on "$1" node ls -q &>/dev/null || return 1
-  trouble="the Swarm lists it as ${state_of[$2]-removed}"
-  [[ ${state_of[$2]-} == Ready ]]
+  trouble="the Swarm lists it as ${state_of[${id_of[$1]-none}]-removed}"
+  [[ $trouble == *' Ready' ]]
 }
 
+# A node that was paused is active until the tasks that wait for it run again.
 bring_back() {
   local version asked_to_unlock=''
-  wait_until "$1 to be back" is_back "$1" "$2"
+  wait_until "$1 to be back" is_back "$1"
   if [[ $release ]]; then
     version=$(docker_on "$1" version --format '{{.Server.Version}}') || die "docker version failed on $1"
-    if ! has_release "$version"; then
-      note "worked/$1" '' && note "boot/$1" ''
-      die "$1 runs Docker Engine $version, not $release, and stays drained"
-    fi
+    has_release "$version" || { note "worked/$1" '' && note "boot/$1" '' && die "$1 runs Docker Engine $version, not $release"; }
   fi
-  change node update --availability "${noted[was/$1]}" "$2"
+  [[ ${noted[was/$1]} == drain ]] || change node update --availability active "${id_of[$1]}"
 }
 
-# A global service wants fewer tasks until Swarm has seen that the node is active again.
-services_are_back() {
-  local service
-  read_nodes && read_tasks || return 1
-  for service in "${!expected[@]}"; do
-    [[ -z ${is_global[$service]-} ]] || wanted[$service]=${expected[$service]}
-    ! is_short "$service" || return 1
-  done
-}
-
-is_updated() {
-  [[ $(swarm service inspect --format '{{with .UpdateStatus}}{{.State}}{{end}}' "$1") == completed ]]
-}
-
-spread_services() {
-  local service
-  for service in "${!update_order[@]}"; do
-    [[ ${expected[$service]-} ]] || continue
-    change service update --detach --force ${update_order[$service]:+--update-order "${update_order[$service]}"} "$service"
-    wait_until "the update of $service" is_updated "$service"
-  done
-}
-
-# Checks the Swarm, unless this batch is drained already. Returns 1 if there is nothing to do for it.
-begin_batch() {
-  local key problems=()
-  if [[ ${noted[drained/$current]-} ]]; then
-    for key in "${words[@]}"; do [[ -z ${noted[was/$key]-} ]] || names+=("$key"); done
-    wait_until 'a manager to answer' read_nodes
-    for key in "${names[@]}"; do ids+=("${id_of[$key]-none}"); done
-    declare -gA expected=()
-  else
-    holds_within "$((patience < 20 ? patience : 20))" all_managers_reachable ||
-      die "every manager must be reachable before a batch, but $trouble"
-    await_statuses
-    choose_nodes
-    ((${#ids[@]})) || return 1
-    read_tasks "${ids[@]}" || die "$trouble"
-    [[ -z ${written[*]-} ]] || find_stack
-    protect
-  fi
-  for key in "${!noted[@]}"; do
-    [[ $key != "tasks/$current/"* ]] || expected[${key##*/}]=${noted[$key]}
-  done
-}
-
-run_batch() {
-  local words names=() ids=() index
-  current=$(($1 + 1))
-  read -ra words <<<"${batches[$1]}"
-  if [[ ${noted[done/$current]-} ]]; then say "[$current/${#batches[@]}] done already: ${words[*]}" && return; fi
-  say "[$current/${#batches[@]}] ${dry_run:+to do: }${words[*]}"
-  if ! begin_batch; then say '      nothing to do for these nodes' && return; fi
+begin_on() {
+  local name
+  sparing=yes approve
+  for name; do know_machine "$name"; done
   [[ -z $dry_run ]] || return 0
-  [[ ${noted[drained/$current]-} ]] || drain_batch
-  for index in "${!ids[@]}"; do work_on "${names[index]}"; done
-  for index in "${!ids[@]}"; do bring_back "${names[index]}" "${ids[index]}"; done
-  wait_until 'the services to have their tasks again' services_are_back
-  spread_services
+  for name; do wait_until "the check to pass on $name" check_passes "$name"; done
+  for name; do [[ -z $before ]] || command_on "$name" "$before" || die "the command of --before failed on $name"; done
+  [[ -z $before$check ]] || settling=yes sparing=yes approve
+  [[ ${noted[task]-} ]] || note task maintain
+  for name in "${!taken[@]}"; do note "tasks/$current/$name" "${running[$name]-0}"; done
+  for name; do note "was/$name" "${availability_of[${id_of[$name]}]}" && note "seen/$name" "$(boot_id "$name")"; done
+}
+
+finish_on() {
+  local name
+  for name; do bring_back "$name"; done
+  begun='' away=()
+  wait_until 'a manager to answer' look
+  for name in "${!had[@]}"; do
+    if [[ ${wanted[$name]-} && -z ${alive[$name]-} ]] && may_update "$name" lost; then force_update "$name"; fi
+  done
+  settling=yes settle
+  for name; do [[ ${noted[was/$name]} != pause ]] || change node update --availability pause "${id_of[$name]}"; done
+  for name; do wait_until "the check to pass on $name" check_passes "$name"; done
+  for name in "${!had[@]}"; do
+    may_update "$name" spread && settle && may_update "$name" spread && [[ ${wanted[$name]} != 1 ]] || continue
+    force_update "$name"
+  done
   note "done/$current" yes
 }
 
-# The batch that was interrupted, then the other managers, the leader, and the other nodes.
-turn_of() {
-  local name
-  if [[ ${noted[done/$(($1 + 1))]-} ]]; then echo 0 && return; fi
-  for name in ${batches[$1]}; do [[ -z ${noted[was/$name]-} ]] || { echo 1 && return; }; done
-  case ${vote_of[${id_of[${batches[$1]%% *}]-none}]-} in
-    '') echo 4 ;;
-    Leader) echo 3 ;;
-    *) echo 2 ;;
-  esac
+# take NAME...: these nodes go down together.
+take() {
+  local name names=() ids=()
+  away=() begun=${unfinished[*]}
+  for name; do
+    away[${id_of[$name]-none}]=yes
+    [[ $begun ]] && is_worked "$name" || names+=("$name") ids+=("${id_of[$name]-none}")
+  done
+  if [[ -z $begun ]]; then begin_on "$@"; elif ((${#names[@]})); then sparing=yes approve; fi
+  [[ -z $dry_run ]] || { blind+=$begun && return; }
+  for name in "${names[@]}"; do
+    [[ $begun && $before && ${availability_of[${id_of[$name]-none}]-} != drain ]] || continue
+    know_machine "$name" && command_on "$name" "$before" || die "the command of --before failed on $name"
+  done
+  begun=yes
+  ((${#ids[@]} == 0)) || drain "${ids[@]}"
+  for name in "${names[@]}"; do work_on "$name"; done
+  finish_on "$@"
 }
-## [find_stack] follows the data of stack files, which do not show the name of their stack.
 
-# Puts the name of the one stack that has all `written` services in the place of `stack`.
+run_batch() {
+  local name words names=() together=yes
+  current=$(($1 + 1))
+  read -ra words <<<"${batches[$1]}"
+  wait_until 'a manager to answer' look
+  for name in "${words[@]}"; do
+    [[ ${id_of[$name]-} || ${allowed[missing:$name]-} ]] ||
+      die "the Swarm has no node $name: print this script again from a new snapshot"
+    if [[ $release ]]; then ! has_release "${engine_of[${id_of[$name]-none}]-}"; else [[ -z ${noted[was/$name]-} ]]; fi || continue
+    if [[ ${state_of[${id_of[$name]-none}]-} != Ready && (${planned_as[$name]} == any || ${allowed[missing:$name]-}) ]]; then
+      left_out+=("$name")
+    else names+=("$name"); fi
+  done
+  ((${#names[@]})) || { say "[$current/${#batches[@]}] done already or left out: ${words[*]}" && return; }
+  say "[$current/${#batches[@]}] ${dry_run:+to do: }${names[*]}"
+  for name in "${!wanted[@]}"; do [[ ${need_of[$name]-} ]] || together=''; done
+  if [[ $together && -z ${apart[$1]-} ]]; then take "${names[@]}"; else for name in "${names[@]}"; do take "$name"; done; fi
+}
+## [find_stack] is for stack files, which do not show the name of their stack.
+
+# find_stack SERVICE...: sets `stack` to the one stack that has them all.
 find_stack() {
   local name service found=()
   for name in "${!wanted[@]}"; do
-    [[ $name == *_"${written[0]}" ]] || continue
-    name=${name%_"${written[0]}"}
-    for service in "${written[@]}"; do [[ ${wanted[${name}_$service]-} ]] || continue 2; done
-    found+=("$name")
+    [[ $name == *_"$1" ]] || continue
+    for service; do [[ ${wanted[${name%_"$1"}_$service]-} ]] || continue 2; done
+    found+=("${name%_"$1"}")
   done
   ((${#found[@]} == 1)) ||
     die "${#found[@]} stacks have all services of the stack files, and one must: print this script from a snapshot"
-  name=${found[0]}
-  keeping_data=("${keeping_data[@]/#"$stack"_/${name}_}") quorums=("${quorums[@]// "$stack"_/ ${name}_}")
-  [[ $name == "$stack" ]] || for service in "${!update_order[@]}"; do
-    update_order[${name}_${service#"$stack"_}]=${update_order[$service]} && unset "update_order[$service]"
-  done
-  stack=$name
+  stack=${found[0]}
 }
-## [main] follows the data.
+## [main]
 
 stopped_early() {
-  local code=$?
-  [[ $code == 0 || -z $current || $dry_run ]] ||
-    complain "stopped in batch $current. Fix the cause and run the script again: $progress says what is done"
+  (($? == 0)) || [[ -z $current || $dry_run ]] || complain "stopped. Fix the cause and run the script again." \
+    "${unfinished[*]:+Until then it leaves ${unfinished[*]} paused or drained, unless they are back already.}"
 }
 
+approved_nodes
 read_options "$@"
-[[ $dry_run || $command || ($reboot && -z $release) ]] ||
+[[ $dry_run || $run || ($reboot && -z $release) ]] ||
   refuse "say what to do on each node: --run COMMAND${release:+ that installs Docker Engine $release}$([[ $release ]] || echo ' or --reboot')"
 read_progress
+warnings
+[[ -z $breaks || $dry_run || ${allowed[upgrade]-} ]] || die "this upgrade breaks what is marked BREAKS above (--allow upgrade)"
 trap stopped_early EXIT
-if ((${#noted[@]} > 1)); then wait_until 'a manager to answer' read_nodes; else read_nodes || die "$trouble"; fi
+if [[ $settling ]]; then wait_until 'a manager to answer' look; else look || die "$trouble"; fi
+approved_services
+steps
+[[ $dry_run ]] || restore_policies
+if ((${#unfinished[@]})); then current=0 && say "${dry_run:+to do: }go on with ${unfinished[*]}" && take "${unfinished[@]}"; fi
 turns=()
-for index in "${!batches[@]}"; do turns+=("$(turn_of "$index")"); done
-for turn in 0 1 2 3 4; do
-  for index in "${!batches[@]}"; do [[ ${turns[index]} != "$turn" ]] || run_batch "$index"; done
+for batch in "${batches[@]}"; do turns+=("${vote_of[${id_of[${batch%% *}]-none}]:-worker}"); done
+for turn in '*eachable' Leader worker; do
+  # shellcheck disable=SC2053  # the first is a pattern
+  for index in "${!batches[@]}"; do [[ ${turns[index]} != $turn ]] || run_batch "$index"; done
 done
 trap - EXIT
 [[ $dry_run ]] || rm -f -- "$progress"

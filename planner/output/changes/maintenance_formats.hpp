@@ -5,11 +5,12 @@
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
-#include "planner/analysis/failure/maintenance.hpp"
+#include "planner/analysis/failure/approved_state.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
 #include "planner/analysis/migration/hosts.hpp"
 #include "planner/analysis/migration/upgrade.hpp"
 #include "planner/output/languages/languages.hpp"
+#include "planner/output/report/story.hpp"
 
 namespace planner::changes {
 
@@ -17,11 +18,15 @@ struct Maintained {
   const migration::Side& layout;
   failure::RebootOrder order;  // of an upgrade: without the nodes that run the release already
   application::Application application;
-  std::optional<failure::StopRisks> risks = {};  // with deployed names; nullopt: the services are not known
-  std::vector<std::string> single = {};          // services with one replica, as deployed
+  failure::ApprovedState approved = {};
   std::optional<migration::Upgrade> upgrade = {};
   std::string command = {};  // that printed this, without --format
+
+  bool knows_services() const { return !approved.services.empty(); }
 };
+
+/// With `only_warnings` it leaves out what the script does by itself.
+report::Story maintenance_story(const Maintained& maintained, int columns, bool only_warnings);
 
 Terminal emit_maintenance_text(const Maintained& maintained, int columns);
 JsonText emit_maintenance_json(const Maintained& maintained);
@@ -29,6 +34,9 @@ Shell emit_maintenance_script(const Maintained& maintained);
 
 /// What the user must know beside the order, in whole sentences.
 std::vector<std::string> maintenance_notes(const Maintained& maintained);
+
+/// The ids of those for which the script needs --check.
+std::vector<std::string> unwatched_quorums(const Maintained& maintained);
 
 std::vector<std::string> names_in(const Maintained& maintained, const failure::RebootBatch& batch);
 

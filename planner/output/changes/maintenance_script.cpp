@@ -2,56 +2,92 @@
 #include <algorithm>
 
 #include "embedded/maintain.sh.hpp"
+#include "planner/analysis/application/part_words.hpp"
 #include "planner/output/changes/maintenance_formats.hpp"
 #include "planner/output/changes/watch_lines.hpp"
 
 namespace planner::changes {
 namespace {
 
-Shell maintained_machines(const model::Cluster& cluster) {
-  const model::Topology& topology = cluster.topology;
-  Shell lines = "\n# The machines, and those that may answer as managers.\n";
-  for (const model::Node& node : topology.nodes)
-    if (topology.pools[node.pool].in_swarm)
-      lines += machine_line(node.id, node.address, cluster.network.wireguard_port ? node.public_address : "");
-  std::vector<std::string> managers;
-  for (const model::NodeIndex node : model::managers_of(topology)) managers.push_back(topology.nodes[node].id);
-  return lines + Shell("askable=({})\n", Shell::join(managers, " "));
+bool breaks_any(const std::vector<text::Finding>& findings) {
+  return std::ranges::count(findings, text::Severity::error, &text::Finding::severity) > 0;
 }
 
-/// The script counts tasks itself, but cannot see members that run outside the stack.
-Shell batch_line(const Maintained& maintained, const failure::RebootBatch& batch) {
-  std::vector<std::string> words = names_in(maintained, batch);
-  for (const model::DataQuorum& quorum : maintained.layout.cluster.quorums)
-    if (!quorum.members.empty() && std::ranges::count(batch.needs.quorums, quorum.id) > 0)
-      words.push_back("@" + quorum.id);
-  return Shell("batch {}\n", Shell::join(words, " "));
+/// What the judge holds against a batch, and the script cannot see in the tasks. Such a batch has one node.
+Shell risk_lines(const Maintained& maintained, const failure::RebootBatch& batch) {
+  const std::string node = names_in(maintained, batch).front();
+  Shell lines;
+  const auto add = [&](const Shell& option, const std::string& what) {
+    lines += Shell("  risk {} {} {}\n", node, option, what);
+  };
+  if (!batch.quorum) add("quorum:swarm", "the managers would have no quorum without " + node);
+  for (const auto& [index, outcome] : batch.needs.parts) {
+    const application::Part& part = maintained.application.parts[index];
+    const bool of_tasks = part.kind == application::Kind::service || part.kind == application::Kind::quorum;
+    if (of_tasks && outcome.cause != application::Cause::server && outcome.cause != application::Cause::partition)
+      continue;
+    if (!of_tasks && !outcome.stops()) continue;
+    add(part.kind == application::Kind::service ? name_in_swarm(maintained.layout, part.id)
+                                                : Shell::of((of_tasks ? "quorum:" : "") + part.id),
+        application::part_name(part) + " would stop: " + application::why_it_stops({&part, outcome}));
+  }
+  return lines;
+}
+
+Shell steps_function(const Maintained& maintained) {
+  Shell lines = "\n# The leader is taken last of the managers. A risk stops the script, unless --allow accepts it.\n";
+  lines += "steps() {\n";
+  for (const failure::RebootBatch& batch : maintained.order.batches)
+    lines += Shell("  {} {}\n", maintained.knows_services() || batch.nodes.size() == 1 ? "batch" : "one_at_a_time",
+                   Shell::join(names_in(maintained, batch), " ")) +
+             risk_lines(maintained, batch);
+  const bool breaks = maintained.upgrade &&
+                      (breaks_any(maintained.upgrade->found_mixed) || breaks_any(maintained.upgrade->found_after));
+  return lines + (maintained.order.batches.empty() ? Shell("  :\n") : "") +
+         Shell("}}\nrelease={} breaks={}\n", maintained.upgrade ? maintained.upgrade->target : "", breaks ? "yes" : "");
+}
+
+Shell maintained_machines(const model::Cluster& cluster) {
+  const model::Topology& topology = cluster.topology;
+  std::vector<std::string> managers;
+  for (const model::NodeIndex node : model::managers_of(topology)) managers.push_back(topology.nodes[node].id);
+  Shell lines("  askable=({}) && voters=${{askable[*]}}\n", Shell::join(managers, " "));
+  for (const model::Node& node : topology.nodes) {
+    const model::Pool& pool = topology.pools[node.pool];
+    const char* state = pool.down ? "any" : pool.availability == model::Availability::drain ? "ready" : "active";
+    if (pool.in_swarm)
+      lines += machine_line(node.id, state, node.address, cluster.network.wireguard_port ? node.public_address : "");
+  }
+  return lines;
+}
+
+/// `written`: the services by which the script finds the stack, if it has to.
+Shell services_function(const Maintained& maintained, const std::vector<std::string>& written) {
+  Shell lines = "approved_services() {\n";
+  if (!written.empty()) lines += Shell("  find_stack {}\n", Shell::join(written, " "));
+  std::set<std::string> spread;
+  for (const failure::ForceUpdate& update : maintained.order.spread_again)
+    if (update.risk.empty()) spread.insert(update.service);
+  return lines + service_lines(maintained.layout, maintained.approved, spread) +
+         Shell("  unwatched=({})\n}}\n", Shell::join(unwatched_quorums(maintained), " "));
 }
 
 }  // namespace
 
 Shell emit_maintenance_script(const Maintained& maintained) {
   const migration::Side& layout = maintained.layout;
+  std::vector<std::string> written;
+  if (layout.cluster.as_written && layout.stack.name == model::kUnknownStack)
+    for (const model::Service& service : layout.stack.services)
+      if (!service.is_job()) written.push_back(service.name);
   Shell script("#!/usr/bin/env bash\n# Reboots or upgrades the nodes of {}.\n", shell_comment(layout.file));
-  script += embedded::maintain_sh::head;
+  script += embedded::maintain_sh::head + steps_function(maintained);
+  script += warnings_function(maintenance_story(maintained, text::kPageWidth, true));
+  script += nodes_function(maintained_machines(layout.cluster)) + services_function(maintained, written);
+  script += embedded::maintain_sh::usage;
   append_watch_functions(script, "maintain.sh");
   script += embedded::maintain_sh::batches;
-  script += maintained_machines(layout.cluster);
-  script += Shell("\n# What a batch must not stop.\nkeeping_data=({})\n",
-                  Shell::join(maintained.risks.value_or(failure::StopRisks()).data_left, " "));
-  script += quorum_lines(layout.cluster, layout.stack);
-  if (layout.cluster.as_written && layout.stack.name == model::kUnknownStack) {
-    std::vector<std::string> names;
-    for (const model::Service& service : layout.stack.services)
-      if (!service.is_job()) names.push_back(service.name);
-    script += Shell("stack={} written=({})\n", layout.stack.name, Shell::join(names, " "));
-    script += embedded::maintain_sh::find_stack;
-  }
-  script += Shell("\nrelease={}\n", maintained.upgrade ? maintained.upgrade->target : "");
-  for (const failure::RebootBatch& batch : maintained.order.batches) script += batch_line(maintained, batch);
-  for (const failure::ForceUpdate& update : maintained.order.spread_again)
-    if (update.risk.empty())
-      script += Shell("spread_again {} {}\n", update.service, update.changes_order ? "stop-first" : "");
+  if (!written.empty()) script += embedded::maintain_sh::find_stack;
   return script + embedded::maintain_sh::main;
 }
 

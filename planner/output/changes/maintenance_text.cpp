@@ -62,7 +62,7 @@ Section upgrade_verdict(const Maintained& maintained) {
   return section;
 }
 
-Section batches_section(const Maintained& maintained) {
+Section batches_section(const Maintained& maintained, bool only_warnings) {
   const model::Topology& topology = maintained.layout.cluster.topology;
   Section section{"Order", {}};
   int number = 0;
@@ -73,12 +73,14 @@ Section batches_section(const Maintained& maintained) {
     const bool manager = model::role_of(topology, first) == model::Role::manager;
     const bool placed = topology.places[place].level != model::Level::node;
     const std::string what = placed ? (manager ? "manager in " : "") + zone : manager ? "manager" : "zone not known";
-    section.blocks.emplace_back(Paragraph{fmt::format("{} ({})", fmt::join(names_in(maintained, batch), ", "), what),
-                                          "", fmt::format("{}.", ++number), 0});
-    if (!placed && !maintained.risks && batch.nodes.size() > 1)
-      section.blocks.emplace_back(
-          Paragraph{"these nodes may run all replicas of a service. Take them one at a time.", "CAREFUL:", "", 1});
-    if (const std::vector<std::string> effects = report::batch_effects(maintained.application, batch); !effects.empty())
+    const std::vector<std::string> effects = report::batch_effects(maintained.application, batch);
+    const bool apart = !maintained.knows_services() && batch.nodes.size() > 1;
+    ++number;
+    if (only_warnings && effects.empty()) continue;
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("{} ({}){}", fmt::join(names_in(maintained, batch), ", "), what, apart ? ", one at a time" : ""),
+        "", fmt::format("{}.", number), 0});
+    if (!effects.empty())
       section.blocks.emplace_back(Paragraph{"this " + text::enumerate(effects) + ".", "CAREFUL:", "", 1});
   }
   return section;
@@ -95,12 +97,51 @@ Section routine_section(const Maintained& maintained) {
   add("c.", "Wait until every node is Ready, every manager is reachable, and every service has all its replicas.");
   if (maintained.order.spread_again.empty()) return section;
   add("d.", "Spread these services again, because Swarm moves no task back by itself:");
-  for (const failure::ForceUpdate& update : maintained.order.spread_again) {
+  for (const failure::ForceUpdate& update : maintained.order.spread_again)
     section.blocks.emplace_back(report::Command{failure::command_of(update), 1});
-    if (!update.risk.empty())
-      section.blocks.emplace_back(Paragraph{update.risk + ". The script does not run this one.", "CAREFUL:", "", 1});
-  }
+  if (std::ranges::any_of(maintained.order.spread_again,
+                          [](const auto& each) { return each.changes_order || each.changes_parallelism; }))
+    section.blocks.emplace_back(
+        Paragraph{"The options change the update policy until the next deploy. The script restores it.", "", "", 1});
   return section;
+}
+
+/// The deployed names of the services for which `is` holds.
+std::vector<std::string> services_where(const Maintained& maintained, bool (*is)(const failure::ApprovedService&)) {
+  std::vector<std::string> names;
+  for (const failure::ApprovedService& service : maintained.approved.services)
+    if (is(service)) names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
+  return names;
+}
+
+std::vector<std::string> nodes_where(const model::Topology& topology, bool (*is)(const model::Pool&)) {
+  std::vector<std::string> names;
+  for (const model::Node& node : topology.nodes)
+    if (is(topology.pools[node.pool])) names.push_back(node.id);
+  return names;
+}
+
+void add_note(const std::vector<std::string>& names, std::string_view words, std::vector<std::string>& notes) {
+  if (!names.empty()) notes.push_back(fmt::format(fmt::runtime(words), text::enumerate(names)));
+}
+
+void add_service_notes(const Maintained& maintained, std::vector<std::string>& notes) {
+  using Service = failure::ApprovedService;
+  const auto add = [&](bool (*is)(const Service&), std::string_view words) {
+    add_note(services_where(maintained, is), words, notes);
+  };
+  add([](const Service& each) { return each.replicas == 1 && each.need == failure::Need::needed && !each.strays(); },
+      "A drain interrupts each service with one replica: {}. The script stops there, unless --allow names it.");
+  add([](const Service& each) { return each.strays() && each.has_data; },
+      "Tasks of {} start on another node without their data. First constrain them to the nodes that have it.");
+  add([](const Service& each) { return each.strays() && !each.has_data; },
+      "A task of {} that starts on another node is not a member of its quorum. First constrain each to its node.");
+  add([](const Service& each) { return each.few_restarts; },
+      "A drain counts as a restart, and the restart policy of {} limits restarts. If a task does not come back, run "
+      "`docker service update --force`. The script does that where it is safe.");
+  for (const failure::ForceUpdate& update : maintained.order.spread_again)
+    if (!update.risk.empty())
+      notes.push_back(fmt::format("The script does not spread {} again: {}.", update.service, update.risk));
 }
 
 }  // namespace
@@ -114,13 +155,13 @@ std::vector<std::string> names_in(const Maintained& maintained, const failure::R
 std::vector<std::string> maintenance_notes(const Maintained& maintained) {
   const model::Cluster& cluster = maintained.layout.cluster;
   std::vector<std::string> notes = maintained.upgrade ? maintained.upgrade->notes : std::vector<std::string>();
-  const auto add = [&](const std::vector<std::string>& names, std::string_view words) {
-    if (!names.empty()) notes.push_back(sentence(fmt::format(fmt::runtime(words), text::enumerate(names))));
-  };
-  std::vector<std::string> down;
-  for (const model::Node& node : cluster.topology.nodes)
-    if (cluster.topology.pools[node.pool].down) down.push_back(node.id);
-  add(down, "the Swarm cannot reach {}. Start or remove each such node before you begin");
+  add_note(nodes_where(cluster.topology, [](const model::Pool& pool) { return pool.down; }),
+           "The Swarm cannot reach {}. Start or remove each such node before you begin.", notes);
+  add_note(nodes_where(cluster.topology,
+                       [](const model::Pool& pool) { return pool.availability == model::Availability::pause; }),
+           "Swarm starts no task on a paused node. After the reboot, make {} active until the tasks that wait for it "
+           "run. The script does that, and then pauses it again.",
+           notes);
   if (maintained.layout.dump == nullptr && model::managers_of(cluster.topology).size() > 1)
     notes.emplace_back("Take the leader last of the managers. `docker node ls` shows it, and the script finds it.");
   if (cluster.autolock)
@@ -131,23 +172,28 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
   std::vector<std::string> quorums;
   for (const model::DataQuorum& quorum : cluster.quorums)
     if (quorum.has_own_seats()) quorums.push_back(quorum.id);
-  add(quorums, "Swarm sees that a member of {} runs, but not that it has caught up. Give the members a health check");
-  if (!maintained.risks) {
+  add_note(quorums,
+           "Swarm sees that a member of {} runs, but not that it has caught up. Give the members a health check, or "
+           "the script a command in --check.",
+           notes);
+  add_note(unwatched_quorums(maintained),
+           "Swarm does not show when a member of {} works again after a reboot, so the script needs --check.", notes);
+  if (!maintained.knows_services())
     notes.emplace_back(
-        "The services are not known, so this order does not protect them. The script checks the running tasks "
-        "before each batch.");
-    return notes;
-  }
-  add(maintained.single,
-      "a drain interrupts each service with one replica: {}. Add a replica, or name it in --allow of the script");
-  add(maintained.risks->data_left,
-      "tasks of {} start on another node without their data. First constrain them to the nodes that have it");
-  add(maintained.risks->not_replaced,
-      "the restart condition of {} is none. Run `docker service update --force` after each batch");
+        "The services are not known, so take one node at a time. The script takes every writable mount for data, and "
+        "needs every service to be complete before and after each node.");
+  add_service_notes(maintained, notes);
   return notes;
 }
 
-Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
+std::vector<std::string> unwatched_quorums(const Maintained& maintained) {
+  std::vector<std::string> ids;
+  for (const failure::ApprovedQuorum& quorum : maintained.approved.quorums)
+    if (quorum.unwatched) ids.push_back(quorum.id);
+  return ids;
+}
+
+report::Story maintenance_story(const Maintained& maintained, int columns, bool only_warnings) {
   const std::optional<migration::Upgrade>& upgrade = maintained.upgrade;
   const std::size_t batches = maintained.order.batches.size();
   report::Story story{maintained.layout.cluster.name,
@@ -158,21 +204,22 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
                       columns};
   if (batches == 0) {
     story.sections.push_back({"", {Paragraph{"every node runs this release already.", "NOTHING TO DO:", "", 0}}});
-    return terminal_lines(report::story_text(story));
+    return story;
   }
   if (upgrade)
     story.sections = {upgrade_verdict(maintained),
                       risks_section("While the releases are mixed", upgrade->mixed, upgrade->found_mixed, true),
                       risks_section("New with " + upgrade->target, upgrade->after, upgrade->found_after, false)};
-  story.sections.push_back(batches_section(maintained));
+  story.sections.push_back(batches_section(maintained, only_warnings));
   const model::Cluster& cluster = maintained.layout.cluster;
-  story.sections.push_back(routine_section(maintained));
+  if (!only_warnings) story.sections.push_back(routine_section(maintained));
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
   if (maintained.layout.stack.name == model::kUnknownStack && cluster.as_written)
     notes.blocks.emplace_back(item("STACK stands for the name under which the stack is deployed."));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
   if (cluster.as_written) story.sections.push_back(report::assumed_section(cluster, maintained.application));
+  if (only_warnings) return story;
   if (!cluster.has_layout())
     story.sections.push_back(
         {"", {plain("For a script, name the output of `docker node ls` in front of the stack file.")}});
@@ -181,7 +228,11 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
                               {plain("This prints a script that checks the Swarm before each batch:"),
                                report::Command{maintained.command + " --format sh >maintain.sh", 0}}});
   std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
-  return terminal_lines(report::story_text(story));
+  return story;
+}
+
+Terminal emit_maintenance_text(const Maintained& maintained, int columns) {
+  return terminal_lines(report::story_text(maintenance_story(maintained, columns, false)));
 }
 
 }  // namespace planner::changes

@@ -1,20 +1,19 @@
 ## The fixed text of migrate.sh, which changes a Swarm from one layout to another. migration_script.cpp adds the data.
 # shellcheck shell=bash
-# shellcheck disable=SC2034,SC2154  # the data and watch_swarm.sh have the other half of some variables
+# shellcheck disable=SC2034,SC2154  # the data and the shared functions have the other half of some variables
 ## [head]
 #
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `migrate.sh --help` explains the options.
-# Printed by swarmplan migrate. The steps are at the end, in the function `plan`.
-#
-# Every remote command goes through `on HOST COMMAND ARGUMENT...`, as in bootstrap.sh: ssh, or the program that
-# SWARMPLAN_ON names. HOST is the machine's address or, without one, its host name. A join token goes through the
-# standard input of `on` and is never printed.
+# Printed by swarmplan migrate. Every remote command goes through ssh, or the program that SWARMPLAN_ON names. A join
+# token goes through its standard input and is never printed.
 #
 # Label values and Docker templates are in single quotes on purpose:
-# shellcheck disable=SC1003,SC2016,SC2034,SC2004
+# shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2034,SC2254,SC2317
 set -euo pipefail
 set +x # tracing would print the join token
+shopt -s extglob
 export LC_ALL=C
+## [usage] follows the data.
 
 usage() {
   cat <<'END'
@@ -22,52 +21,29 @@ usage: migrate.sh [--dry-run] [--hosts FILE] [--allow NAME]... [--timeout SECOND
 
 Changes a running Swarm from one layout to another, one step at a time.
 
-  --dry-run          look at the Swarm, say which steps are left, change nothing
+  --dry-run          look at the Swarm, say which steps are left and which are not safe now, change nothing
   --hosts FILE       addresses, one machine a line: NAME ADDRESS; they replace those of the layouts
-  --allow NAME       go on even if a step interrupts this service or data quorum, or leaves its data behind
+  --allow NAME       accept one risk; the message with which the script stops has the NAME
   --timeout SECONDS  how long to wait for a node or a service; default 300
 
-Before each step it compares the managers with those that the plan expects, and stops if they differ. It waits until a
-promoted manager is reachable, a demoted one has left the Raft group, and the tasks of a drained node run elsewhere.
-It does not stop the last running replica of a service, or a member that a data quorum needs. A task counts as soon as
-it runs, so give such members a health check.
-
-After an interruption run it again: it sees from the Swarm which steps are done.
-
+It stops unless the managers, nodes and services are as the plan expects. After an interruption run it again.
 SWARMPLAN_ON=PROGRAM makes `PROGRAM HOST COMMAND...` the way to run a command on a machine, instead of ssh.
 
 Exit code: 0 done, 1 stopped or incomplete, 2 wrong arguments.
 END
 }
-## [steps] follows watch_swarm.sh.
+## [steps] follows approve_step.sh.
 
 # `reached` is the stage of the Swarm, and `passed` the stage after the steps so far.
-stages=() reached=0 passed=0 at=0 skipped='' incomplete=''
+own_flags=dry-run own_options=help patience=300 stages=() changes=() reached=0 passed=0 at=0 skipped='' incomplete=''
+cannot_move() { false; }
 stage() { stages+=("$*"); }
-own_flag() { false; }
-own_option() { false; }
-
-# in_stage NUMBER: the managers are exactly those of this stage.
-in_stage() {
-  local entry id names
-  read -ra names <<<"${stages[$1]}"
-  trouble="the managers are $(managers_found); the plan expects ${stages[$1]}"
-  ((${#names[@]} == ${#managers[@]})) || return 1
-  for entry in "${names[@]}"; do
-    id=${id_of[${entry%:*}]-none}
-    case $entry in
-      *:unreachable) [[ ${vote_of[$id]-} == Unreachable ]] ;;
-      *) [[ ${vote_of[$id]-} == @(Leader|Reachable) ]] ;;
-    esac || return 1
-  done
-}
-
-is_now_in() { read_nodes && in_stage "$1"; }
+is_now_in() { read_nodes && has_managers "${stages[$1]}"; }
 
 find_stage() {
   read_nodes || return 1
   for ((reached = ${#stages[@]} - 1; reached >= 0; reached--)); do
-    if in_stage "$reached"; then return; fi
+    if has_managers "${stages[reached]}"; then return; fi
   done
   return 1
 }
@@ -80,45 +56,52 @@ check() {
   die 'start the managers that are unreachable, or plan again from a new snapshot'
 }
 
-# step TITLE ACTION NAME WORD...: a WORD that begins with @ names a service whose tasks this step may stop.
-step() {
-  local title=$1 action=$2 node=$3 word words=() stopped=() problems=() id
-  for word in "${@:4}"; do
-    if [[ $word == @* ]]; then stopped+=("${word#@}"); else words+=("$word"); fi
+# A drain stops every task of the node. `changes`, as KEY=VALUE, stop those whose constraints it no longer meets.
+step_stops() {
+  local each key
+  [[ ${changes[*]} && ${settings_of[$1]-} ]] || return 0
+  for each in "${changes[@]}"; do
+    plain "$each" && key=${plain%%=*}
+    [[ ${settings_of[$1]//"|$key==${plain#*=}|"/|} != *"|$key=="* && ${settings_of[$1]} != *"|$key!=${plain#*=}|"* ]] || return 0
   done
-  at=$((at + 1)) skipped=''
-  [[ $action != @(promote|demote) ]] || passed=$((passed + 1))
+  return 1
+}
+
+# step TITLE ACTION NAME WORD...
+step() {
+  local title=$1 action=$2 node=$3 id word
+  at=$((at + 1)) skipped='' changes=() away=() voters=${stages[reached]}
+  case $action in
+    promote) passed=$((passed + 1)) changes=(node.role=manager) ;;
+    demote) passed=$((passed + 1)) changes=(node.role=worker) ;;
+    label) for word in "${@:5}"; do changes+=("node.labels.${word:1}$([[ $word == +* ]] || echo '=')"); done ;;
+    leave) planned_as[$node]=any ;;
+  esac
   check is_now_in "$reached"
-  await_statuses
   id=${id_of[$node]-}
-  if "is_done_$action" "${words[@]}"; then
-    skipped=yes
-    say "[$at/$total] done already: $title"
-  elif [[ $dry_run ]]; then
-    say "[$at/$total] to do: $title"
-  else
-    say "[$at/$total] $title"
-    [[ $id || $action == join ]] || die "the Swarm has no node $node: plan again from a new snapshot"
-    if ((${#stopped[@]})); then look_at_tasks && protect "${stopped[@]}"; fi
-    "do_$action" "${words[@]}"
-    if ((${#stopped[@]})); then wait_until "the tasks of $node to run elsewhere" have_moved; fi
+  if "is_done_$action" "${@:4}"; then skipped=yes settling=yes; fi
+  say "[$at/$total] ${skipped:+done already: }$([[ $skipped || -z $dry_run ]] || echo 'to do: ')$title"
+  [[ $id || $skipped || $dry_run || $action == join ]] || die "the Swarm has no node $node: plan again from a new snapshot"
+  [[ -z $id || $action == join ]] || away[$id]=yes
+  if [[ -z $skipped && -z $dry_run ]]; then
+    "do_$action" "${@:4}"
+  elif [[ -z $skipped && $id && $action != @(join|leave) ]] && may_stop_tasks; then
+    sparing=$([[ $action != drain ]] || echo yes) approve
   fi
+  [[ $action != drain || ($dry_run && -z $skipped) || ${planned_as[$node]} == any ]] || planned_as[$node]=ready
 }
 
 afterwards() { [[ $skipped ]] || say "      $1"; }
 held_back() { incomplete=yes && complain "$1"; }
-look_at_tasks() { read_tasks "$id" || die "$trouble"; }
 
-# The functions below use `node` and `id` of `step`.
+# The functions below use `node`, `id` and `action` of `step`.
 
-have_moved() {
-  local service
-  read_nodes && read_tasks "$id" || return 1
-  for service in "${!expected[@]}"; do
-    trouble="$service still runs there"
-    [[ ${here[$service]-0} == 0 ]] || return 1
-    [[ ${is_global[$service]-}${allowed[$service]-} ]] || ! is_short "$service" || return 1
-  done
+# Neither a lost manager nor labels that no task depends on need a complete Swarm.
+may_stop_tasks() {
+  [[ $action != demote || " $voters " != *" $node:unreachable "* ]] || return 1
+  [[ $action == label ]] || return 0
+  wait_until 'a manager to answer' look
+  ((${#changes[@]} && ${#taken[@]}))
 }
 
 is_ready() { read_nodes && [[ ${state_of[${id_of[$node]-none}]-} == Ready ]]; }
@@ -128,7 +111,7 @@ is_done_join() { [[ ${state_of[${id:-none}]-} == Ready ]]; }
 do_join() {
   local token manager answer options=(--availability drain)
   ask_engine "$node" || die "$trouble"
-  [[ $own_name == "$node" ]] || die "the engine of $node has another host name: ${own_name//[^[:print:]]/?}"
+  [[ $own_name == "$node" ]] || die "the engine of $node has another host name: $own_name"
   if [[ $membership == inactive/* ]]; then
     [[ -z $id ]] || change node rm --force "$id"
     [[ -z ${address_of[$node]} ]] || options+=(--advertise-addr "${address_of[$node]}")
@@ -164,7 +147,10 @@ do_label() {
       options+=(--label-rm "${word#-}")
     fi
   done
+  may_stop_tasks || { change node update "${options[@]}" "$id" && return; }
+  approve
   change node update "${options[@]}" "$id"
+  emptied=yes settle
 }
 
 # Swarm calls a new manager reachable before it has caught up, and the script may have been interrupted in between.
@@ -178,59 +164,57 @@ engine_is() { ask_engine "$node" && [[ $membership == "$1" ]]; }
 works_as_manager() { is_now_in "$passed" && engine_is active/true && docker_on "$node" node ls -q &>/dev/null; }
 
 do_promote() {
-  [[ ${state_of[$id]} == Ready ]] || wait_until "$node to be Ready" is_ready
-  ask_engine "$node" || die "$trouble"
+  wait_until "$node to be Ready" is_ready
+  is_the_machine "$node" || die "$trouble"
+  approve
   change node promote "$id"
   holds_within "$patience" works_as_manager ||
     die "$node is not a reachable manager after $patience seconds: $trouble. The other managers must reach its port" \
       '2377. An engine before 26.1.4 may also need a restart'
-  reached=$passed
+  reached=$passed voters=${stages[passed]}
+  emptied=yes settle
 }
 
 do_demote() {
+  local lost=yes
   avoided=$node
-  check is_now_in "$reached"
+  if may_stop_tasks; then lost='' && approve; else check is_now_in "$reached"; fi
   change node demote "$id"
   wait_until "$node to leave the Raft group" is_now_in "$passed"
-  [[ " ${stages[reached]}" == *" $node:"* ]] || wait_until "$node to work as a worker" engine_is active/false
-  reached=$passed avoided=''
+  reached=$passed voters=${stages[passed]} avoided=''
+  [[ $lost ]] || { wait_until "$node to work as a worker" engine_is active/false && emptied=yes settle; }
 }
 
-# After an interruption the tasks may still be on their way.
-is_done_drain() {
-  local service
-  [[ $id ]] || return 0
-  [[ ${availability_of[$id]} == drain ]] || return 1
-  [[ -z $dry_run ]] || return 0
-  look_at_tasks
-  declare -gA expected=()
-  for service in "${!was_here[@]}"; do expected[$service]=${wanted[$service]}; done
-  wait_until "the tasks of $node to run elsewhere" have_moved
-}
+is_done_drain() { [[ -z $id || ${availability_of[$id]} == drain ]]; }
 
 do_drain() {
-  look_at_tasks
-  protect
-  change node update --availability drain "$id"
-  wait_until "the tasks of $node to run elsewhere" have_moved
+  sparing=yes approve
+  drain "$id"
+  [[ ${planned_as[$node]} == any ]] || planned_as[$node]=ready
+  emptied=yes settle
 }
 
 is_done_leave() { [[ -z $id ]]; }
 
+is_known() { read_nodes && [[ ${state_of[$id]-} != Unknown ]]; }
+
 do_leave() {
   local answer
-  if [[ ${state_of[$id]} != Down ]]; then
-    [[ ${availability_of[$id]} == drain ]] || die "$node is up and not drained: plan again from a new snapshot"
+  wait_until "the state of $node" is_known
+  if [[ ${state_of[$id]-Down} != Down ]]; then
     ask_engine "$node" || die "$trouble"
-    if [[ $membership != inactive/* ]]; then
-      [[ $own_id == "$id" ]] || die "the machine that answers for $node is another node: check its address"
-      wait_until "$node to work as a worker" engine_is active/false
+    [[ $membership == inactive/* ]] || wait_until "$node to work as a worker" engine_is active/false
+    emptied=yes approve
+    [[ ${availability_of[$id]-} == drain ]] || die "$node is up and not drained: plan again from a new snapshot"
+    if is_the_machine "$node"; then
       answer=$(docker_on "$node" swarm leave 2>&1) || die "docker swarm leave failed on $node: $answer"
     fi
   fi
+  check is_now_in "$reached"
+  [[ ${state_of[$id]-Down} == Down || ${availability_of[$id]} == drain ]] || die "$node is up again and not drained"
   change node rm --force "$id"
 }
-## [main] follows the data and the function `plan`.
+## [main]
 
 stopped_early() {
   local code=$?
@@ -238,10 +222,15 @@ stopped_early() {
     complain "stopped at step $at of $total. Fix the cause and run the script again: it skips the steps that are done"
 }
 
+approved_nodes
+approved_services
 read_options "$@"
+warnings
 trap stopped_early EXIT
 check find_stage
-plan
+[[ $dry_run ]] || { wait_until 'a manager to answer' look && restore_policies; }
+steps
 trap - EXIT
 [[ -z $incomplete ]] || die 'the migration is incomplete: move these services, then plan the rest from a new snapshot'
-if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: the managers are $(read_nodes && managers_found)"; fi
+[[ -z $unsafe ]] || die 'nothing was changed; some steps are not safe now'
+if [[ $dry_run ]]; then say 'nothing was changed'; else say "done: the managers are ${stages[reached]}"; fi

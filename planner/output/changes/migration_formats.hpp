@@ -5,6 +5,7 @@
 
 #include "planner/analysis/migration/migration.hpp"
 #include "planner/output/languages/languages.hpp"
+#include "planner/output/report/story.hpp"
 
 namespace planner::changes {
 
@@ -14,6 +15,9 @@ struct Migrated {
   migration::Migration plan;
   std::string command;  // that printed this, without --format
 };
+
+/// With `only_warnings` it leaves out the steps that have none.
+report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings);
 
 Terminal emit_migration_text(const Migrated& migrated, int columns);
 JsonText emit_migration_json(const Migrated& migrated);

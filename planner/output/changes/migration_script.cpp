@@ -3,6 +3,7 @@
 #include <set>
 
 #include "embedded/migrate.sh.hpp"
+#include "planner/analysis/application/find_parts.hpp"
 #include "planner/output/changes/migration_formats.hpp"
 #include "planner/output/changes/watch_lines.hpp"
 
@@ -23,28 +24,29 @@ std::vector<std::size_t> managers_to_ask(const migration::Migration& plan) {
   return hosts;
 }
 
-Shell machines_of(const migration::Migration& plan) {
-  const std::vector<std::size_t> managers = managers_to_ask(plan);
-  std::set<std::size_t> used(managers.begin(), managers.end());
-  for (const migration::Step& step : plan.steps)
-    if (step.action == migration::Action::join || step.action == migration::Action::leave) used.insert(step.host);
-  Shell lines = "\n# The machines on which commands run, and those that may answer as managers.\n";
-  for (const std::size_t number : used) {
-    const migration::Host& host = plan.all.hosts[number];
-    lines += machine_line(host.known_as, host.address, host.way_in);
-  }
+/// A node that joins or is drained by a step is expected to be Ready while it is in the Swarm.
+Shell machines_of(const Migrated& migrated) {
+  const migration::Migration& plan = migrated.plan;
+  const model::Topology& start = migrated.from.cluster.topology;
   std::vector<std::string> names;
-  for (const std::size_t host : managers) names.push_back(plan.all.hosts[host].known_as);
-  return lines + Shell("askable=({})\n", Shell::join(names, " "));
+  for (const std::size_t host : managers_to_ask(plan)) names.push_back(plan.all.hosts[host].known_as);
+  Shell lines("  askable=({})\n", Shell::join(names, " "));
+  for (const migration::Host& host : plan.all.hosts) {
+    const bool active =
+        host.from && start.pools[start.nodes[*host.from].pool].availability != model::Availability::drain;
+    const char* state = host.down || host.scaled ? "any" : active ? "active" : "ready";
+    lines += machine_line(host.known_as, state, host.address, host.way_in);
+  }
+  return lines;
 }
 
 Shell stages_of(const migration::Migration& plan) {
-  Shell lines = "\n# The managers at the start and after each change of a role.\n";
+  Shell lines = "  # The managers at the start and after each change of a role.\n";
   for (const migration::Stage& stage : plan.stages) {
     std::vector<std::string> names;
     for (const std::size_t host : stage.members.up) names.push_back(plan.all.hosts[host].known_as);
     for (const std::size_t host : stage.members.lost) names.push_back(plan.all.hosts[host].known_as + ":unreachable");
-    lines += Shell("stage {}\n", Shell::join(names, " "));
+    lines += Shell("  stage {}\n", Shell::join(names, " "));
   }
   return lines;
 }
@@ -57,13 +59,11 @@ std::vector<std::string> step_words(const migration::Migration& plan, const migr
     for (const auto& [key, value] : step.add) words.push_back("+" + key + "=" + value);
     for (const std::string& key : step.remove) words.push_back("-" + key);
   }
-  if (step.action != migration::Action::drain)
-    for (const std::string& service : step.effect.stopped) words.push_back("@" + service);
   return words;
 }
 
 Shell script_steps(const migration::Migration& plan) {
-  Shell lines("\ntotal={}\nplan() {{\n  :\n", plan.steps.size());
+  Shell lines("\ntotal={}\nsteps() {{\n  :\n", plan.steps.size());
   for (const migration::Step& step : plan.steps) {
     lines += Shell("  step {} \\\n    {}\n", title_of(plan, step), Shell::join(step_words(plan, step), " "));
     if (!step.changes_role()) continue;
@@ -74,20 +74,33 @@ Shell script_steps(const migration::Migration& plan) {
   return lines + "}\n";
 }
 
+/// If the start does not show the services, no step may stop a member of a quorum that the target has: where they run
+/// is not known.
+Shell services_of(const Migrated& migrated) {
+  if (!migrated.plan.approved.services.empty()) return service_lines(migrated.from, migrated.plan.approved);
+  const migration::Side& to = migrated.to;
+  failure::ApprovedState state =
+      failure::approved_state(to.cluster, to.stack, application::find_parts(to.cluster, to.stack));
+  state.services.clear();
+  for (failure::ApprovedQuorum& quorum : state.quorums) {
+    std::erase_if(quorum.seats, [](const failure::Seat& seat) { return seat.service.empty(); });
+    for (failure::Seat& seat : quorum.seats) seat = {seat.service};
+  }
+  return service_lines(to, state);
+}
+
 }  // namespace
 
 Shell emit_migration_script(const Migrated& migrated) {
   const migration::Migration& plan = migrated.plan;
   Shell script("#!/usr/bin/env bash\n# Changes the Swarm from {} to {}.\n", shell_comment(migrated.from.file),
                shell_comment(migrated.to.file));
-  script += embedded::migrate_sh::head;
+  script += embedded::migrate_sh::head + script_steps(plan);
+  script += warnings_function(migration_story(migrated, text::kPageWidth, true));
+  script += nodes_function(machines_of(migrated) + stages_of(plan));
+  script += "approved_services() {\n  :\n" + services_of(migrated) + "}\n" + embedded::migrate_sh::usage;
   append_watch_functions(script, "migrate.sh");
-  script += embedded::migrate_sh::steps;
-  script += machines_of(plan) + stages_of(plan);
-  script += Shell("\n# What a step must not stop.\nkeeping_data=({})\n", Shell::join(plan.keeping_data, " "));
-  const Shell running = quorum_lines(migrated.from.cluster, migrated.from.stack);
-  script += running.empty() ? quorum_lines(migrated.to.cluster, migrated.to.stack) : running;
-  return script + script_steps(plan) + embedded::migrate_sh::main;
+  return script + embedded::migrate_sh::steps + embedded::migrate_sh::main;
 }
 
 }  // namespace planner::changes

@@ -53,11 +53,8 @@ void add_cautions(const migration::Effect& effect, Section& section) {
       section.blocks.emplace_back(
           Paragraph{fmt::format(fmt::runtime(sentence), text::enumerate(names)), "CAREFUL:", "", 1});
   };
-  add(effect.stranded, "no other node may run {}. Change the constraints before this step.");
-  add(effect.quorums, "{}. Move its members before this step.");
-  add(effect.others, "{}.");
   add(effect.single, "the only replica of {} may run here. The script stops if it does: add a replica first.");
-  add(effect.data, "a task of {} that moves leaves its data behind. The script stops if one runs here.");
+  add(effect.data, "a task of {} that stops here leaves its data behind. The script stops if one runs here.");
 }
 
 Section verdict_of(const Migrated& migrated) {
@@ -89,13 +86,16 @@ Section verdict_of(const Migrated& migrated) {
 }
 
 /// Steps that change no role share one line on what the Swarm tolerates.
-Section steps_of(const Migration& plan) {
+Section steps_of(const Migration& plan, bool only_warnings) {
   Section section{"Steps", {}};
   std::size_t first = 0;
   for (std::size_t i = 0; i < plan.steps.size(); ++i) {
     const Step& step = plan.steps[i];
+    const bool exposed = step.changes_role() && plan.stages[step.stage].is_exposed();
+    if (only_warnings && !exposed && step.effect.single.empty() && step.effect.data.empty()) continue;
     section.blocks.emplace_back(Paragraph{title_of(plan, step) + ".", "", fmt::format("{}.", i + 1), 0});
     add_cautions(step.effect, section);
+    if (only_warnings && !exposed) continue;
     if (!step.changes_role() && i + 1 < plan.steps.size() && !plan.steps[i + 1].changes_role()) continue;
     const Stage& stage = plan.stages[step.stage];
     const std::string lead =
@@ -111,6 +111,10 @@ Section steps_of(const Migration& plan) {
 Section held_back_of(const Migration& plan) {
   Section section{"Not in the steps", {}};
   for (const migration::HeldBack& held : plan.held_back) section.blocks.emplace_back(plain(reason_of(plan, held)));
+  if (std::ranges::any_of(plan.held_back, [](const migration::HeldBack& held) {
+        return held.action == Action::promote || held.action == Action::demote;
+      }))
+    section.blocks.emplace_back(plain("So no worker is promoted, and no manager that is up is demoted or removed."));
   section.blocks.emplace_back(
       plain("After the steps, move these services and their data to nodes that stay, or remove them. Then plan the "
             "rest from a new snapshot."));
@@ -166,26 +170,33 @@ std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
   reasons.insert(reasons.end(), held.effect.others.begin(), held.effect.others.end());
   if (!held.effect.stranded.empty())
     reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
-  return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name,
-                     held.action == Action::drain ? "drained" : "relabelled", text::enumerate(reasons));
+  const char* done = held.action == Action::drain     ? "drained"
+                     : held.action == Action::promote ? "promoted"
+                     : held.action == Action::demote  ? "demoted"
+                                                      : "relabelled";
+  return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name, done, text::enumerate(reasons));
 }
 
-Terminal emit_migration_text(const Migrated& migrated, int columns) {
+report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings) {
   const Migration& plan = migrated.plan;
   report::Story story{migrated.to.cluster.name,
                       text::counted(static_cast<int>(plan.steps.size()), "step"),
                       fmt::format("{} to {}", migrated.from.file, migrated.to.file),
                       {verdict_of(migrated)},
                       columns};
-  if (!plan.steps.empty()) story.sections.push_back(steps_of(plan));
+  if (!plan.steps.empty()) story.sections.push_back(steps_of(plan, only_warnings));
   if (!plan.held_back.empty()) story.sections.push_back(held_back_of(plan));
   if (!plan.notes.empty()) story.sections.push_back({"Notes", {}});
   for (const std::string& note : plan.notes) story.sections.back().blocks.emplace_back(Paragraph{note, "", "-", 0});
-  if (!plan.steps.empty())
+  if (!plan.steps.empty() && !only_warnings)
     story.sections.push_back({"",
                               {plain("This prints a script that checks the Swarm before each step:"),
                                report::Command{migrated.command + " --format sh >migrate.sh", 0}}});
-  return terminal_lines(report::story_text(story));
+  return story;
+}
+
+Terminal emit_migration_text(const Migrated& migrated, int columns) {
+  return terminal_lines(report::story_text(migration_story(migrated, columns, false)));
 }
 
 }  // namespace planner::changes

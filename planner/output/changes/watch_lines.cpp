@@ -1,26 +1,88 @@
-// Puts the data of machines and data quorums into a script.
+// Puts warnings, machines, services and data quorums into a script.
 #include "planner/output/changes/watch_lines.hpp"
 
+#include <array>
+#include <utility>
+
+#include "embedded/approve_step.sh.hpp"
 #include "embedded/watch_swarm.sh.hpp"
-#include "planner/analysis/migration/task_quorums.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 
 namespace planner::changes {
+namespace {
+
+Shell line_of(const Shell& start, const std::vector<std::string>& words) {
+  return "  " + start + (words.empty() ? "" : " " + Shell::join(words, " ")) + "\n";
+}
+
+/// The words that approve_step.sh knows.
+std::vector<std::string> occasions_of(const failure::ApprovedService& service, bool spread) {
+  std::vector<std::string> words;
+  if (service.updatable && service.replicas > 1 && service.need != failure::Need::optional)
+    words.emplace_back("gathered");
+  if (service.updatable && service.few_restarts) words.emplace_back("drain");
+  if (service.updatable && spread) words.emplace_back("spread");
+  if (service.few_restarts && service.replicas == 1) words.emplace_back("lost");
+  return words;
+}
+
+Shell seat_word(const migration::Side& layout, const failure::Seat& seat) {
+  const std::string node = seat.node ? layout.cluster.topology.nodes[*seat.node].id : seat.anywhere ? "*" : "?";
+  return seat.service.empty() ? Shell::of("@" + node) : name_in_swarm(layout, seat.service + "@" + node);
+}
+
+}  // namespace
 
 void append_watch_functions(Shell& script, std::string_view name) {
   scripts::append_remote_functions(script, name);
   script += embedded::watch_swarm_sh::functions;
+  script += embedded::approve_step_sh::functions;
 }
 
-Shell machine_line(const std::string& name, const std::string& address, const std::string& way_in) {
-  return Shell("machine {} {} {}\n", name, address, way_in);
+Shell warnings_function(report::Story story) {
+  std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
+  const std::string text = terminal_lines(report::story_text(story)).text();
+  Shell lines = "\nwarnings() {\n";
+  for (std::size_t start = 0, end = 0; start < text.size(); start = end + 1) {
+    end = std::min(text.find('\n', start), text.size());
+    lines += Shell("  say {}\n", text.substr(start, end - start));
+  }
+  return lines + "  say\n}\n";
 }
 
-Shell quorum_lines(const model::Cluster& cluster, const stackfile::Stack& stack) {
-  const migration::QuorumMembers members(cluster, stack);
+Shell nodes_function(const Shell& lines) {
+  return embedded::approve_step_sh::key + ("approved_nodes() {\n" + lines + "}\n");
+}
+
+Shell machine_line(const std::string& name, std::string_view state, const std::string& address,
+                   const std::string& way_in) {
+  return Shell("  machine {} {} {} {}\n", name, state, address, way_in);
+}
+
+Shell name_in_swarm(const migration::Side& layout, const std::string& service) {
+  return layout.cluster.as_written && layout.stack.name == model::kUnknownStack
+             ? "\"$stack\"" + Shell::of("_" + service)
+             : Shell::of(stackfile::deployed_name(layout.stack.name, service));
+}
+
+Shell service_lines(const migration::Side& layout, const failure::ApprovedState& state,
+                    const std::set<std::string>& spread) {
+  constexpr std::array<std::string_view, 4> kNeeds{"needed", "member", "job", "optional"};
   Shell lines;
-  for (const migration::TaskQuorum& quorum : members.quorums())
-    lines += Shell("quorum {} {} {} {}\n", quorum.id, quorum.needs, quorum.others, Shell::join(quorum.services, " "));
+  for (const failure::ApprovedService& service : state.services) {
+    const Shell name = name_in_swarm(layout, service.name);
+    lines += Shell("  service {} {} {}\n", name, kNeeds[static_cast<std::size_t>(service.need)], service.replicas);
+    if (service.mounts) lines += line_of("moves " + name, *service.mounts);
+    if (service.hold) lines += line_of(Shell("stays {} {}", name, service.hold->nodes), service.hold->settings);
+    const bool again = spread.contains(stackfile::deployed_name(layout.stack.name, service.name));
+    if (const std::vector<std::string> when = occasions_of(service, again); !when.empty())
+      lines += line_of("updates " + name, when);
+  }
+  for (const failure::ApprovedQuorum& quorum : state.quorums) {
+    lines += Shell("  quorum {} {}", quorum.id, quorum.keep);
+    for (const failure::Seat& seat : quorum.seats) lines += " " + seat_word(layout, seat);
+    lines += "\n";
+  }
   return lines;
 }
 

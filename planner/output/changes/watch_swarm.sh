@@ -1,5 +1,4 @@
-## The functions with which migrate.sh and maintain.sh look at a Swarm, wait for it, and protect its services. They
-## follow remote.sh. The script defines `usage`, and lists the machines that may be managers in `askable`.
+## The functions with which migrate.sh and maintain.sh read a Swarm and wait for it. They follow remote.sh.
 ##
 ## Read arrays whose keys come from the Swarm only by plain expansion. Inside (( )) and [[ -v ]] bash evaluates a
 ## subscript a second time, and a remote engine can report any text as a name.
@@ -7,11 +6,9 @@
 # shellcheck disable=SC2016,SC2034,SC2154  # Docker templates are in single quotes; the script has the other half
 ## [functions]
 
-dry_run='' patience=300 control='' avoided='' trouble='' quorums=() keeping_data=()
-declare -A address_of=() way_in=() allowed=()
+dry_run='' control='' avoided='' trouble=''
+declare -A address_of=() way_in=() allowed=() away=()
 
-# machine NAME ADDRESS WAY-IN: the last two may be empty.
-machine() { address_of[$1]=$2 way_in[$1]=$3; }
 on_machine() { on "${way_in[$1]:-${address_of[$1]:-$1}}" "${@:2}"; }
 docker_on() { on_machine "$1" docker "${@:2}"; }
 swarm() { docker_on "$control" "$@"; }
@@ -29,20 +26,19 @@ read_hosts() {
   done <"$1"
 }
 
-# read_options ARGUMENT...: gives an option that it does not know to `own_flag NAME` or `own_option NAME VALUE`.
+# read_options ARGUMENT...: `own_flags` and `own_options` name variables that further options set.
 read_options() {
   while (($#)); do
-    case $1 in
-      --dry-run) dry_run=yes && shift && continue ;;
-      -h | --help) usage && exit 0 ;;
-      --*=*) set -- "${1%%=*}" "${1#*=}" "${@:2}" ;;
-    esac
-    if own_flag "$1"; then shift && continue; fi
+    [[ $1 != --*=* ]] || set -- "${1%%=*}" "${1#*=}" "${@:2}"
     case $1/${2:+given} in
+      --dry-run/*) dry_run=yes && shift && continue ;;
+      -h/* | --help/*) usage && exit 0 ;;
+      --@($own_flags)/*) printf -v "${1#--}" yes && shift && continue ;;
+      --@($own_options)/given) printf -v "${1#--}" %s "$2" ;;
       --hosts/given) read_hosts "$2" ;;
       --allow/given) allowed[$2]=yes ;;
       --timeout/given) [[ $2 =~ ^[1-9][0-9]{0,5}$ ]] || refuse '--timeout takes a number of seconds' && patience=$2 ;;
-      *) { [[ ${2-} ]] && own_option "$1" "$2"; } || refuse "$1 is not an option, or its value is missing: see --help" ;;
+      *) refuse "$1 is not an option, or its value is missing: see --help" ;;
     esac
     shift 2
   done
@@ -67,7 +63,7 @@ wait_until() {
 # Reads the nodes through a manager that answers, and keeps that one in `control`. `id_of` finds a node by its id or
 # host name; of several with one name it prefers one that is Ready, then a manager.
 read_nodes() {
-  local name list='' id state available vote host
+  local name list='' id state available vote engine host
   for name in ${control:+"$control"} "${askable[@]}"; do
     [[ $name != "$avoided" ]] || continue
     list=$(docker_on "$name" node ls --format \
@@ -78,7 +74,6 @@ read_nodes() {
   [[ $list ]] || return 1
   control=$name trouble='' managers=()
   declare -gA id_of=() name_of=() state_of=() availability_of=() vote_of=() engine_of=()
-  local engine
   while IFS='|' read -r name id state available vote engine host; do
     [[ $name == node && $id ]] || continue
     host=${host//[^[:print:]]/?} && host=${host:-$id}
@@ -90,118 +85,85 @@ read_nodes() {
   done <<<"$list"
 }
 
-# A new leader calls every node Unknown until it hears from it or gives it up. Call this after read_nodes.
-await_statuses() { [[ " ${state_of[*]} " != *' Unknown '* ]] || holds_within "$patience" knows_statuses || true; }
-knows_statuses() { read_nodes && [[ " ${state_of[*]} " != *' Unknown '* ]]; }
-
-# "a (Leader), b (Unreachable)"
-managers_found() {
-  local id words=''
-  for id in "${managers[@]}"; do words+="${words:+, }${name_of[$id]} (${vote_of[$id]})"; done
-  printf '%s' "$words"
+# Reads the services that are not jobs. `settings_of` has the constraints and writable mounts of each as |WORD|WORD|.
+read_services() {
+  local list id mode replicas name state policy saved words
+  declare -gA service_of=() wanted=() is_global=() update_of=() policy_of=() saved_policy=() settings_of=()
+  trouble='docker service ls failed'
+  list=$(swarm service ls --format '{{.ID}}|{{.Mode}}|{{.Replicas}}|{{.Name}}') || return 1
+  while IFS='|' read -r id mode replicas name; do
+    [[ $mode != *job* && $replicas =~ ^[0-9]+/([0-9]+) ]] || continue
+    service_of[${id:0:12}]=$name wanted[$name]=${BASH_REMATCH[1]}
+    [[ $mode != global ]] || is_global[$name]=yes
+  done <<<"$list"
+  ((${#service_of[@]})) || return 0
+  trouble='docker service inspect failed'
+  list=$(swarm service inspect --format 'service|{{.Spec.Name}}|{{with .UpdateStatus}}{{.State}}{{end}}|
+    {{- with .Spec.UpdateConfig}}{{.Parallelism}} {{.Order}} {{.FailureAction}}{{end}}|
+    {{- index .Spec.Labels "swarmplan.policy"}}|{{with .Spec.Mode.Replicated}}replicas={{.Replicas}}{{end}}
+    {{- with .Spec.TaskTemplate.Placement}}|max={{.MaxReplicas}}{{range .Constraints}}|{{.}}{{end}}{{end}}
+    {{- range .Spec.TaskTemplate.ContainerSpec.Mounts}}{{if not .ReadOnly}}|{{.Type}}:{{.Target}}{{end}}{{end}}' \
+    "${!service_of[@]}") || return 1
+  while IFS='|' read -r id name state policy saved words; do
+    [[ $id == service && $name ]] || continue
+    words="|${words//[[:space:]]/}|" && words=${words//\/|/|}
+    update_of[$name]=$state policy_of[$name]=$policy settings_of[$name]=${words,,}
+    [[ -z $saved ]] || saved_policy[$name]=$saved
+  done <<<"$list"
 }
+
+# count ARRAY KEY
+count() { local -n array=$1 && array[$2]=$((${array[$2]-0} + 1)); }
+
+# Counts the tasks of each service that Swarm wants, that wait for a node, and that run. Those that the step would stop
+# are in `taken`; the others that run are in `kept`, as SERVICE@NODE-ID and as SERVICE@*.
+read_tasks() {
+  local list='' id name node desired state
+  declare -gA alive=() waiting=() running=() taken=() kept=()
+  trouble='docker service ps failed'
+  ((${#service_of[@]} == 0)) || list=$(swarm service ps --no-resolve --no-trunc --format \
+    '{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' "${!service_of[@]}") || return 1
+  while IFS='|' read -r id node desired state; do
+    id=${id##* } node=${node:-none}
+    name=${id:+${service_of[${id:0:12}]-}}
+    [[ $name && ($desired == @(Ready|Running) || ${state_of[$node]-}/$state == Ready/@(Starting|Running)*) ]] || continue
+    [[ $desired != @(Ready|Running) ]] || count alive "$name"
+    [[ $state != Pending* ]] || count waiting "$name"
+    [[ $desired/${state_of[$node]-}/$state != Running/Ready/Running* ]] || count running "$name"
+    if [[ ${away[$node]-} ]] && step_stops "$name"; then
+      [[ $state == Pending* ]] || count taken "$name"
+    elif [[ $desired/${state_of[$node]-}/$state == Running/Ready/Running* ]]; then
+      count kept "$name@$node" && count kept "$name@*"
+    fi
+  done <<<"$list"
+}
+
+look() { read_nodes && read_services && read_tasks; }
 
 # ask_engine NAME: sets `membership` (such as active/false), `own_id` and `own_name`, as the machine itself says them.
 ask_engine() {
   local answer format='engine|{{.Swarm.LocalNodeState}}/{{.Swarm.ControlAvailable}}|{{.Swarm.NodeID}}|{{.Name}}'
   answer=$(docker_on "$1" info --format "$format" 2>&1) || true
-  if [[ $answer != *'engine|'[a-z]* ]]; then
-    trouble="the engine of $1 does not answer: ${answer:0:300}"
-    return 1
-  fi
+  membership='' own_id='' trouble="the engine of $1 does not answer: ${answer:0:300}"
+  [[ $answer == *'engine|'[a-z]* ]] || return 1
   IFS='|' read -r membership own_id own_name <<<"${answer#*engine|}"
-  trouble="the engine of $1 says that its Swarm is ${membership%/*}"
+  own_name=${own_name//[^[:print:]]/?} trouble="the engine of $1 says that its Swarm is ${membership%/*}"
+}
+
+# is_the_machine NAME: stops the script if another node answers at its address. Fails if no node does.
+is_the_machine() {
+  ask_engine "$1" && [[ $own_id ]] || return 1
+  [[ $own_id == "${id_of[$1]-}" ]] ||
+    die "the machine that answers for $1 is another node, $own_name: give the address of $1 with --hosts"
 }
 
 # change ARGUMENT...: runs docker on a manager. It fails if the node reports its state at that moment, so it retries.
 change() {
   local attempt answer=''
+  settling=yes
   for attempt in 1 2 3 4 5; do
     answer=$(swarm "$@" 2>&1) && return
     [[ $answer == *'out of sequence'* ]] || break
   done
   die "docker $* failed on $control: $answer"
-}
-
-# read_tasks ID...: counts the tasks of each service: those that it wants, that run, that wait for a node, and that run
-# on these nodes. `was_here` also has the services whose tasks ran there earlier.
-read_tasks() {
-  local list id mode replicas name node desired state ids=()
-  local -A service_of=() chosen=()
-  declare -gA wanted=() running=() waiting=() here=() was_here=() is_global=()
-  for id; do chosen[$id]=yes; done
-  trouble='docker service ls failed'
-  list=$(swarm service ls --format '{{.ID}}|{{.Mode}}|{{.Replicas}}|{{.Name}}') || return 1
-  while IFS='|' read -r id mode replicas name; do
-    [[ $mode != *job* && $replicas =~ ^[0-9]+/([0-9]+) ]] || continue
-    ids+=("$id") && service_of[${id:0:12}]=$name
-    wanted[$name]=${BASH_REMATCH[1]} running[$name]=0 waiting[$name]=0 here[$name]=0
-    [[ $mode != global ]] || is_global[$name]=yes
-  done <<<"$list"
-  ((${#ids[@]})) || return 0
-  trouble='docker service ps failed'
-  list=$(swarm service ps --no-resolve --no-trunc --format '{{.Name}}|{{.Node}}|{{.DesiredState}}|{{.CurrentState}}' \
-    "${ids[@]}") || return 1
-  while IFS='|' read -r id node desired state; do
-    id=${id##* }
-    name=${id:+${service_of[${id:0:12}]-}}
-    [[ $name ]] || continue
-    [[ -z ${chosen[${node:-none}]-} ]] || was_here[$name]=yes
-    if [[ $state == Pending* && $desired != Shutdown ]]; then waiting[$name]=$((${waiting[$name]} + 1)); fi
-    [[ $state == Running* && ${state_of[${node:-none}]-} == Ready ]] || continue
-    running[$name]=$((${running[$name]} + 1))
-    [[ -z ${chosen[$node]-} ]] || here[$name]=$((${here[$name]} + 1))
-  done <<<"$list"
-}
-
-# quorum NAME NEEDS OTHERS SERVICE...: a data quorum. OTHERS of its members are not tasks, and count as up.
-quorum() { quorums+=("$*"); }
-
-# Adds to `problems` each data quorum that would lose too many members.
-check_quorums() {
-  local line words service left lost
-  for line in "${quorums[@]}"; do
-    read -ra words <<<"$line"
-    left=${words[2]} lost=0
-    for service in "${words[@]:3}"; do
-      [[ -z ${stopping[$service]-} ]] || lost=$((lost + ${here[$service]}))
-      left=$((left + ${running[$service]-0}))
-    done
-    if ((lost > 0 && left - lost < words[1])) && [[ -z ${allowed[${words[0]}]-} ]]; then
-      problems+=("${words[0]} would keep $((left - lost)) of its members and needs ${words[1]} (--allow ${words[0]})")
-    fi
-  done
-}
-
-# protect [SERVICE...]: after read_tasks, stops the script if it is unsafe to stop the tasks of these services, or of
-# all, on those nodes; the caller may have put more into `problems`. Remembers in `expected` how many tasks of each
-# must run afterwards.
-protect() {
-  local service services=("$@")
-  local -A stopping=()
-  declare -gA expected=()
-  (($#)) || services=("${!here[@]}")
-  for service in "${services[@]}"; do
-    [[ ${here[$service]-0} != 0 ]] || continue
-    stopping[$service]=yes expected[$service]=${running[$service]}
-    [[ -z ${allowed[$service]-} ]] || continue
-    if [[ " ${keeping_data[*]} " == *" $service "* ]]; then
-      problems+=("$service would start on another node without its data (--allow $service)")
-    elif [[ ${here[$service]} == "${running[$service]}" && " ${quorums[*]} " != *" $service "* ]]; then
-      problems+=("$service has no running replica on another node (--allow $service)")
-    fi
-  done
-  check_quorums
-  ((${#problems[@]})) || return 0
-  complain 'this step is not safe now. Fix each cause, or accept it with the option in brackets:'
-  for service in "${problems[@]}"; do complain "  $service"; done
-  [[ $dry_run ]] || exit 1
-  unsafe=yes
-}
-
-# is_short SERVICE [WAITING]: it runs fewer tasks than expected. WAITING tasks count as if they ran.
-is_short() {
-  local count=$((${running[$1]-0} + ${2-0}))
-  ((count < ${expected[$1]} && count < ${wanted[$1]-0})) || return 1
-  trouble="$1 runs ${running[$1]} of ${wanted[$1]} tasks: see docker service ps --no-trunc $1"
 }

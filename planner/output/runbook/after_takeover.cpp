@@ -18,7 +18,6 @@ namespace {
 
 // Placeholders that the text explains.
 Shell on_leader(const Shell& command) { return on({"LEADER", ""}, command); }
-Shell on_host(const Shell& command) { return on({"HOST", ""}, command); }
 
 Markdown more_managers(const model::Cluster& cluster, const quorum::Quorum& quorum) {
   const int wanted = quorum.managers % 2 == 0 ? quorum.managers - 1 : quorum.managers;

@@ -1,0 +1,221 @@
+// Turns what the judge knows of each part into facts that a script can see in a Swarm: mounts, constraints, the number
+// of nodes with a label, and the nodes on which members run.
+#include "planner/analysis/failure/approved_state.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <iterator>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "planner/analysis/application/crowding.hpp"
+#include "planner/analysis/application/part_outcome.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/index.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
+
+namespace planner::failure {
+namespace {
+
+using application::Part;
+using application::Tie;
+
+/// `docker node ls` or the labels of a node show whether it is met.
+bool is_visible(const docker::Constraint& constraint) {
+  const std::string key = text::lower_case(constraint.key);
+  return key == "node.id" || key == "node.hostname" || key == "node.role" || key.starts_with("node.labels.");
+}
+
+std::string setting_of(const docker::Constraint& constraint) {
+  return constraint.key + (constraint.equal ? "==" : "!=") + constraint.value;
+}
+
+/// 0: any number.
+int tasks_per_node(const model::Service& service) {
+  return application::host_port_of(service).empty() ? model::bounded(service.max_per_node.value_or(0)) : 1;
+}
+
+bool has_room_on(const model::Service& service, int nodes) {
+  const int limit = tasks_per_node(service);
+  return nodes > 1 && (limit == 0 || std::int64_t{limit} * nodes > service.count());
+}
+
+std::vector<std::string> writable_mounts(const model::Service& service) {
+  std::vector<std::string> mounts;
+  for (const model::Mount& mount : service.volumes) {
+    if (*mount.read_only) continue;
+    mounts.push_back(*mount.type + ":" + *mount.target);
+    if (!mount.source && mount.source->find('/') != std::string::npos) mounts.push_back("bind:" + *mount.target);
+  }
+  return mounts;
+}
+
+class StateFinder {
+ public:
+  StateFinder(const model::Cluster& cluster, const stackfile::Stack& stack, const application::Application& application)
+      : cluster_(cluster), stack_(stack), application_(application), nodes_(cluster.topology) {
+    for (const Part& part : application.parts)
+      if (part.kind == application::Kind::service) parts_.emplace(part.id, &part);
+    for (const model::DataQuorum& quorum : cluster.quorums)
+      if (quorum.suspected) suspected_.insert(quorum.services.begin(), quorum.services.end());
+    for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+      if (cluster.roles[i].sealed != model::Sealed::no) sealed_.insert(cluster.services[i].name);
+  }
+
+  ApprovedState find();
+
+ private:
+  const model::DataQuorum* known_quorum(const Part& part) const {
+    return part.quorum && !cluster_.quorums[*part.quorum].suspected ? &cluster_.quorums[*part.quorum] : nullptr;
+  }
+  std::optional<Hold> hold_by(const model::Service& service, const std::vector<docker::Constraint>& constraints);
+  std::optional<Hold> hold_of(const model::Service& service);
+  bool finds_other_node(const model::Service& service);
+  ApprovedService approve(const model::Service& service, const Part& part);
+  void add_seats(const ApprovedService& service, const Part& part, bool split);
+  ApprovedQuorum approve(const Part& quorum);
+
+  const model::Cluster& cluster_;
+  const stackfile::Stack& stack_;
+  const application::Application& application_;
+  stackfile::EligibleNodes nodes_;
+  std::map<std::string, const Part*> parts_;        // by the declared name
+  std::map<std::string, std::vector<Seat>> seats_;  // the same
+  std::set<std::string> suspected_, sealed_;        // the same
+};
+
+/// Labels that the input does not show are taken to be on as many nodes as there are replicas. The script counts them.
+std::optional<Hold> StateFinder::hold_by(const model::Service& service,
+                                         const std::vector<docker::Constraint>& constraints) {
+  Hold hold{0, {}};
+  model::Service asking;
+  for (const docker::Constraint& constraint : constraints) {
+    hold.settings.push_back(setting_of(constraint));
+    asking.constraints.emplace_back(hold.settings.back());
+    const std::string key = text::lower_case(constraint.key);
+    if (constraint.equal && (key == "node.id" || key == "node.hostname")) return Hold{1, {hold.settings.back()}};
+  }
+  const stackfile::Eligible& eligible = nodes_.of(asking);
+  for (const stackfile::NodeRun& run : eligible.runs) {
+    const model::Pool& pool = cluster_.topology.pools[run.pool];
+    if (pool.scaling) return std::nullopt;
+    if (pool.availability != model::Availability::drain) hold.nodes += run.count;
+  }
+  if (!eligible.unseen.empty()) hold.nodes = std::min(hold.nodes, service.count());
+  if (has_room_on(service, hold.nodes)) return std::nullopt;
+  if (hold.nodes > 1) hold.settings.push_back(fmt::format("replicas={}", service.count()));
+  if (hold.nodes > 1 && application::host_port_of(service).empty())
+    hold.settings.push_back(fmt::format("max={}", tasks_per_node(service)));
+  hold.nodes = std::max(hold.nodes, 1);
+  return hold;
+}
+
+/// One constraint is better than all: the running service may lack those that a plan adds.
+std::optional<Hold> StateFinder::hold_of(const model::Service& service) {
+  if (service.listed || service.is_global()) return std::nullopt;
+  std::vector<docker::Constraint> constraints = docker::read_placement(service.constraints).constraints;
+  std::erase_if(constraints, [](const docker::Constraint& each) { return !is_visible(each); });
+  for (const docker::Constraint& constraint : constraints)
+    if (std::optional<Hold> hold = hold_by(service, {constraint}); hold && !cluster_.topology.labels_unknown)
+      return hold;
+  return hold_by(service, constraints);
+}
+
+bool StateFinder::finds_other_node(const model::Service& service) {
+  const stackfile::Eligible& eligible = nodes_.of(service);
+  int open = 0;
+  for (const stackfile::NodeRun& run : eligible.runs)
+    if (const model::Pool& pool = cluster_.topology.pools[run.pool];
+        pool.availability == model::Availability::active && !pool.down)
+      open += run.count;
+  return eligible.undecided.empty() && eligible.unseen.empty() && !service.placement_unknown &&
+         has_room_on(service, open);
+}
+
+ApprovedService StateFinder::approve(const model::Service& service, const Part& part) {
+  const model::DataQuorum* quorum = known_quorum(part);
+  const bool votes = quorum != nullptr && quorum->has_own_seats();
+  ApprovedService approved{
+      .name = service.name, .replicas = service.is_global() ? 0 : service.count(), .global = service.is_global()};
+  if (part.optional == model::Optional::job)
+    approved.need = Need::job;
+  else if ((quorum != nullptr && !part.required) || service.per_place)
+    approved.need = Need::member;
+  else if (part.optional == model::Optional::declared)
+    approved.need = Need::optional;
+  approved.has_data = !service.listed && (part.tie == Tie::data || !part.data.doubt.empty() ||
+                                          (approved.global && part.data.may_stay_behind()));
+  const bool keeps_vote = approved.replicas == 1 && part.data.reach != stackfile::Reach::none && !service.listed;
+  if (!approved.has_data && (!votes || keeps_vote))
+    approved.mounts = writable_mounts(service);
+  else
+    approved.hold = hold_of(service);
+  approved.updatable = approved.mounts && !votes && !approved.global && approved.need != Need::job &&
+                       !suspected_.contains(part.id) && !sealed_.contains(part.id) && finds_other_node(service);
+  approved.few_restarts =
+      !approved.global && approved.need != Need::job &&
+      (service.restart_condition() == "none" || (service.restart && service.restart->max_attempts.value_or(0) > 0));
+  return approved;
+}
+
+/// A member counts only where its data is. Where that is not known, it counts if it cannot have moved.
+void StateFinder::add_seats(const ApprovedService& service, const Part& part, bool split) {
+  std::vector<Seat>& seats = seats_[part.id];
+  const Seat unplaced{service.name, {}, !service.strays()};
+  if (split || service.mounts || !part.checked() || !application::is_determined(application_, part)) {
+    seats.insert(seats.end(), at(service.global ? std::max(part.members, 1) : service.replicas), unplaced);
+    return;
+  }
+  for (const application::SpotIndex spot : application::member_spots(application_, part))
+    seats.push_back(application_.spots[spot].node ? Seat{service.name, application_.spots[spot].node} : unplaced);
+}
+
+/// If its settings leave a doubt, no member may stop.
+ApprovedQuorum StateFinder::approve(const Part& quorum) {
+  const model::DataQuorum& declared = cluster_.quorums[*quorum.quorum];
+  ApprovedQuorum approved{quorum.id, (declared.doubt.empty() ? quorum.needs : quorum.members) - quorum.unseen};
+  for (const std::string& name : declared.services) {
+    std::ranges::copy(seats_[name], std::back_inserter(approved.seats));
+    approved.unwatched = approved.unwatched || sealed_.contains(name);
+  }
+  for (const model::OutsideMember& member : declared.members) {
+    const model::Topology& topology = cluster_.topology;
+    if (member.node && topology.pools[topology.nodes[*member.node].pool].in_swarm) {
+      approved.seats.push_back({"", member.node});
+      approved.unwatched = true;
+    } else {
+      --approved.keep;
+    }
+  }
+  return approved;
+}
+
+ApprovedState StateFinder::find() {
+  ApprovedState state;
+  std::set<std::string> split;
+  for (const model::Service& service : stack_.services) {
+    const auto part = parts_.find(service.declared_name());
+    if (part == parts_.end() || (!service.is_global() && service.count() == 0)) continue;
+    state.services.push_back(approve(service, *part->second));
+    if (known_quorum(*part->second) != nullptr || service.per_place)
+      add_seats(state.services.back(), *part->second, !service.part_of.empty());
+    if (service.per_place && known_quorum(*part->second) == nullptr) split.insert(part->first);
+  }
+  for (const Part& part : application_.parts)
+    if (part.kind == application::Kind::quorum && known_quorum(part) != nullptr)
+      if (ApprovedQuorum quorum = approve(part); !quorum.seats.empty()) state.quorums.push_back(std::move(quorum));
+  for (const std::string& name : split) state.quorums.push_back({name, 1, seats_[name]});
+  return state;
+}
+
+}  // namespace
+
+ApprovedState approved_state(const model::Cluster& cluster, const stackfile::Stack& stack,
+                             const application::Application& application) {
+  return StateFinder(cluster, stack, application).find();
+}
+
+}  // namespace planner::failure
