@@ -88,7 +88,7 @@ TEST_CASE("a stack file is judged on a list of nodes, in either order") {
   CHECK(after["services"][0]["lost"]["max"] == 1);  // the managers are active, and web has no constraint
   CHECK(GivenStack::json_of({"report", "nodes.txt", "stack.yml"})["findings"] ==
         GivenStack::json_of({"lint", "nodes.txt", "stack.yml"})["findings"]);
-  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "written=(web db)"));
+  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "find_stack web db"));
 }
 
 TEST_CASE("labels that a list of nodes cannot show may be on any node") {

@@ -187,7 +187,7 @@ class Machines:
         if "--update-order" in options:
             service.policy = (int(options["--update-parallelism"]), options["--update-order"],
                               options["--update-failure-action"])
-        service.labels = {"swarmplan.policy": options["swarmplan.policy"]} if "--label-add" in words else {}
+            service.labels = {"swarmplan.policy": options["swarmplan.policy"]} if "--label-add" in words else {}
         if "--force" in words:
             service.version, service.update, self.swarm.update_is_blamed = service.version + 1, "updating", True
         self.swarm.log.append(f"{'force' if '--force' in words else 'restore'} {service.name}")

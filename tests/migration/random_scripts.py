@@ -133,11 +133,13 @@ def disturb(choose, swarm, known):
     return f"{what}: {node.name}, {service and service.name}, at change {len(swarm.log)}"
 
 
-def is_accepted(harm, allowed, known):
-    """A plan without services cannot tell that those which the operator lets stop are members of a quorum."""
+def is_accepted(harm, allowed, known, announced):
+    """`announced`: the services whose own name the script has offered for their data. A plan without services cannot
+    tell that those which the operator lets stop are members of a quorum."""
     kind, name = harm
     if kind != "quorum":
-        return kind != "not drained" and name in allowed
+        return name in allowed if kind == "replica" else kind == "data" and bool({"data:" + name} & allowed or
+                                                                                 name in allowed & announced)
     if name == "etcd" and not known:
         return any("etcd" in each or each.startswith("missing:") for each in allowed)
     return any(each in (name, "quorum:" + name, "quorum:shop_" + name) for each in allowed)
@@ -149,7 +151,7 @@ def one_run(seed):
     swarm = random_swarm(choose, plain)
     policies = {each.name: each.policy for each in swarm.services}
     command, options, known = print_script(choose, swarm, plain)
-    machines, allowed, events = Machines(swarm), set(), []
+    machines, allowed, announced, events = Machines(swarm), set(), set(), []
     machines.migrating = command[0] == "migrate"
 
     def maybe_disturb(chance):
@@ -165,7 +167,8 @@ def one_run(seed):
         code, output = machines.run("script.sh", *options, *(f"--allow={each}" for each in allowed))
         story = f"seed {seed}: {command} {options}, allowed {allowed}\n{events}\n{swarm.log}\n{output}"
         assert code in (0, 1, -9) and "script.sh: line" not in output, story
-        assert all(is_accepted(harm, allowed, known) for harm in swarm.harm), f"{swarm.harm}\n{story}"
+        assert all(is_accepted(harm, allowed, known, announced) for harm in swarm.harm), f"{swarm.harm}\n{story}"
+        announced.update(re.findall(r"may leave its data or its vote.*\(--allow (\S+)\)", output))
         asked = sorted(set(re.findall(r"\(--allow (\S+)\)", output)) - allowed)
         if code == -9:
             maybe_disturb(.5)

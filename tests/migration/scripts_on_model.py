@@ -203,10 +203,10 @@ class Maintain(ScriptTest):
         for form in ("dump.json", "nodes.txt"):
             self.start(nodes("a1* b1* c1* a2 b2"), [web(mounts=[("bind", "/data")])])
             self.print_script("maintain", form)
-            self.assertIn("shop_web may leave its data", self.run_script(1, "--reboot", "--progress", form + ".done"))
+            self.assertIn("a task of shop_web may leave", self.run_script(1, "--reboot", "--progress", form + ".done"))
             self.swarm.tasks[0].state, self.swarm.tasks[0].since = "Starting", 10**6
             self.swarm.tasks[1].state, self.swarm.tasks[1].since = "Starting", 10**6
-            self.assertIn("shop_web may leave its data",
+            self.assertIn("a task of shop_web may leave",
                           self.run_script(1, "--reboot", "--progress", form + ".done", "--allow", "missing:shop_web"))
 
     def test_no_option_for_a_service_switches_off_its_quorum(self):
@@ -224,6 +224,36 @@ class Maintain(ScriptTest):
         self.print_script("maintain", "nodes.txt", "stack.yml")
         self.swarm.node("a3").labels["etcd"] = "yes"
         self.assertIn("shop_etcd may leave its data", self.run_script(1, "--reboot"))
+
+    def test_consent_to_an_interruption_is_not_consent_to_lose_data(self):
+        self.start(nodes("a1* b1* c1* b2") + nodes("a2", labels={"db": "yes"}),
+                   [Service("shop_db", "postgres:16", 1, ["node.labels.db == yes"], mounts=VOLUME)])
+        self.print_script("maintain", "dump.json")
+        self.swarm.node("b2").labels["db"] = "yes"
+        self.assertIn("(--allow data:shop_db)", self.run_script(1, "--reboot", "--allow", "shop_db"))
+
+    def test_a_batch_that_is_partly_back_can_be_finished(self):
+        self.start(nodes("a1* b1* c1* a2 a3"), [Service("shop_agent", replicas=None)])
+        self.print_script("maintain", "dump.json")
+        self.machines.before_call = lambda words: self.changed("reboot")[-1:] == ["a2"] and \
+            self.machines.unreachable_once.add("reboot")
+        self.assertIn("the availability of a3 is drain", self.run_script(1, "--reboot"))
+        self.machines = Machines(self.swarm)
+        self.run_script(0, "--reboot")
+        self.assertEqual(self.changed("reboot")[3:], ["a2", "a3"])
+
+    def test_a_task_that_swarm_does_not_replace_is_restarted_or_spared(self):
+        self.start(nodes(), [Service("shop_web", replicas=3, constraints=WORKERS, per_node=1, restarts=0)])
+        self.print_script("maintain", "dump.json")
+        self.run_script(0, "--reboot")
+        self.start(nodes(), [etcd("shop_etcd", WORKERS[0], 3, per_node=1, restarts=0)])
+        self.print_script("maintain", "dump.json")
+        self.assertIn("Swarm would not replace a task of shop_etcd", self.run_script(1, "--reboot"))
+
+    def test_a_batch_has_one_member_of_a_store(self):
+        self.start(nodes("a1* b1* c1* a2 a3 b2"))
+        self.write({"new.toml": spec_of(self.swarm.nodes, '[quorums.pg]\nmembers = ["a2", "a3", "b2"]\nneeds = 1\n')})
+        self.assertIn("4. a2 (eu.a)", self.print_script("maintain", "new.toml"))
 
     def test_a_stack_with_another_name_stops_it(self):
         self.start(nodes(), pinned_etcd())
@@ -260,6 +290,11 @@ class Maintain(ScriptTest):
         self.assertEqual(self.swarm.log[:7], [f"{what} b1" for what in
                                               ("synced", "switch", "pause", "drain", "reboot", "active", "synced")])
         self.assertEqual(self.changed("switch"), ["b1", "c1", "a1", "a2"])
+        self.machines.commands["synced"] = lambda node: 0
+        self.run_script(-9, *options, kill_after="pause b2")
+        self.machines.commands["synced"] = lambda node: 1
+        self.run_script(1, *options)
+        self.assertNotIn("b2", self.changed("drain"))
 
     def test_a_single_manager_needs_consent(self):
         self.start(nodes("a1* a2"))
@@ -303,7 +338,7 @@ class Migrate(ScriptTest):
         self.write({"new.toml": spec_of(nodes("a1 b1* c1* a2* b2 c2"))})
         self.print_script("migrate", "old.toml", "new.toml")
         self.assertIn("admin has no running replica on another node", self.run_script(1))
-        self.assertEqual(self.changed("demote"), [])
+        self.assertEqual(self.swarm.log, [])
 
     def test_no_drain_while_a_member_is_missing(self):
         self.start(nodes(), [Service("shop_etcd", "etcd:v3.5.9", None, WORKERS, arguments=ETCD)])

@@ -73,7 +73,7 @@ class StateFinder {
   }
   std::optional<Hold> hold_by(const model::Service& service, const std::vector<docker::Constraint>& constraints);
   std::optional<Hold> hold_of(const model::Service& service);
-  bool finds_other_node(const model::Service& service);
+  bool finds_other_node(const model::Service& service, const Part& part);
   ApprovedService approve(const model::Service& service, const Part& part);
   void add_seats(const ApprovedService& service, const Part& part, bool split);
   ApprovedQuorum approve(const Part& quorum);
@@ -124,13 +124,17 @@ std::optional<Hold> StateFinder::hold_of(const model::Service& service) {
   return hold_by(service, constraints);
 }
 
-bool StateFinder::finds_other_node(const model::Service& service) {
+bool StateFinder::finds_other_node(const model::Service& service, const Part& part) {
   const stackfile::Eligible& eligible = nodes_.of(service);
   int open = 0;
   for (const stackfile::NodeRun& run : eligible.runs)
     if (const model::Pool& pool = cluster_.topology.pools[run.pool];
         pool.availability == model::Availability::active && !pool.down)
       open += run.count;
+  for (const application::Group& group : part.groups)
+    if (const std::optional<application::Room>& room = group.room)
+      open = std::min(open, static_cast<int>(std::max(std::ssize(application_.sets[room->open]) - room->full,
+                                                      std::ssize(application_.sets[room->safe]))));
   return eligible.undecided.empty() && eligible.unseen.empty() && !service.placement_unknown &&
          has_room_on(service, open);
 }
@@ -153,11 +157,12 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
     approved.mounts = writable_mounts(service);
   else
     approved.hold = hold_of(service);
-  approved.updatable = approved.mounts && !votes && !approved.global && approved.need != Need::job &&
-                       !suspected_.contains(part.id) && !sealed_.contains(part.id) && finds_other_node(service);
-  approved.few_restarts =
-      !approved.global && approved.need != Need::job &&
-      (service.restart_condition() == "none" || (service.restart && service.restart->max_attempts.value_or(0) > 0));
+  approved.interchangeable = approved.mounts && !votes && !approved.global && approved.need != Need::job &&
+                             !suspected_.contains(part.id) && !sealed_.contains(part.id);
+  approved.updatable = approved.interchangeable && finds_other_node(service, part);
+  if (approved.global || approved.need == Need::job) return approved;
+  approved.no_restarts = service.restart_condition() == "none";
+  approved.few_restarts = approved.no_restarts || (service.restart && service.restart->max_attempts.value_or(0) > 0);
   return approved;
 }
 

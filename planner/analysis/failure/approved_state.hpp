@@ -34,9 +34,11 @@ struct ApprovedService {
   std::optional<std::vector<std::string>> mounts = {};
   std::optional<Hold> hold = {};  // only if it may not move
   bool global = false;
-  bool has_data = false;      // that stays on its node, or may
-  bool updatable = false;     // a forced update may move its tasks, and another node can take them
-  bool few_restarts = false;  // its restart policy may leave a task that a drain stops without a replacement
+  bool has_data = false;         // that stays on its node, or may
+  bool interchangeable = false;  // a forced update may replace its tasks
+  bool updatable = false;        // and another node can take them
+  bool no_restarts = false;      // its restart condition is none
+  bool few_restarts = false;     // its restart policy may leave a task that a drain stops without a replacement
 
   /// A drain may start a task on a node where it lacks something.
   bool strays() const { return !mounts && !hold && !global; }

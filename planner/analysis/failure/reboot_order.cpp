@@ -46,6 +46,17 @@ struct ZoneBatches {
   ServiceNeeds& needs;
   std::vector<RebootBatch>& batches;
 
+  /// A store that tolerates more may still lose its primary and the standby that was to take over.
+  bool takes_one_member_each(const capacity::Stopped& stopped) const {
+    const application::Application& all = needs.application();
+    if (application::find_part(all, application::Kind::quorum) == nullptr) return true;
+    const application::Loss loss = application::loss_of(all, topology, stopped.nodes, {}, {});
+    return std::ranges::none_of(all.parts, [&](const application::Part& part) {
+      return part.kind == application::Kind::quorum && part.checked() &&
+             application::outcome_of(all, part, loss).left < part.up - 1;
+    });
+  }
+
   /// Returns how many of the nodes from `first` on may stop together. It tries few nodes first.
   int most_together(const std::vector<model::NodeIndex>& nodes, std::size_t first, bool goals) {
     int least = 0, most = static_cast<int>(nodes.size() - first);
@@ -53,7 +64,7 @@ struct ZoneBatches {
       const int middle = std::min(2 * least + 1, least + (most - least + 1) / 2);
       capacity::Stopped stopped = needs.before();
       for (int i = 0; i < middle; ++i) stopped.nodes[nodes[first + at(i)]] = true;
-      if (needs.met(stopped, goals))
+      if (needs.met(stopped, goals) && (middle == 1 || takes_one_member_each(stopped)))
         least = middle;
       else
         most = middle - 1;

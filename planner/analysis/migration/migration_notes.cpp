@@ -78,7 +78,7 @@ class Notes {
       notes.emplace_back(
           "Neither layout lists services, so the plan does not judge them. The script takes every writable mount "
           "for data, and needs every service to be complete before and after each step.");
-    if (known && to_.dump == nullptr && !migration_.steps.empty())
+    if (!to_.cluster.services.empty() && known && to_.dump == nullptr && !migration_.steps.empty())
       notes.push_back(
           fmt::format("The steps change nodes only, and Swarm moves no task to a new node by itself. Afterwards deploy "
                       "the stack of `swarmplan plan {}`, and run `swarmplan rebalance --live`.",

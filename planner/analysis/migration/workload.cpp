@@ -209,7 +209,7 @@ failure::ApprovedState Workload::approved() const {
     if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
       continue;
     service.mounts.reset();
-    service.updatable = false;
+    service.interchangeable = service.updatable = false;
   }
   for (failure::ApprovedQuorum& quorum : state.quorums)  // no step stops a host
     quorum.keep -= static_cast<int>(std::erase_if(quorum.seats, [](const auto& seat) { return seat.service.empty(); }));

@@ -4,18 +4,18 @@
 # shellcheck disable=SC2016,SC2034,SC2154  # Docker templates are in single quotes; the script has the other half
 ## [key] stands above the data.
 
-# The state for which the steps are approved. A node that is active must be Ready and not drained.
+# The state for which the steps are approved. A node that is active or ready must still be so.
 #   machine NAME active|ready|any ADDRESS WAY-IN
 #   service NAME needed|member|job|optional REPLICAS
 #   moves   SERVICE MOUNT...           its tasks may move, if it has no other writable mount
 #   stays   SERVICE NODES SETTING...   they cannot move, if it has these settings and at most NODES nodes meet them
-#   updates SERVICE WHEN...            a forced update may move or restart its tasks
+#   updates SERVICE WHEN...            when a forced update may replace its tasks; never: a drain ends a task for good
 #   quorum  NAME KEEP SEAT...          KEEP members must go on; a seat is SERVICE@NODE, SERVICE@* on any node, or
-#                                      @NODE for a host
+#                                      @NODE for a host; SERVICE@? may have moved, and does not count
 ## [functions]
 
 begun='' emptied='' settling='' sparing='' unsafe='' blind='' risks=() problems=()
-declare -A planned_as=() need_of=() least=() had=() mounts_of=() updated_when=() keep_of=() seats_of=()
+declare -A planned_as=() need_of=() least=() had=() mounts_of=() held_by=() updated_when=() keep_of=() seats_of=()
 
 plain() { local IFS='|' && plain="$*" && plain=${plain//[[:space:]]/} && plain=${plain,,}; }
 machine() { planned_as[$1]=$2 address_of[$1]=$3 way_in[$1]=$4; }
@@ -55,14 +55,14 @@ compare_nodes() {
     id=${id_of[$name]-none}
     found="${state_of[$id]-not in the Swarm}${availability_of[$id]+ with the availability ${availability_of[$id]}}"
     if [[ $begun && ${away[$id]-} ]]; then continue; fi
-    [[ ${planned_as[$name]}/$found == @(any/*|ready/@(Ready|not)*|active/Ready*@(active|pause)) ]] ||
+    [[ ${planned_as[$name]}/$found${away[$id]-} == @(any/*|ready/@(Ready|not)*|active/Ready*@(active*|pauseyes)) ]] ||
       problem "missing:$name" "the node $name is $found"
   done
 }
 
-# Once a batch has begun, the tasks that wait for its nodes count. `had` is how many ran before it.
+# `had` is how many tasks ran before the batch. Once it has begun, those that wait for its nodes count.
 compare_services() {
-  local name now goal
+  local name now goal hint
   for name in "${!need_of[@]}"; do
     [[ ${wanted[$name]-} || ${need_of[$name]} == @(job|optional) ]] ||
       problem "missing:$name" "the Swarm has no service $name; check the name of the stack in the spec"
@@ -70,13 +70,14 @@ compare_services() {
   for name in "${!wanted[@]}"; do
     [[ -z $emptied || -z ${taken[$name]-} ]] || problems+=("$name still runs on a node of this step")
     [[ ${need_of[$name]-} != @(job|optional) ]] || continue
-    now=${running[$name]-0} goal=0
     [[ ${update_of[$name]-} != @(updating|rollback_started) ]] || problem "missing:$name" "$name is being updated"
-    [[ ${allowed[missing:$name]-} ]] || goal=$((${least[$name]-0} > ${wanted[$name]} ? ${least[$name]-0} : ${wanted[$name]}))
-    [[ $begun ]] || goal=$((${had[$name]-0} > goal ? ${had[$name]-0} : goal))
-    [[ -z $begun ]] || now=$((now + ${waiting[$name]-0}))
-    [[ -z $begun || -z ${had[$name]-} || ${updated_when[$name]-} != *lost* ]] || continue
-    ((now >= goal)) || problems+=("$name runs ${running[$name]-0} of $goal tasks (--allow missing:$name)")
+    now=${running[$name]-0} goal=${wanted[$name]} hint="see docker service ps --no-trunc $name"
+    ((${alive[$name]-0} >= goal)) || hint="Swarm replaces no task until docker service update --force $name"
+    [[ -z $begun ]] || now=$((now + ${waiting[$name]-0} + (${had[$name]-0} ? goal - ${alive[$name]-0} : 0)))
+    ((${least[$name]-0} <= goal)) || goal=${least[$name]} hint='the plan has so many'
+    [[ -z ${allowed[missing:$name]-} ]] || goal=0
+    [[ $begun ]] || ((${had[$name]-0} <= goal)) || goal=${had[$name]}
+    ((now >= goal)) || problems+=("$name runs ${running[$name]-0} of $goal tasks: $hint (--allow missing:$name)")
   done
 }
 
@@ -99,9 +100,10 @@ may_move() {
 # may_update SERVICE WHEN: a forced update would replace one task after another, with the settings that run now.
 may_update() {
   [[ ${updated_when[$1]-} == *$2* && ${policy_of[$1]-} && ${update_of[$1]} != *paused ]] || return 1
-  [[ $2 == lost ]] || { may_move "$1" && [[ ${running[$1]-0} == "${wanted[$1]}" ]]; }
+  [[ $2/${wanted[$1]} == lost/1 ]] && return
+  may_move "$1" && [[ ${running[$1]-0} == "${wanted[$1]}" || ($2 == lost && ${running[$1]-0} -gt 1) ]]
 }
-is_gathered() { [[ -z ${kept[$1@*]-} && ${wanted[$1]} != 1 ]] && may_update "$1" gathered; }
+is_gathered() { [[ -z ${kept[$1@*]-}${allowed[$1]-} && ${wanted[$1]-1} != 1 ]] && may_update "$1" gathered; }
 
 compare_quorum() {
   local seat seats service node left=0 hit=''
@@ -119,19 +121,27 @@ compare_quorum() {
     if ((${used[$service@$node]} <= ${kept[$service@$node]-0})); then left=$((left + 1)); fi
   done
   [[ $hit ]] || return 0
-  ((left >= ${keep_of[$1]})) || problem "quorum:$1" "$1 would keep $left of its members and needs ${keep_of[$1]}"
+  hit="$1 would keep $left of its members and needs ${keep_of[$1]}"
+  [[ ${seats_of[$1]} != *'@?'* ]] || hit="the plan does not know on which nodes the members of $1 have their data: pin them"
+  ((left >= ${keep_of[$1]})) || problem "quorum:$1" "$hit"
   [[ " ${unwatched[*]-} " != *" $1 "* || $check ]] ||
     problem "quorum:$1" "Swarm does not show when a member of $1 works again, so the script needs --check COMMAND"
 }
 
+# `--allow SERVICE` covers data only where the plan has warned of it.
 find_risks() {
-  local name index
+  local name index option what
   for name in "${!taken[@]}"; do
-    if ! may_move "$name" && ! cannot_move "$name"; then
-      problem "$name" "a task of $name may leave its data behind, or its place in a quorum"
-    elif [[ -z ${kept[$name@*]-} && ${need_of[$name]-} != @(member|optional) ]]; then
-      { [[ $sparing ]] && is_gathered "$name"; } || problem "$name" "$name has no running replica on another node"
+    option=data:$name what="the data in its mounts behind, and the plan does not know $name or its quorum"
+    [[ -z ${need_of[$name]-} ]] || what='its data behind: its mounts, its constraints or the nodes are not as planned'
+    if [[ ${need_of[$name]-} && -z ${mounts_of[$name]-}${held_by[$name]-} ]]; then
+      option=$name what='its data or its vote behind: pin it to its node, or move it first'
     fi
+    may_move "$name" || cannot_move "$name" || [[ ${allowed[data:$name]-} ]] ||
+      problem "$option" "a task of $name may leave $what"
+    [[ ${updated_when[$name]-} != never ]] || problem "$name" "Swarm would not replace a task of $name"
+    [[ ${kept[$name@*]-} || ${need_of[$name]-} == @(member|optional) ]] || { [[ $sparing ]] && is_gathered "$name"; } ||
+      problem "$name" "$name has no running replica on another node"
   done
   for name in "${!keep_of[@]}"; do compare_quorum "$name"; done
   for ((index = 0; index < ${#risks[@]}; index += 3)); do
@@ -172,11 +182,15 @@ has_updated() { look && trouble="its state is ${update_of[$1]-}" && [[ ${update_
 restore_policies() {
   local name parallelism order action
   for name in "${!saved_policy[@]}"; do
-    [[ ${update_of[$name]} != updating ]] || wait_until "the update of $name" has_updated "$name"
-    read -r parallelism order action <<<"${saved_policy[$name]-}"
-    [[ ${update_of[$name]-paused} == paused ]] || change service update --detach --label-rm swarmplan.policy \
-      --update-parallelism="$parallelism" --update-order="$order" --update-failure-action="$action" "$name"
+    read -r parallelism order action <<<"${saved_policy[$name]}"
+    if [[ ${update_of[$name]} == @(updating|paused) ]]; then
+      say "      $name keeps another update policy until its update has ended; its own is: ${saved_policy[$name]}"
+    else
+      change service update --detach --label-rm swarmplan.policy --update-parallelism="$parallelism" \
+        --update-order="$order" --update-failure-action="$action" "$name"
+    fi
   done
+  saved_policy=()
 }
 
 force_update() {

@@ -41,7 +41,7 @@ END
 
 own_flags=reboot own_options='run|before|check|progress' reboot='' run='' before='' check='' progress=maintain.progress
 patience=900 batches=() unfinished=() left_out=() current=''
-declare -A noted=() apart=() held_by=()
+declare -A noted=() apart=()
 
 batch() { batches+=("$*"); }
 one_at_a_time() { apart[${#batches[@]}]=yes && batch "$@"; }
@@ -52,7 +52,7 @@ step_stops() { true; }
 # cannot_move SERVICE: its tasks wait until their node is back.
 cannot_move() {
   local words word list id labels role most
-  [[ -z ${is_global[$1]-} ]] || return 0
+  [[ -z ${is_global[$1]-} && ${settings_of[$1]-} != *'|node.'@(hostname|id)==* ]] || return 0
   [[ ${held_by[$1]-} ]] || return 1
   IFS='|' read -ra words <<<"${held_by[$1]}"
   most=${words[0]} words=("${words[@]:1}")
@@ -98,7 +98,7 @@ read_progress() {
       worked/*:set) [[ -z $reboot || ${noted[boot/${key#*/}]-} ]] ;;
     esac || fits=''
   done
-  [[ $fits && ${noted[task]-} ]] ||
+  [[ $fits && ${noted[task]-} == @("maintain:$release"|+([0-9])\ +([0-9])) ]] || # the first format has a checksum
     refuse "$progress belongs to another script or other options: finish that run, or choose a file with --progress"
   settling=${unfinished[*]}
 }
@@ -116,6 +116,11 @@ is_worked() {
 }
 command_on() { on_machine "$1" sh -c "$2" sh "$1"; }
 check_passes() { [[ -z $check ]] || trouble=$(command_on "$1" "$check" 2>&1); }
+await_check() { wait_until "the check to pass on $1" check_passes "$1"; }
+prepare() {
+  know_machine "$1" && await_check "$1"
+  [[ -z $before ]] || command_on "$1" "$before" || die "the command of --before failed on $1"
+}
 
 # While its engine is down, as after an upgrade that failed, a machine is known by the boot in which it last answered.
 know_machine() {
@@ -131,6 +136,7 @@ approve_work_on() {
 # ssh ends with 255 when the machine goes down, but also when it cannot connect.
 work_on() {
   local boot code=0 sudo=(sudo -n)
+  [[ " ${seats_of[*]} " != *" @$1 "* ]] || await_check "$1" # a member on the host stops only now
   if [[ $run && -z ${noted[boot/$1]} ]]; then
     approve_work_on "$1"
     command_on "$1" "$run" || die "the command failed on $1"
@@ -165,17 +171,16 @@ bring_back() {
     has_release "$version" || { note "worked/$1" '' && note "boot/$1" '' && die "$1 runs Docker Engine $version, not $release"; }
   fi
   [[ ${noted[was/$1]} == drain ]] || change node update --availability active "${id_of[$1]}"
+  read_nodes || true
 }
 
 begin_on() {
   local name
   sparing=yes approve
-  for name; do know_machine "$name"; done
-  [[ -z $dry_run ]] || return 0
-  for name; do wait_until "the check to pass on $name" check_passes "$name"; done
-  for name; do [[ -z $before ]] || command_on "$name" "$before" || die "the command of --before failed on $name"; done
+  [[ -z $dry_run ]] || { for name; do know_machine "$name"; done && return; }
+  for name; do prepare "$name"; done
   [[ -z $before$check ]] || settling=yes sparing=yes approve
-  [[ ${noted[task]-} ]] || note task maintain
+  [[ ${noted[task]-} ]] || note task "maintain:$release"
   for name in "${!taken[@]}"; do note "tasks/$current/$name" "${running[$name]-0}"; done
   for name; do note "was/$name" "${availability_of[${id_of[$name]}]}" && note "seen/$name" "$(boot_id "$name")"; done
 }
@@ -186,15 +191,16 @@ finish_on() {
   begun='' away=()
   wait_until 'a manager to answer' look
   for name in "${!had[@]}"; do
-    if [[ ${wanted[$name]-} && -z ${alive[$name]-} ]] && may_update "$name" lost; then force_update "$name"; fi
+    if ((${alive[$name]-0} < ${wanted[$name]-0})) && may_update "$name" lost; then force_update "$name"; fi
   done
   settling=yes settle
   for name; do [[ ${noted[was/$name]} != pause ]] || change node update --availability pause "${id_of[$name]}"; done
-  for name; do wait_until "the check to pass on $name" check_passes "$name"; done
+  for name; do await_check "$name"; done
   for name in "${!had[@]}"; do
     may_update "$name" spread && settle && may_update "$name" spread && [[ ${wanted[$name]} != 1 ]] || continue
     force_update "$name"
   done
+  restore_policies
   note "done/$current" yes
 }
 
@@ -203,23 +209,22 @@ take() {
   local name names=() ids=()
   away=() begun=${unfinished[*]}
   for name; do
-    away[${id_of[$name]-none}]=yes
-    [[ $begun ]] && is_worked "$name" || names+=("$name") ids+=("${id_of[$name]-none}")
+    ids+=("${id_of[$name]-none}") && away[${ids[-1]}]=yes
+    [[ $begun ]] && is_worked "$name" || names+=("$name")
   done
   if [[ -z $begun ]]; then begin_on "$@"; elif ((${#names[@]})); then sparing=yes approve; fi
   [[ -z $dry_run ]] || { blind+=$begun && return; }
   for name in "${names[@]}"; do
-    [[ $begun && $before && ${availability_of[${id_of[$name]-none}]-} != drain ]] || continue
-    know_machine "$name" && command_on "$name" "$before" || die "the command of --before failed on $name"
+    [[ -z $begun || ${availability_of[${id_of[$name]-none}]-} == drain ]] || prepare "$name"
   done
   begun=yes
-  ((${#ids[@]} == 0)) || drain "${ids[@]}"
+  ((${#names[@]} == 0)) || drain "${ids[@]}"
   for name in "${names[@]}"; do work_on "$name"; done
   finish_on "$@"
 }
 
 run_batch() {
-  local name words names=() together=yes
+  local name words names=() together=yes skipped='done already'
   current=$(($1 + 1))
   read -ra words <<<"${batches[$1]}"
   wait_until 'a manager to answer' look
@@ -228,10 +233,10 @@ run_batch() {
       die "the Swarm has no node $name: print this script again from a new snapshot"
     if [[ $release ]]; then ! has_release "${engine_of[${id_of[$name]-none}]-}"; else [[ -z ${noted[was/$name]-} ]]; fi || continue
     if [[ ${state_of[${id_of[$name]-none}]-} != Ready && (${planned_as[$name]} == any || ${allowed[missing:$name]-}) ]]; then
-      left_out+=("$name")
+      left_out+=("$name") skipped='left out'
     else names+=("$name"); fi
   done
-  ((${#names[@]})) || { say "[$current/${#batches[@]}] done already or left out: ${words[*]}" && return; }
+  ((${#names[@]})) || { say "[$current/${#batches[@]}] $skipped: ${words[*]}" && return; }
   say "[$current/${#batches[@]}] ${dry_run:+to do: }${names[*]}"
   for name in "${!wanted[@]}"; do [[ ${need_of[$name]-} ]] || together=''; done
   if [[ $together && -z ${apart[$1]-} ]]; then take "${names[@]}"; else for name in "${names[@]}"; do take "$name"; done; fi
@@ -253,8 +258,11 @@ find_stack() {
 ## [main]
 
 stopped_early() {
-  (($? == 0)) || [[ -z $current || $dry_run ]] || complain "stopped. Fix the cause and run the script again." \
-    "${unfinished[*]:+Until then it leaves ${unfinished[*]} paused or drained, unless they are back already.}"
+  [[ $? != 0 && $current && -z $dry_run ]] || return 0
+  complain "stopped. Fix the cause and run the script again: $progress says what is done"
+  for name in "${unfinished[@]}"; do
+    complain "until then the availability of $name is ${availability_of[${id_of[$name]-none}]-not known}"
+  done
 }
 
 approved_nodes
@@ -268,8 +276,10 @@ trap stopped_early EXIT
 if [[ $settling ]]; then wait_until 'a manager to answer' look; else look || die "$trouble"; fi
 approved_services
 steps
-[[ $dry_run ]] || restore_policies
-if ((${#unfinished[@]})); then current=0 && say "${dry_run:+to do: }go on with ${unfinished[*]}" && take "${unfinished[@]}"; fi
+if ((${#unfinished[@]})); then
+  current=0 && say "go on with ${unfinished[*]}${dry_run:+; the other batches cannot be checked before that}"
+  take "${unfinished[@]}"
+fi
 turns=()
 for batch in "${batches[@]}"; do turns+=("${vote_of[${id_of[${batch%% *}]-none}]:-worker}"); done
 for turn in '*eachable' Leader worker; do

@@ -54,7 +54,7 @@ Shell maintained_machines(const model::Cluster& cluster) {
   Shell lines("  askable=({}) && voters=${{askable[*]}}\n", Shell::join(managers, " "));
   for (const model::Node& node : topology.nodes) {
     const model::Pool& pool = topology.pools[node.pool];
-    const char* state = pool.down ? "any" : pool.availability == model::Availability::drain ? "ready" : "active";
+    const char* state = pool.down ? "any" : pool.availability == model::Availability::active ? "active" : "ready";
     if (pool.in_swarm)
       lines += machine_line(node.id, state, node.address, cluster.network.wireguard_port ? node.public_address : "");
   }

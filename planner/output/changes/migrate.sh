@@ -8,7 +8,7 @@
 # token goes through its standard input and is never printed.
 #
 # Label values and Docker templates are in single quotes on purpose:
-# shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2034,SC2254,SC2317
+# shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2030,SC2031,SC2034,SC2254,SC2317
 set -euo pipefail
 set +x # tracing would print the join token
 shopt -s extglob
@@ -35,7 +35,8 @@ END
 ## [steps] follows approve_step.sh.
 
 # `reached` is the stage of the Swarm, and `passed` the stage after the steps so far.
-own_flags=dry-run own_options=help patience=300 stages=() changes=() reached=0 passed=0 at=0 skipped='' incomplete=''
+own_flags=dry-run own_options=help # it has no options of its own
+patience=300 stages=() changes=() reached=0 passed=0 at=0 skipped='' incomplete=''
 cannot_move() { false; }
 stage() { stages+=("$*"); }
 is_now_in() { read_nodes && has_managers "${stages[$1]}"; }
@@ -88,8 +89,21 @@ step() {
   elif [[ -z $skipped && $id && $action != @(join|leave) ]] && may_stop_tasks; then
     sparing=$([[ $action != drain ]] || echo yes) approve
   fi
-  [[ $action != drain || ($dry_run && -z $skipped) || ${planned_as[$node]} == any ]] || planned_as[$node]=ready
+  [[ $action/${4-} != @(drain/|label/pause) || ${planned_as[$node]} == any ]] || planned_as[$node]=ready
 }
+
+# A stop between two changes of roles could leave the Swarm exposed, so their risks are named before the first step.
+foresee() (
+  step() {
+    [[ $2 == @(promote|demote) && " ${stages[reached]} " != *" $3:unreachable "* ]] || return 0
+    changes=("node.role=$([[ $2 == promote ]] && echo manager || echo worker)") away=(["${id_of[$3]-none}"]=yes)
+    read_tasks || die "$trouble"
+    find_risks
+  }
+  afterwards() { :; } && held_back() { :; }
+  wait_until 'a manager to answer' look
+  steps && stop_unless_clear 'a change of a role is not safe now'
+)
 
 afterwards() { [[ $skipped ]] || say "      $1"; }
 held_back() { incomplete=yes && complain "$1"; }
@@ -228,8 +242,9 @@ read_options "$@"
 warnings
 trap stopped_early EXIT
 check find_stage
-[[ $dry_run ]] || { wait_until 'a manager to answer' look && restore_policies; }
+[[ $dry_run ]] || foresee
 steps
+[[ $dry_run ]] || ! look || restore_policies
 trap - EXIT
 [[ -z $incomplete ]] || die 'the migration is incomplete: move these services, then plan the rest from a new snapshot'
 [[ -z $unsafe ]] || die 'nothing was changed; some steps are not safe now'

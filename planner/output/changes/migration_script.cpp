@@ -33,7 +33,7 @@ Shell machines_of(const Migrated& migrated) {
   Shell lines("  askable=({})\n", Shell::join(names, " "));
   for (const migration::Host& host : plan.all.hosts) {
     const bool active =
-        host.from && start.pools[start.nodes[*host.from].pool].availability != model::Availability::drain;
+        host.from && start.pools[start.nodes[*host.from].pool].availability == model::Availability::active;
     const char* state = host.down || host.scaled ? "any" : active ? "active" : "ready";
     lines += machine_line(host.known_as, state, host.address, host.way_in);
   }

@@ -22,7 +22,9 @@ std::vector<std::string> occasions_of(const failure::ApprovedService& service, b
     words.emplace_back("gathered");
   if (service.updatable && service.few_restarts) words.emplace_back("drain");
   if (service.updatable && spread) words.emplace_back("spread");
-  if (service.few_restarts && service.replicas == 1) words.emplace_back("lost");
+  const bool restartable = service.replicas == 1 || (service.replicas > 2 && service.interchangeable);
+  if (service.few_restarts && restartable) words.emplace_back("lost");
+  if (service.no_restarts && words.empty()) words.emplace_back("never");
   return words;
 }
 

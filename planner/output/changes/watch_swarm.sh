@@ -154,7 +154,7 @@ ask_engine() {
 is_the_machine() {
   ask_engine "$1" && [[ $own_id ]] || return 1
   [[ $own_id == "${id_of[$1]-}" ]] ||
-    die "the machine that answers for $1 is another node, $own_name: give the address of $1 with --hosts"
+    die "the machine that answers for $1 is another node, $own_name: correct the address of $1"
 }
 
 # change ARGUMENT...: runs docker on a manager. It fails if the node reports its state at that moment, so it retries.

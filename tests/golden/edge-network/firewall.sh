@@ -118,6 +118,8 @@ END
       cat <<'END'
     tcp dport $ssh_port accept comment "ssh"
     # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
     ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
     # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
     ip saddr @swarm4 udp dport { 7946 } accept comment "gossip about networks"
@@ -135,6 +137,8 @@ END
     worker)
       cat <<'END'
     tcp dport $ssh_port accept comment "ssh"
+    # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
+    ip saddr @swarm4 tcp dport { 2377 } accept comment "joins, orders to nodes, and the Raft log"
     # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
     ip saddr @swarm4 tcp dport { 7946 } accept comment "gossip about networks"
     # https://docs.docker.com/engine/swarm/swarm-tutorial/#open-protocols-and-ports-between-the-hosts
