@@ -133,7 +133,7 @@ def disturb(choose, swarm, known):
     return f"{what}: {node.name}, {service and service.name}, at change {len(swarm.log)}"
 
 
-def is_accepted(harm, allowed, known, announced):
+def is_accepted(harm, allowed, known, announced, services):
     """`announced`: the services whose own name the script has offered for their data. A plan without services cannot
     tell that those which the operator lets stop are members of a quorum."""
     kind, name = harm
@@ -142,7 +142,7 @@ def is_accepted(harm, allowed, known, announced):
                                                                                  name in allowed & announced)
     if name == "etcd" and not known:
         return any("etcd" in each or each.startswith("missing:") for each in allowed)
-    return any(each in (name, "quorum:" + name, "quorum:shop_" + name) for each in allowed)
+    return bool(allowed & {name, "quorum:" + name, "quorum:shop_" + name} or "shop_" + name in allowed - services)
 
 
 def one_run(seed):
@@ -167,14 +167,14 @@ def one_run(seed):
         code, output = machines.run("script.sh", *options, *(f"--allow={each}" for each in allowed))
         story = f"seed {seed}: {command} {options}, allowed {allowed}\n{events}\n{swarm.log}\n{output}"
         assert code in (0, 1, -9) and "script.sh: line" not in output, story
-        assert all(is_accepted(harm, allowed, known, announced) for harm in swarm.harm), f"{swarm.harm}\n{story}"
+        assert all(is_accepted(harm, allowed, known, announced, set(policies)) for harm in swarm.harm), f"{swarm.harm}\n{story}"
         announced.update(re.findall(r"may leave its data or its vote.*\(--allow (\S+)\)", output))
         asked = sorted(set(re.findall(r"\(--allow (\S+)\)", output)) - allowed)
         if code == -9:
             maybe_disturb(.5)
-        elif code == 0 or not asked:
+        elif code == 0 or not (asked or "run again with" in output):
             break
-        else:
+        elif asked:
             allowed.update([choose.choice(asked)] if disturbed else asked)
     ended = code == 0 or "the migration is incomplete" in output
     assert disturbed or (ended and not (plain and allowed)), story

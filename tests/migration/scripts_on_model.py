@@ -224,6 +224,7 @@ class Maintain(ScriptTest):
         self.print_script("maintain", "nodes.txt", "stack.yml")
         self.swarm.node("a3").labels["etcd"] = "yes"
         self.assertIn("shop_etcd may leave its data", self.run_script(1, "--reboot"))
+        self.assertIn("members of etcd can move", self.run_script(1, "--reboot", "--allow", "data:shop_etcd"))
 
     def test_consent_to_an_interruption_is_not_consent_to_lose_data(self):
         self.start(nodes("a1* b1* c1* b2") + nodes("a2", labels={"db": "yes"}),

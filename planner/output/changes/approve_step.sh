@@ -77,7 +77,8 @@ compare_services() {
     ((${least[$name]-0} <= goal)) || goal=${least[$name]} hint='the plan has so many'
     [[ -z ${allowed[missing:$name]-} ]] || goal=0
     [[ $begun ]] || ((${had[$name]-0} <= goal)) || goal=${had[$name]}
-    ((now >= goal)) || problems+=("$name runs ${running[$name]-0} of $goal tasks: $hint (--allow missing:$name)")
+    hint+=" (${allowed[missing:$name]:+to go on without them, run again with }--allow missing:$name)"
+    ((now >= goal)) || problems+=("$name runs ${running[$name]-0} of $goal tasks: $hint")
   done
 }
 
@@ -106,7 +107,7 @@ may_update() {
 is_gathered() { [[ -z ${kept[$1@*]-}${allowed[$1]-} && ${wanted[$1]-1} != 1 ]] && may_update "$1" gathered; }
 
 compare_quorum() {
-  local seat seats service node left=0 hit=''
+  local seat seats service node left=0 hit='' unplaced=''
   local -A used=()
   read -ra seats <<<"${seats_of[$1]}"
   for seat in "${seats[@]}"; do
@@ -117,12 +118,15 @@ compare_quorum() {
       continue
     fi
     [[ -z ${taken[$service]-} && (${wanted[$service]-} || -z ${need_of[$service]-}) ]] || hit=yes
+    if [[ $seat == *'@?' ]] || { [[ $node == '*' && ${held_by[$service]-} ]] && ! cannot_move "$service"; }; then
+      unplaced=yes && continue
+    fi
     count used "$service@$node"
     if ((${used[$service@$node]} <= ${kept[$service@$node]-0})); then left=$((left + 1)); fi
   done
   [[ $hit ]] || return 0
   hit="$1 would keep $left of its members and needs ${keep_of[$1]}"
-  [[ ${seats_of[$1]} != *'@?'* ]] || hit="the plan does not know on which nodes the members of $1 have their data: pin them"
+  [[ -z $unplaced ]] || hit="members of $1 can move, and the plan does not know which still have their data: pin them"
   ((left >= ${keep_of[$1]})) || problem "quorum:$1" "$hit"
   [[ " ${unwatched[*]-} " != *" $1 "* || $check ]] ||
     problem "quorum:$1" "Swarm does not show when a member of $1 works again, so the script needs --check COMMAND"
