@@ -1,7 +1,7 @@
 # Sourced, after engines.sh, by the tests that run the scripts of migrate and maintain on real engines. A host name is a
 # letter, which is its zone, and a digit. `witness` names the manager that the test itself asks.
 # shellcheck shell=bash
-# shellcheck disable=SC2154  # the test sets witness
+# shellcheck disable=SC2154  # the test sets here and witness
 
 fail() {
   printf 'FAILED: %s\n' "$*" >&2
@@ -44,6 +44,23 @@ END
   for name; do tar -C box -c . | docker -H "$(engine_socket "$name")" import - box:1 >/dev/null; done
 }
 
+# write_restart: ./restart is a command for maintain.sh that restarts the engine. It adds a line to `restarted`: the name
+# of the node, followed by the containers that still ran.
+write_restart() {
+  cat >restart <<END
+#!/bin/bash
+. '$here/engines.sh'
+name=\$(docker info --format '{{.Name}}')
+echo "\$name\$(docker ps -q)" >>restarted
+process=\$(cat "\$(dirname "\$(readlink "\$name.sock")")/pid")
+kill "\$process"
+has_ended() { [[ \$(ps -o state= -p "\$process") != [RSD] ]]; }
+wait_for 120 has_ended
+setsid bash -c ". '$here/engines.sh' && engine_start_again \$name"
+END
+  chmod +x restart
+}
+
 # write_spec NAME...: a * after the name makes it a manager. Zones from x on are in a region of their own.
 write_spec() {
   local word role region
@@ -56,10 +73,11 @@ write_spec() {
   done
 }
 
-# deploy NAME REPLICAS OPTION...
+# deploy NAME REPLICAS OPTION...: the tasks sleep for `lifetime`, by which a test can tell their processes from others.
 deploy() {
   timeout 120 docker -H "$(engine_socket "$witness")" service create --quiet --name "$1" --replicas "$2" "${@:3}" \
-    --no-resolve-image --stop-grace-period 1s --restart-delay 1s --update-monitor 1s box:1 /bin/busybox sleep 9999 >/dev/null
+    --no-resolve-image --stop-grace-period 1s --restart-delay 1s --update-monitor 1s \
+    box:1 /bin/busybox sleep "${lifetime:-9999}" >/dev/null
 }
 
 voters() { ask node ls --format '{{if .ManagerStatus}}{{.Hostname}}{{end}}'; }
