@@ -126,7 +126,8 @@ class Machines:
 
     def node_ls(self, _):
         return "\n".join(f"node|{node.id}|{'Ready' if node.ready else 'Down'}|{node.availability.title()}|"
-                         f"{self.swarm.vote(node)}|{node.engine}|{node.name}" for node in self.swarm.nodes if node.listed)
+                         f"{self.swarm.vote(node)}|{node.engine}|{node.name}"
+                         for node in self.swarm.nodes if node.listed)
 
     def node_inspect(self, words):
         if words[-1] == "self":

@@ -51,7 +51,8 @@ def random_swarm(choose, plain):
     if members[0].constraints == ["node.role == manager"]:
         for node in nodes:
             node.availability = "active" if node.name[1] != "4" else "drain"
-    services = [Service("shop_web", replicas=choose.randint(2, 4), constraints=list(WORKERS), spread=choose.random() < .5,
+    services = [Service("shop_web", replicas=choose.randint(2, 4), constraints=list(WORKERS),
+                        spread=choose.random() < .5,
                         policy=(choose.randrange(3), choose.choice(["stop-first", "start-first"]), "rollback"),
                         restarts=None if plain else choose.choice([None, None, 0, 1]))]
     others = [Service("shop_agent", "shop/agent:1", None), Service("shop_cron", "shop/cron:1", restarts=1),
@@ -85,7 +86,7 @@ def random_target(choose, swarm, plain):
 
 def print_script(choose, swarm, plain):
     """Returns the options of the script, and whether its plan knows the services."""
-    form = choose.choice(["dump", "dump", "spec", "list", "list and stack"][:5 if not plain else 3] + ["list and stack"])
+    form = choose.choice(["dump", "dump", "spec"] + ["list", "list and stack"] * (not plain) + ["list and stack"])
     migrating = form != "list and stack" and choose.random() < .5
     nodes = list(swarm.nodes)
     files = {"dump.json": dump_of(swarm), "nodes.txt": node_list_of(swarm), "stack.yml": stack_of(swarm)}
@@ -167,7 +168,8 @@ def one_run(seed):
         code, output = machines.run("script.sh", *options, *(f"--allow={each}" for each in allowed))
         story = f"seed {seed}: {command} {options}, allowed {allowed}\n{events}\n{swarm.log}\n{output}"
         assert code in (0, 1, -9) and "script.sh: line" not in output, story
-        assert all(is_accepted(harm, allowed, known, announced, set(policies)) for harm in swarm.harm), f"{swarm.harm}\n{story}"
+        for harm in swarm.harm:
+            assert is_accepted(harm, allowed, known, announced, set(policies)), f"{harm}\n{story}"
         announced.update(re.findall(r"may leave its data or its vote.*\(--allow (\S+)\)", output))
         asked = sorted(set(re.findall(r"\(--allow (\S+)\)", output)) - allowed)
         if code == -9:

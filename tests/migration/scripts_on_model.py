@@ -53,10 +53,11 @@ class ScriptTest(unittest.TestCase):
 
     def print_script(self, *arguments, code=0):
         def printed(form):
-            done = subprocess.run([SWARMPLAN, *arguments, "--format", form], capture_output=True, text=True, check=False)
+            done = subprocess.run([SWARMPLAN, *arguments, "--format", form], capture_output=True, text=True)
             self.assertEqual(done.returncode, code, done.stderr)
             return done.stdout
-        jsonschema.validate(json.loads(printed("json")), json.loads((SCHEMAS / f"{arguments[0]}.schema.json").read_text()))
+        schema = (SCHEMAS / f"{arguments[0]}.schema.json").read_text(encoding="utf-8")
+        jsonschema.validate(json.loads(printed("json")), json.loads(schema))
         self.machines.migrating = arguments[0] == "migrate"
         self.write({"script.sh": printed("sh")})
         return printed("text")
@@ -151,7 +152,8 @@ class Maintain(ScriptTest):
     def test_it_looks_again_after_an_interruption_and_after_a_command(self):
         self.start(nodes())
         self.print_script("maintain", "dump.json")
-        self.machines.commands = {"fail": lambda node: 1, "slow": lambda node: self.behind_its_back("c1", up=False) or 0}
+        self.machines.commands = {"fail": lambda node: 1,
+                                  "slow": lambda node: self.behind_its_back("c1", up=False) or 0}
         self.assertIn("the command failed on b1", self.run_script(1, "--run", "fail", "--reboot"))
         self.assertIn("c1 (Unreachable, Down)", self.run_script(1, "--run", "slow", "--reboot"))
         self.assertIn("c1 (Unreachable, Down)", self.run_script(1, "--run", "slow", "--reboot"))
@@ -195,7 +197,8 @@ class Maintain(ScriptTest):
         self.swarm.node("a2").availability = "pause"
         self.write({"dump.json": dump_of(self.swarm)})
         text = self.print_script("maintain", "dump.json")
-        self.assert_shows_warnings(text, self.run_script(0, "--reboot", "--allow", "shop_db", harm=[("replica", "shop_db")]))
+        output = self.run_script(0, "--reboot", "--allow", "shop_db", harm=[("replica", "shop_db")])
+        self.assert_shows_warnings(text, output)
         self.assertEqual([len(self.swarm.running_on(each)) for each in self.swarm.services], [1, 2])
         self.assertEqual(self.swarm.node("a2").availability, "pause")
 
@@ -284,7 +287,7 @@ class Maintain(ScriptTest):
     def test_commands_run_before_each_drain_and_hold_back_the_next_batch(self):
         self.start(nodes(), pinned_etcd())
         self.print_script("maintain", "dump.json")
-        self.machines.commands = {"switch": lambda node: 0, "synced": lambda node: int(node.name == "a2" and node.boots)}
+        self.machines.commands = {"switch": lambda node: 0, "synced": lambda node: node.boots * (node.name == "a2")}
         options = ["--reboot", "--before", "switch", "--check", "synced"]
         for _ in range(2):
             self.assertIn("for the check to pass on a2: said synced", self.run_script(1, *options))
@@ -318,7 +321,8 @@ class Migrate(ScriptTest):
         self.assertEqual(self.changed("remove"), ["a1"])
 
     def test_no_demotion_takes_a_quorum_that_runs_on_the_managers(self):
-        self.start(nodes() + nodes("a3 b3 c3", listed=False, member=False), [etcd("etcd", "node.role == manager", None)])
+        self.start(nodes() + nodes("a3 b3 c3", listed=False, member=False),
+                   [etcd("etcd", "node.role == manager", None)])
         self.write({"new.toml": spec_of(nodes("a3* b3* c3* a2 b2 c2"))})
         text = self.print_script("migrate", "dump.json", "new.toml", code=1)
         self.assertIn("is not demoted, because etcd would keep only 1", text)
@@ -347,7 +351,7 @@ class Migrate(ScriptTest):
         self.print_script("migrate", "dump.json", "new.toml")
         self.swarm.tasks[-1].state, self.swarm.tasks[-1].since = "Starting", 10**6
         self.assertIn("shop_etcd runs 2 of 3 tasks", self.run_script(1, "--allow", "shop_etcd"))
-        self.assertIn("would keep 1 of its members", self.run_script(1, "--allow=shop_etcd", "--allow=missing:shop_etcd"))
+        self.assertIn("would keep 1 of its", self.run_script(1, "--allow=shop_etcd", "--allow=missing:shop_etcd"))
         self.assertEqual(self.changed("drain"), [])
 
     def test_a_lost_manager_is_demoted_only_while_it_is_lost(self):

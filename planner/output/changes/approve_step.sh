@@ -208,14 +208,16 @@ force_update() {
   restore_policies
 }
 
+must_move() { [[ ${taken[$1]-} ]] && { is_gathered "$1" || may_update "$1" drain; }; }
+
 # drain ID...: first moves the tasks that a drain would stop all at once, or that Swarm might not replace.
 drain() {
   local id name
   for id; do [[ ${availability_of[$id]} != active ]] || change node update --availability pause "$id"; done
   for name in "${!updated_when[@]}"; do
-    [[ ${taken[$name]-} ]] && { is_gathered "$name" || may_update "$name" drain; } || continue
+    must_move "$name" || continue
     sparing=yes approve
-    if is_gathered "$name" || may_update "$name" drain; then force_update "$name"; fi
+    if must_move "$name"; then force_update "$name"; fi
   done
   for id; do
     [[ ${availability_of[$id]-} != drain ]] || continue

@@ -58,7 +58,8 @@ cannot_move() {
   most=${words[0]} words=("${words[@]:1}")
   for word in "${words[@]}"; do [[ ${settings_of[$1]-|$word|} == *"|$word|"* ]] || return 1; done
   list=$(swarm node inspect --format \
-    'node|{{.ID}}|{{range $k, $v := .Spec.Labels}}node.labels.{{$k}}=={{json $v}}|{{end}}' "${!state_of[@]}") || return 1
+    'node|{{.ID}}|{{range $k, $v := .Spec.Labels}}node.labels.{{$k}}=={{json $v}}|{{end}}' "${!state_of[@]}") ||
+    return 1
   while IFS='|' read -r word id labels; do
     [[ $word == node && (${availability_of[$id]} != drain || ${away[$id]-}) ]] || continue
     role=${vote_of[$id]:+manager}
@@ -168,7 +169,8 @@ bring_back() {
   wait_until "$1 to be back" is_back "$1"
   if [[ $release ]]; then
     version=$(docker_on "$1" version --format '{{.Server.Version}}') || die "docker version failed on $1"
-    has_release "$version" || { note "worked/$1" '' && note "boot/$1" '' && die "$1 runs Docker Engine $version, not $release"; }
+    has_release "$version" ||
+      { note "worked/$1" '' && note "boot/$1" '' && die "$1 runs Docker Engine $version, not $release"; }
   fi
   [[ ${noted[was/$1]} == drain ]] || change node update --availability active "${id_of[$1]}"
   read_nodes || true
@@ -223,23 +225,34 @@ take() {
   finish_on "$@"
 }
 
+is_done() {
+  if [[ $release ]]; then has_release "${engine_of[${id_of[$1]-none}]-}"; else [[ ${noted[was/$1]-} ]]; fi
+}
+may_be_down() { [[ ${planned_as[$1]} == any || ${allowed[missing:$1]-} ]]; }
+
 run_batch() {
   local name words names=() together=yes skipped='done already'
   current=$(($1 + 1))
   read -ra words <<<"${batches[$1]}"
   wait_until 'a manager to answer' look
   for name in "${words[@]}"; do
-    [[ ${id_of[$name]-} || ${allowed[missing:$name]-} ]] ||
+    [[ ${id_of[$name]-} ]] || may_be_down "$name" ||
       die "the Swarm has no node $name: print this script again from a new snapshot"
-    if [[ $release ]]; then ! has_release "${engine_of[${id_of[$name]-none}]-}"; else [[ -z ${noted[was/$name]-} ]]; fi || continue
-    if [[ ${state_of[${id_of[$name]-none}]-} != Ready && (${planned_as[$name]} == any || ${allowed[missing:$name]-}) ]]; then
+    if is_done "$name"; then continue; fi
+    if [[ ${state_of[${id_of[$name]-none}]-} != Ready ]] && may_be_down "$name"; then
       left_out+=("$name") skipped='left out'
-    else names+=("$name"); fi
+    else
+      names+=("$name")
+    fi
   done
   ((${#names[@]})) || { say "[$current/${#batches[@]}] $skipped: ${words[*]}" && return; }
   say "[$current/${#batches[@]}] ${dry_run:+to do: }${names[*]}"
   for name in "${!wanted[@]}"; do [[ ${need_of[$name]-} ]] || together=''; done
-  if [[ $together && -z ${apart[$1]-} ]]; then take "${names[@]}"; else for name in "${names[@]}"; do take "$name"; done; fi
+  if [[ $together && -z ${apart[$1]-} ]]; then
+    take "${names[@]}"
+  else
+    for name in "${names[@]}"; do take "$name"; done
+  fi
 }
 ## [find_stack] is for stack files, which do not show the name of their stack.
 
@@ -267,11 +280,12 @@ stopped_early() {
 
 approved_nodes
 read_options "$@"
-[[ $dry_run || $run || ($reboot && -z $release) ]] ||
-  refuse "say what to do on each node: --run COMMAND${release:+ that installs Docker Engine $release}$([[ $release ]] || echo ' or --reboot')"
+[[ $dry_run || $run || -z $release ]] || refuse "give --run a command that installs Docker Engine $release"
+[[ $dry_run || $run || $reboot ]] || refuse 'say what to do on each node: --run COMMAND or --reboot'
 read_progress
 warnings
-[[ -z $breaks || $dry_run || ${allowed[upgrade]-} ]] || die "this upgrade breaks what is marked BREAKS above (--allow upgrade)"
+[[ -z $breaks || $dry_run || ${allowed[upgrade]-} ]] ||
+  die 'this upgrade breaks what is marked BREAKS above (--allow upgrade)'
 trap stopped_early EXIT
 if [[ $settling ]]; then wait_until 'a manager to answer' look; else look || die "$trouble"; fi
 approved_services

@@ -59,11 +59,11 @@ check() {
 
 # A drain stops every task of the node. `changes`, as KEY=VALUE, stop those whose constraints it no longer meets.
 step_stops() {
-  local each key
+  local each key value
   [[ ${changes[*]} && ${settings_of[$1]-} ]] || return 0
   for each in "${changes[@]}"; do
-    plain "$each" && key=${plain%%=*}
-    [[ ${settings_of[$1]//"|$key==${plain#*=}|"/|} != *"|$key=="* && ${settings_of[$1]} != *"|$key!=${plain#*=}|"* ]] || return 0
+    plain "$each" && key=${plain%%=*} value=${plain#*=}
+    [[ ${settings_of[$1]//"|$key==$value|"/|} != *"|$key=="* && ${settings_of[$1]} != *"|$key!=$value|"* ]] || return 0
   done
   return 1
 }
@@ -82,7 +82,8 @@ step() {
   id=${id_of[$node]-}
   if "is_done_$action" "${@:4}"; then skipped=yes settling=yes; fi
   say "[$at/$total] ${skipped:+done already: }$([[ $skipped || -z $dry_run ]] || echo 'to do: ')$title"
-  [[ $id || $skipped || $dry_run || $action == join ]] || die "the Swarm has no node $node: plan again from a new snapshot"
+  [[ $id || $skipped || $dry_run || $action == join ]] ||
+    die "the Swarm has no node $node: plan again from a new snapshot"
   [[ -z $id || $action == join ]] || away[$id]=yes
   if [[ -z $skipped && -z $dry_run ]]; then
     "do_$action" "${@:4}"

@@ -126,7 +126,8 @@ read_tasks() {
   while IFS='|' read -r id node desired state; do
     id=${id##* } node=${node:-none}
     name=${id:+${service_of[${id:0:12}]-}}
-    [[ $name && ($desired == @(Ready|Running) || ${state_of[$node]-}/$state == Ready/@(Starting|Running)*) ]] || continue
+    [[ $name ]] || continue
+    [[ $desired == @(Ready|Running) || ${state_of[$node]-}/$state == Ready/@(Starting|Running)* ]] || continue
     [[ $desired != @(Ready|Running) ]] || count alive "$name"
     [[ $state != Pending* ]] || count waiting "$name"
     [[ $desired/${state_of[$node]-}/$state != Running/Ready/Running* ]] || count running "$name"
