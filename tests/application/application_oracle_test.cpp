@@ -145,7 +145,7 @@ TEST_CASE("simulate counts the members that brute force counts") {
 
 TEST_CASE("no reboot batch and no largest stop takes a data quorum, unless it is one node and says so") {
   int together = 0, named = 0;
-  for (int seed = 1; seed <= cases(80); ++seed) {
+  for (int seed = 1; seed <= cases(160); ++seed) {
     const DrawnApplication drawn = draw_application(static_cast<std::uint64_t>(seed));
     INFO(drawn.spec);
     if (quorum_by_force(drawn, {}).may_stop()) continue;
@@ -153,7 +153,7 @@ TEST_CASE("no reboot batch and no largest stop takes a data quorum, unless it is
     for (const json& batch : answer.at("reboot").at("batches")) {
       const auto nodes = batch.at("nodes").get<HostNames>();
       const bool stops = quorum_by_force(drawn, nodes).may_stop();
-      REQUIRE(batch.at("quorums_lost").empty() == !stops);
+      REQUIRE(batch.at("quorums_lost").get<HostNames>().contains("q") == stops);
       REQUIRE((!stops || (nodes.size() == 1 && !batch.at("services").get<bool>())));
       together += nodes.size() > 1 ? 1 : 0;
       named += stops ? 1 : 0;

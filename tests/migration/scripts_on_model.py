@@ -113,6 +113,25 @@ class Maintain(ScriptTest):
         self.assertEqual(self.changed("reboot"), ["a1", "a2", "b2", "c2"])
         self.assertEqual({node.availability for node in self.swarm.nodes}, {"active"})
 
+    def start_with_global_etcd(self):
+        holders = nodes("a2 b2 c2", labels={"etcd": "yes"})
+        self.start(nodes("a1* b1* c1*", availability="drain") + holders + nodes("b3 c3"),
+                   [etcd("shop_etcd", "node.labels.etcd == yes", None)])
+
+    def test_a_paused_node_of_a_list_may_have_a_member(self):
+        self.start_with_global_etcd()
+        self.behind_its_back("b2", availability="pause")
+        self.write({"nodes.txt": node_list_of(self.swarm)})
+        self.print_script("maintain", "nodes.txt", "stack.yml")
+        self.run_script(0, "--reboot")
+
+    def test_tasks_beyond_the_planned_members_do_not_count(self):
+        self.start_with_global_etcd()
+        self.print_script("maintain", "nodes.txt", "stack.yml")
+        self.swarm.by_others(self.swarm.services[0].constraints.clear)
+        self.write({"script.sh": pathlib.Path("script.sh").read_text().replace("batch a2\n", "batch a2 b2\n")})
+        self.assertIn("etcd would keep 1 of its members and needs 2", self.run_script(1, "--reboot"))
+
     def test_another_file_is_not_taken_for_its_progress(self):
         self.start(nodes())
         self.print_script("maintain", "dump.json")

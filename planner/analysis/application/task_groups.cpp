@@ -84,7 +84,7 @@ const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) 
   Usable& usable = found->second;
   if (!fresh) return usable;
   const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
-  std::vector<SpotIndex> spots;
+  std::vector<SpotIndex> spots, paused;
   for (const stackfile::NodeRun& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     const bool active = pool.availability == model::Availability::active;
@@ -93,8 +93,15 @@ const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) 
     if (!active || pool.down) usable.away += active || picked ? run.count : 0;
     const SpotIndex first = pool.scaling ? first_of_pool_.at(run.pool) : spot_of(run.first);
     for (const SpotIndex spot : IndexRange(first, active && !pool.down ? run.count : 0)) spots.push_back(spot);
+    if (cluster_.live && cluster_.live->tasks.empty() && pool.availability == model::Availability::pause && !pool.down)
+      for (const SpotIndex spot : IndexRange(first, run.count)) paused.push_back(spot);
   }
   std::ranges::sort(spots);
+  if (!paused.empty()) {
+    paused.insert(paused.end(), spots.begin(), spots.end());
+    std::ranges::sort(paused);
+    usable.with_paused = application_.sets.push_back(std::move(paused));
+  }
   const auto [set, added] = sets_.try_emplace(spots, application_.sets.next());
   if (added) application_.sets.push_back(std::move(spots));
   usable.spots = set->second;
@@ -261,6 +268,9 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
   } else {
     place_evenly(spec, tasks);
   }
+  if (usable.with_paused && !group.branches.empty() && !(spec.is_global() && tasks.unseen_labels.empty()))
+    group.branches = {
+        {*usable.with_paused, std::ranges::max(group.branches, {}, &Branch::per_spot).per_spot, 0, group.count}};
   return tasks;
 }
 

@@ -39,6 +39,7 @@ class TaskGroups {
     SetIndex spots{};  // up, active and large enough
     int away = 0;      // further nodes of a running Swarm that are meant for the service: down, drained or paused
     bool may_grow = false;
+    std::optional<SetIndex> with_paused;  // of a dump without tasks: a paused node keeps those that it has
   };
   /// The usable spots by the value of the outermost label of a spread that has several.
   struct Spread {

@@ -106,6 +106,12 @@ may_update() {
 }
 is_gathered() { [[ -z ${kept[$1@*]-}${allowed[$1]-} && ${wanted[$1]-1} != 1 ]] && may_update "$1" gathered; }
 
+surplus_of() {
+  local seat surplus=${wanted[$1]-0}
+  for seat in "${@:2}"; do [[ $seat != "$1"@* ]] || surplus=$((surplus - 1)); done
+  echo $((surplus > 0 ? surplus : 0))
+}
+
 compare_quorum() {
   local seat seats service node left=0 hit='' unplaced=''
   local -A used=()
@@ -121,6 +127,8 @@ compare_quorum() {
     if [[ $seat == *'@?' ]] || { [[ $node == '*' && ${held_by[$service]-} ]] && ! cannot_move "$service"; }; then
       unplaced=yes && continue
     fi
+    # A service that has grown beyond its seats has tasks that may not be members.
+    [[ $node != '*' || ${used[$service@*]-} ]] || used[$service@*]=$(surplus_of "$service" "${seats[@]}")
     count used "$service@$node"
     if ((${used[$service@$node]} <= ${kept[$service@$node]-0})); then left=$((left + 1)); fi
   done
