@@ -34,7 +34,11 @@ ExitCode command(const SuggestArguments& arguments, Streams& streams) {
     print(streams, suggested.content, arguments.format == "text" ? Look::report : Look::source);
   streams.out.flush();
   for (const std::string& note : suggested.notes) tell(streams, "note: {}\n", note);
-  if (before) tell(streams, "{} {}\n", changed ? "wrote" : "nothing to change in", file);
+  if (before && !changed && suggested.needs_new_site)
+    tell(streams, "{} was not changed, because the advice needs a new site; name it with --new-site REGION.ZONE\n",
+         file);
+  else if (before)
+    tell(streams, "{} {}\n", changed ? "wrote" : "nothing to change in", file);
   return ExitCode::done;
 }
 

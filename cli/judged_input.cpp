@@ -39,15 +39,20 @@ planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, cons
                                               const std::string& root) const {
   planner::model::InputFiles result = input_files(read, variables, places, bounds_of(root));
   result.stacks = stacks;
-  result.options = typed_options(places, variables);
+  result.typed = typed;
+  result.typed.places =
+      typed_options(places) + (root.empty() ? "" : " " + planner::text::shell_command({"--root", root}));
+  result.typed.variables = typed_options({}, variables);
   read[layout.name] = layout.text;
   for (const planner::model::GivenStack& stack : stacks) read[stack.name] = stack.text;
   return result;
 }
 
 JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams) {
-  if (swarm.asked()) return {read_layout(first, swarm, streams)};
   JudgedInput input;
+  if (!swarm.context.empty()) input.typed.context = " " + planner::text::shell_command({"--context", swarm.context});
+  if (swarm.asked()) input.layout = read_layout(first, swarm, streams);
+  if (swarm.asked()) return input;
   std::vector<std::string> names{first};
   names.insert(names.end(), swarm.parts.begin(), swarm.parts.end());
   std::vector<NamedInput> parts;
@@ -62,6 +67,7 @@ JudgedInput read_judged_input(const std::string& first, const LiveArguments& swa
       parts.push_back({name, std::move(text)});
   }
   input.layout.name = parts.empty() ? input.stacks.front().name : shown_name(parts.front().name);
+  for (std::size_t i = 1; i < parts.size(); ++i) input.typed.parts += " " + planner::text::shell_word(parts[i].name);
   if (!parts.empty()) input.layout.text = join_parts(std::move(parts));
   return input;
 }

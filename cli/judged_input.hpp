@@ -12,6 +12,7 @@ namespace cli {
 struct JudgedInput {
   LayoutText layout;  // with stack files alone: the name of the first one, and no text
   std::vector<planner::model::GivenStack> stacks = {};
+  planner::model::Typed typed = {};  // its further files and its context
 
   /// As input_files, with the stack files. Adds the texts of this input to `read`.
   planner::model::InputFiles files(planner::text::Sources& read, const VariableArguments& variables,

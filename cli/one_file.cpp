@@ -185,6 +185,10 @@ void write_file(const std::string& path, const std::string& content, bool execut
 }
 
 void rewrite_file(const std::string& path, const std::string& before, const std::string& content) {
+  // Replacing a file takes only the right to write to its folder, and root may write to any file.
+  if (struct stat info{}; stat(path.c_str(), &info) == 0 && (info.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH)) == 0)
+    throw Error(ExitCode::machine,
+                fmt::format("{}: is read-only and was not changed; chmod u+w allows it to be written", path));
   write_whole(path, &before, content, false, true);
 }
 

@@ -32,14 +32,15 @@ room(planner/analysis/placement USES docker HOT filters map_order scheduler spre
 room(planner/analysis/capacity USES graph stackfile HOT capacity_losses)
 room(planner/analysis/application USES quorum capacity)
 room(planner/analysis/failure USES chance placement capacity application HOT zone_tally)
-room(planner/analysis/distribution USES failure HOT distribution partial)
+room(planner/analysis/distribution USES failure HOT distribution even_spread partial)
 room(planner/analysis/edges USES failure HOT outage way_home)
 room(planner/analysis/geodns USES edges)
 room(planner/analysis/residency USES capacity)
+room(planner/analysis/fixes USES distribution residency)
 room(planner/analysis/migration USES drift failure)
 
 # Facts become findings.
-room(planner/rules USES distribution edges geodns residency live systems SOURCES ${RULE_FILES} ${CMAKE_BINARY_DIR}/rule_registry.cpp)
+room(planner/rules USES fixes edges geodns live systems SOURCES ${RULE_FILES} ${CMAKE_BINARY_DIR}/rule_registry.cpp)
 
 # Facts and findings become text.
 room(planner/output/languages USES yaml)

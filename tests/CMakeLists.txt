@@ -182,6 +182,12 @@ add_planner_program(print_loss tests/chance/print_loss.cpp)
 add_oracle_test(NAME scram
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/chance/scram_test.py $<TARGET_FILE:print_loss>)
 
+# Commands that follow each other, on random inputs: suggest, migrate and report; the advice of a report, and the next.
+foreach(name random_moves random_advice)
+  add_oracle_test(NAME ${name} COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/distribution/${name}.py
+    $<TARGET_FILE:swarmplan> 500)
+endforeach()
+
 # The optimum of suggest against CBC, a solver for integer programs.
 add_oracle_test(NAME suggest_against_cbc
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/bench/suggest_against_cbc.py $<TARGET_FILE:swarmplan> --check)

@@ -6,7 +6,6 @@
 #include <algorithm>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/placement_fix.hpp"
 
 namespace planner::rules {
 
@@ -21,19 +20,6 @@ std::string data_quorum_lost(const application::Part& part, std::string_view los
       "losing {} may stop {}: {} so that {} left, and {}", lost, part.id,
       std::ranges::any_of(part.groups, is_tasks) ? "Swarm may place the tasks" : "the machines may be placed", members,
       needed);
-}
-
-std::string data_quorum_fix(const Facts& facts, const application::Part& part, std::string_view lost) {
-  const model::Topology& topology = facts.cluster.topology;
-  const auto words = [&](const application::Losable& index) {
-    return part_fix_words(facts, part, application::fix_for(facts.cluster, facts.application, part, index));
-  };
-  if (const auto domain = std::ranges::find(topology.domains, lost, &model::FailureDomain::id);
-      domain != topology.domains.end())
-    return words({model::DomainIndex(domain - topology.domains.begin())});
-  const auto node = std::ranges::find(topology.nodes, lost, &model::Node::id);
-  return node == topology.nodes.end() ? ""
-                                      : words({std::nullopt, application::SpotIndex(node - topology.nodes.begin())});
 }
 
 }  // namespace planner::rules

@@ -10,7 +10,4 @@ namespace planner::rules {
 /// "losing eu.a stops etcd: 1 of its 3 members is left, and 2 are needed". `lost` is empty if it is stopped already.
 std::string data_quorum_lost(const application::Part& part, std::string_view lost, int left, bool by_choice);
 
-/// `lost` is the id of a domain or a node that stops the quorum. Empty if the layout has neither.
-std::string data_quorum_fix(const Facts& facts, const application::Part& part, std::string_view lost);
-
 }  // namespace planner::rules

@@ -14,7 +14,7 @@ A Swarm does not behave alike on every release of Docker Engine. This table has 
 matters to who runs a Swarm: what stops, hangs, is ignored or changes with an upgrade. Rules and predictions read it for
 the `engine` of [cluster], places and pools, and for the engines in a node dump. `swarmplan explain engines` prints it.
 
-"until 28.3" means that 28.3 no longer has it. "Tried" names the releases on which it was looked at; all else was read
+"Tried" names the releases on which it was looked at; all else was read
 in the source. What `docker stack deploy` does depends on the release of the client, which on a manager is that of its
 engine.
 

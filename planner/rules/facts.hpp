@@ -11,6 +11,7 @@
 #include "planner/analysis/edges/endpoints.hpp"
 #include "planner/analysis/edges/judge_edges.hpp"
 #include "planner/analysis/failure/limits.hpp"
+#include "planner/analysis/fixes/fixes.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/region_load.hpp"
 #include "planner/analysis/geodns/weaknesses.hpp"
@@ -20,6 +21,7 @@
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/analysis/residency/judge_residency.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/input/live/dump.hpp"
 #include "planner/input/stackfile/stack.hpp"
@@ -29,7 +31,7 @@ namespace planner::rules {
 struct Facts {
   std::string file;            // the spec as the user named it
   std::string spec_from_plan;  // the spec's folder, relative to the plan's
-  std::string options;         // as in model::InputFiles
+  model::Typed typed;
   std::string today;           // "2026-12-31", for comments with a last day; empty: unknown
   model::Cluster cluster;
   std::optional<quorum::Quorum> quorum;
@@ -55,6 +57,9 @@ struct Facts {
   distribution::AllAdvice advice = {};         // where the managers and the members of data quorums should be
   application::Application application;        // what stops each part; of a running Swarm from now on
   application::Verdict verdict;
+  fixes::Fixes fixes;  // of the weak parts
+
+  fixes::Judged judged() const { return {cluster, stack, application, verdict}; }
 };
 
 }  // namespace planner::rules

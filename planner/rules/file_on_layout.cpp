@@ -56,12 +56,24 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   const std::vector<systems::NamedService> named = named_services(in.stack);
   systems::suspect_clusters(named, data_places(in), false, cluster.quorums);
   systems::Roles roles = systems::find_roles(named, cluster.quorums);
-  cluster.quorums.erase(cluster.quorums.begin(), cluster.quorums.begin() + std::ssize(in.layout.quorums));
+  const auto is_elsewhere = [&](const model::DataQuorum& quorum) {
+    return quorum.services.empty() || std::ranges::any_of(quorum.services, [&](const std::string& name) {
+             return std::ranges::count(in.stack.services, name, &model::Service::name) == 0;
+           });
+  };
+  const auto own = cluster.quorums.begin() + std::ssize(in.layout.quorums);
+  cluster.quorums.erase(std::remove_if(cluster.quorums.begin(), own, is_elsewhere), own);
   facts.stack = in.judged->stack;
   facts.capacity = in.judged->capacity;
   join_parts(facts.stack, std::move(roles.of), cluster);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
+  cluster.as_written.emplace();
+  cluster.objects = facts.stack.definitions;
+  cluster.shared = facts.stack.shared;
+  for (model::Service& service : cluster.services)
+    service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
+  facts.fixes = fixes::find_fixes(facts.judged());
   return facts;
 }
 

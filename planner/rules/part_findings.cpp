@@ -16,7 +16,7 @@ text::Finding PartFindings::of(const application::Hit& hit, const application::L
   const application::Part& part = *hit.part;
   const model::Cluster& cluster = facts_.cluster;
   const std::string name = application::part_name(part), why = application::why_it_stops(hit);
-  text::Finding finding{.where = cluster.where, .help = hit_fix_words(facts_, hit, worst)};
+  text::Finding finding{.where = cluster.where, .help = hit_fix_words(facts_, hit)};
   if (!hit.outcome.stops())
     finding.message = fmt::format("it is not known whether {} survives{}{}: {}", name,
                                   lost.empty() ? "" : " the loss of ", lost, why);

@@ -82,8 +82,8 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {
   if (service.count() > 1 || service.replicas.how() == model::Given::at_deploy)
-    return "label one node for each replica, and run one task on each of them: mode: global with the constraint "
-           "node.labels.NAME == true";
+    return "label one node for each replica, constrain the service to that label (node.labels.NAME == true), and set "
+           "max_replicas_per_node: 1";
   if (!may_be_member(service, layout)) return std::nullopt;
   return "label a different node for each member of its cluster, and constrain each member to its own "
          "(node.labels.member == NAME)";

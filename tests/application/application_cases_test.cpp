@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/analysis/application/part_fix.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
@@ -87,7 +86,7 @@ TEST_CASE("a zone with two of three members stops the quorum, although the Swarm
   REQUIRE(found.size() == 1);
   CHECK(found[0].severity == text::Severity::error);
   CHECK(found[0].message == "losing eu.a stops etcd: 1 of its 3 members is left, and 2 are needed");
-  CHECK(found[0].help.starts_with("move one member of etcd from eu.a to eu.c"));
+  CHECK(found[0].help.find("This moves etcd from ") != std::string::npos);
 }
 
 TEST_CASE("a declared quorum falls under the survival goals, and an assumed one only warns") {
@@ -106,19 +105,14 @@ TEST_CASE("a declared quorum falls under the survival goals, and an assumed one 
   }
 }
 
-TEST_CASE("a spread does not keep members apart, and no fix gathers them") {
+TEST_CASE("a spread does not keep members apart") {
   const Judged loose(kZones + kQuorum + "replicas = 3\n");
   const application::Part& part = loose.part("etcd");
   CHECK(loose.after("etcd", "eu.b").by_choice());
   REQUIRE(part.fatal_nodes.size() == 5);
-  CHECK(application::fix_for(loose.cluster, loose.parts, part, {{}, application::spot_of(part.fatal_nodes.front())})
-            .change == application::Change::one_per_node);
   const Judged apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
   CHECK(apart.part("etcd").fatal_nodes.empty());
   CHECK(apart.after("etcd", "eu.b").state == State::works);
-  const application::Fix fix =
-      application::fix_for(apart.cluster, apart.parts, apart.part("etcd"), {apart.part("etcd").fatal.back()});
-  CHECK(fix.change == application::Change::spread);
   CHECK(Judged(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.size() == 1);  // the region
 }
 
@@ -177,9 +171,6 @@ TEST_CASE("in a dump members are where they are, and what is down is down") {
   const Judged together(galera_dump({"m1", "m1", "m2"}));
   CHECK(together.after("db", "m1").stops());
   CHECK(together.after("db", "m2").state == State::works);
-  const application::Part& part = together.part("db");
-  CHECK(application::fix_for(together.cluster, together.parts, part, {{}, application::spot_of(part.fatal_nodes.at(0))})
-            .change == application::Change::one_per_node);
   const Judged damaged(galera_dump({"m1", "m2", "w"}, "w"));
   CHECK(damaged.part("db").up == 2);
   CHECK(damaged.part("db").fatal_nodes.size() == 2);

@@ -1,8 +1,9 @@
 #!/usr/bin/python3
 """suggest_against_cbc.py SWARMPLAN [--check]: suggest for 24 zones with providers across them, beside plan and CBC.
 
-CBC gets the same problem as an integer program: the fewest fatal domains, then the fewest changes, then the fewest
-managers. Both must find the same three numbers. --check compares them on 30 layouts and prints no times.
+CBC gets the same problem as an integer program: the fewest fatal domains, then the fewest levels that get worse, the
+fewest changes, and the fewest managers. Both must find the same four numbers.
+--check compares them on 30 layouts and prints no times.
 """
 import json
 import pathlib
@@ -49,10 +50,20 @@ def program_of(managers, domains):
              for i, zones in enumerate(domains.values())]
     for zone, i in number.items():
         rows += [f"c{i} - x{i} >= {-managers[zone]}", f"c{i} + x{i} >= {managers[zone]}"]
+    today, worse = sum(managers.values()), []
+    for depth in range(3):  # any k domains hold at most k m + the sum of what each has beyond m, for the best m
+        level = [zones for name, zones in domains.items() if name.count(".") == depth and name[0] == "g"]
+        heaviest = sorted((sum(managers[zone] for zone in zones) for zones in level), reverse=True)
+        if kept := sum(2 * sum(heaviest[:count]) < today for count in (1, 2)):
+            worse.append(f"w{depth}")
+            rows += [" + ".join(f"x{number[zone]}" for zone in zones) + f" - m{depth} - e{depth}_{i} <= 0"
+                     for i, zones in enumerate(level)]
+            rows.append(" + ".join(f"e{depth}_{i}" for i in range(len(level))) + f" + {kept} m{depth} - t - 7 w{depth} <= 0")
+    costs += [f"1000 {name}" for name in worse]
     least = max(1, min(3, (sum(managers.values()) - 1) // 2))
     return "\n".join(["Minimize", " + ".join(costs), "Subject To", *rows, "Bounds", f"{least} <= t <= 3", "General",
                       *(f"x{i}" for i in number.values()), "t", "Binary", *(f"f{i}" for i in range(len(domains))),
-                      "End", ""])
+                      *worse, "End", ""])
 
 
 def timed(command):
@@ -69,7 +80,8 @@ def compare(binary, folder, seed):
     program.write_text(program_of(managers, domains))
     answer = json.loads(timed([binary, "suggest", spec, "--format", "json"])[1])
     best = answer["best"]
-    ours = 10000 * len(best["fatal"]) + 10 * best["changes"] + sum(best["managers"].values()) // 2
+    ours = 10000 * len(best["fatal"]) + 1000 * len(best["worse"]) + 10 * best["changes"]
+    ours += sum(best["managers"].values()) // 2
     cbc = timed(["cbc", program, "solve", "solution", solution])[0]
     first_line = solution.read_text().splitlines()[0]
     if not answer["optimal"] or not first_line.startswith("Optimal") or round(float(first_line.split()[-1])) != ours:

@@ -118,7 +118,8 @@ TEST_CASE("capacity: everything fits, and one zone fails") {
   CHECK(zone.failing == 3);
   REQUIRE(zone.worst.has_value());
   CHECK(zone.worst->lost == std::vector<std::string>{"fra.a"});
-  CHECK(bottlenecks_words(*zone.worst) == "9 replicas of api want nodes with 2 CPUs free: fra.b and fra.c hold 8");
+  CHECK(bottlenecks_words(*zone.worst) ==
+        "9 replicas of api need nodes with 2 CPUs free, but fra.b and fra.c have room for only 8");
   REQUIRE(zone.worst->cure.has_value());
   CHECK(zone.worst->cure->count == 1);
   CHECK(zone.worst->cure->like == "fra-b-worker-1");
@@ -127,11 +128,11 @@ TEST_CASE("capacity: everything fits, and one zone fails") {
 TEST_CASE("capacity: ports, max_per_node and generic resources count like reservations") {
   CHECK(
       bottlenecks_words(judge(six_nodes(api(7, "ports = [ { target = 80, published = 80, mode = \"host\" } ]"))).now) ==
-      "7 replicas of api want nodes with port 80/tcp free: fra.a, fra.b and fra.c hold 6");
+      "7 replicas of api need nodes with port 80/tcp free, but fra.a, fra.b and fra.c have room for only 6");
   CHECK(bottlenecks_words(judge(six_nodes(api(13, "max_per_node = 2"))).now) ==
-        "13 replicas of api want nodes, at most 2 on each: fra.a, fra.b and fra.c hold 12");
+        "13 replicas of api need nodes (at most 2 on each), but fra.a, fra.b and fra.c have room for only 12");
   const capacity::CapacityAfter pieces = judge(six_nodes(api(1, "reserve = { generic = { gpu = 1 } }"))).now;
-  CHECK(bottlenecks_words(pieces) == "1 replica of api wants nodes with 1 gpu free: there is none");
+  CHECK(bottlenecks_words(pieces) == "1 replica of api needs nodes with 1 gpu free, but there is none");
   CHECK_FALSE(pieces.cure.has_value());
   CHECK_FALSE(judge(six_nodes(api(100, ""))).limited);
 }
@@ -151,7 +152,8 @@ TEST_CASE("capacity: an autoscaled pool counts with its minimum") {
   const std::string text =
       "[fra]\na = { managers = 1, workers = { count = 4, min = 2, max = 9, cpus = 4, memory = \"8GiB\" } }\n";
   const capacity::Capacity capacity = judge(text + api(5, "reserve = { cpus = 2 }"));
-  CHECK(bottlenecks_words(capacity.now) == "5 replicas of api want nodes with 2 CPUs free: fra.a holds 4");
+  CHECK(bottlenecks_words(capacity.now) ==
+        "5 replicas of api need nodes with 2 CPUs free, but fra.a has room for only 4");
   CHECK(capacity.now.cure->like == "fra.a:worker");
   const capacity::Capacity after = judge(text + api(4, "reserve = { cpus = 2 }"));
   CHECK(level(after, "node").failing == 2);

@@ -102,7 +102,7 @@ TEST_CASE("a client that names one member stops with it, unless it learns the ot
              {members("kafka", kThree, kafka("")) + web("kafka1:9092"), "recovers", "recovers"},
              {"  db: {image: postgres, deploy: {replicas: 0}}\n" + web("db:5432"), "unknown", "unknown"}});
   const GivenStack given(patroni + web("postgres://pg1:5432/shop"));
-  CHECK(has(GivenStack::words({"report", "stack.yml"}), "Give the clients of pg1 all members of its cluster"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "Give them all members, or a proxy"));
 }
 
 TEST_CASE("members that cannot take over, and clusters that only look like one, give no promise") {

@@ -2,8 +2,10 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <set>
+#include <sstream>
 
 #include "tests/cli/outcome.hpp"
 
@@ -65,7 +67,8 @@ TEST_CASE("suggest: five managers at two providers need a third, and stay five")
       "[domains.provider]\nhetzner = [\"eu.fsn1\", \"eu.nbg1\", \"eu.hel1\"]\novh = [\"eu.gra\"]\n";
   const nlohmann::json json = suggested_json(spec);
   CHECK(json["best"]["changes"] == 0);
-  CHECK(json["with_new_site"]["managers"] == nlohmann::json({{"eu.fsn1", 2}, {"eu.gra", 2}, {"new site", 1}}));
+  CHECK(json["with_new_site"]["managers"] ==
+        nlohmann::json({{"eu.fsn1", 1}, {"eu.gra", 1}, {"eu.hel1", 1}, {"new site", 2}}));
   CHECK(suggested_text(spec).find("Two providers are never enough") != std::string::npos);
   CHECK(suggested_spec(spec) == spec);
 }
@@ -164,8 +167,116 @@ TEST_CASE("the new site may be in a place whose loss stops the Swarm either way"
 
 TEST_CASE("suggest names the racks when managers move inside a zone") {
   const std::string text = suggested_text("[dc.a.racks]\nr1.managers = 3\nr2.workers = 1\nr3.workers = 1\n");
-  CHECK(text.find("Remove 2 managers from dc.a.r1.") != std::string::npos);
-  CHECK(text.find("Add 1 manager in dc.a.r3.") != std::string::npos);
+  CHECK(text.find("dc-a-r1-manager-2 and dc-a-r1-manager-3 can go") != std::string::npos);
+  CHECK(text.find("Add 1 manager in dc.a.r2 and 1 manager in dc.a.r3") != std::string::npos);
+}
+
+TEST_CASE("the documents' layout on its present sites gets 4 and 3 managers, at most one in each zone") {
+  const std::string spec = read_file(repository("examples/documents/centralized.toml"));
+  const nlohmann::json json = suggested_json(spec);
+  int in_eu = 0;
+  for (const auto& [zone, managers] : json["best"]["managers"].items()) {
+    CHECK(managers == 1);
+    in_eu += zone.starts_with("eu.") ? 1 : 0;
+  }
+  CHECK(json["best"]["managers"].size() == 7);
+  CHECK(in_eu == 4);
+  CHECK(json["best"]["worse"].empty());
+  CHECK(json["remove"].size() == 5);
+  CHECK(suggested_text(spec).find("keeps its quorum with 3 managers down, where it does with 5") != std::string::npos);
+}
+
+TEST_CASE("the three commands of the README make its example better") {
+  const TemporaryFolder folder;
+  const std::string readme = read_file(repository("README.md")), better = (folder.path / "better.toml").string();
+  std::istringstream lines(readme.substr(readme.find("swarmplan suggest examples/")));
+  std::vector<std::string> printed;
+  for (std::string line; std::getline(lines, line) && line.starts_with("swarmplan ");) {
+    std::istringstream words(line.substr(0, line.find('#')));
+    std::vector<std::string> arguments;
+    bool redirected = false;
+    for (std::string word; words >> word;)
+      if (word == ">better.toml")
+        redirected = true;
+      else if (word != "swarmplan")
+        arguments.push_back(word == "better.toml" ? better : word.starts_with("examples/") ? repository(word) : word);
+    const Outcome outcome = run(arguments);
+    REQUIRE(outcome.code == 0);
+    CHECK(outcome.err.find("gets worse") == std::string::npos);
+    if (redirected) folder.write("better.toml", outcome.out);
+    printed.push_back(outcome.out);
+  }
+  REQUIRE(printed.size() == 3);
+  CHECK(run({"report", repository("examples/lopsided.toml")}).out.find("LOSING fra.a STOPS") != std::string::npos);
+  CHECK(printed[1].find("Promote fra-b-manager-2") != std::string::npos);
+  CHECK(printed[2].find("THE SWARM SURVIVES THE LOSS OF ANY ONE ZONE") != std::string::npos);
+}
+
+TEST_CASE("a manager that holds data stays, in its zone and among equal zones") {
+  const std::string db =
+      "[defaults]\nmanagers.availability = \"active\"\n[services.db]\nimage = \"postgres:16\"\n"
+      "on = \"manager\"\nreplicas = 1\nvolumes = [\"data:/data\"]\nwhere = \"node.hostname == ";
+  CHECK(suggested_json(kThreeOneOne + db + "eu-a-manager-3\"\n")["remove"] ==
+        nlohmann::json::array({"eu-a-manager-2"}));
+  const std::string four = "[eu]\na.managers = 1\nb.managers = 1\nc.managers = 1\nd.managers = 1\n";
+  CHECK(suggested_json(four + db + "eu-d-manager-1\"\n")["remove"] == nlohmann::json::array({"eu-c-manager-1"}));
+}
+
+TEST_CASE("a worker that the application needs is not promoted, and a demoted manager gets no label") {
+  const std::string spec = R"([defaults]
+workers = { memory = "64GiB", labels = { disk = "ssd" } }
+[eu]
+a.nodes = [{ hostname = "m1", role = "manager" }, { hostname = "m2", role = "manager" }]
+b.nodes = [{ hostname = "m3", role = "manager" }, { hostname = "w1", role = "worker" }]
+c.nodes = [{ hostname = "w2", role = "worker" }]
+[services.search]
+image = "box:1"
+replicas = 1
+where = "node.labels.disk == ssd"
+)";
+  CHECK(suggested_json(spec)["add"] == nlohmann::json::array({"eu-c-manager-1"}));
+  CHECK(suggested_json(spec)["gets_worse"].empty());
+  CHECK(suggested_spec(spec).find(R"("m2", role = "worker", defaults = "managers")") != std::string::npos);
+}
+
+TEST_CASE("suggest --write leaves a read-only file alone") {
+  const TemporaryFolder folder;
+  const std::string file = folder.write("a.toml", kThreeOneOne);
+  std::filesystem::permissions(file, std::filesystem::perms::owner_read);
+  CHECK(run({"suggest", file, "--write"}).code == 3);
+  CHECK(read_file(file) == kThreeOneOne);
+}
+
+TEST_CASE("migrate does not take one machine for another") {
+  const TemporaryFolder folder;
+  const auto migrated = [&](const std::string& from, const std::string& to) {
+    return run({"migrate", folder.write("old.toml", from), folder.write("new.toml", to), "--format", "json"});
+  };
+  const auto at = [](const char* name, const char* address) {
+    return fmt::format("eu.a.nodes = [{{ hostname = '{}', role = 'manager', address = '{}' }}]\n", name, address);
+  };
+  CHECK(migrated(at("m1", "10.0.0.1"), at("m1", "10.0.0.2")).code == 2);
+  CHECK(migrated(at("m1", "10.0.0.1"), at("m2", "10.0.0.1")).code == 2);
+  const std::string zones = "[eu]\na.managers = 1\nb.managers = 1\nc.managers = 1\n[domains]\n";
+  const Outcome moved = migrated(zones + "x = ['eu.a', 'eu.b']\n", zones + "x = ['eu.a']\n");
+  CHECK(moved.code == 1);
+  CHECK(nlohmann::json::parse(moved.out)["now"]["fatal"] == nlohmann::json::array({"eu", "x"}));
+}
+
+TEST_CASE("suggest and migrate change only the roles of a running Swarm, and offer commands with its options") {
+  const TemporaryFolder folder;
+  const std::string first =
+      folder.write("a.json", dumped_node("m1", "Köln", "leader") + dumped_node("m2", "Köln", "follower"));
+  const std::string second = folder.write("b.json", dumped_node("m3", "b", "follower") + dumped_node("w1", "c", ""));
+  const std::string text = run({"suggest", first, second, "--by", "zone=zone"}).out;
+  CHECK(text.find(fmt::format("suggest {} {} --by zone=zone --format toml", first, second)) != std::string::npos);
+  CHECK(text.find(fmt::format("cat {} {} | swarmplan migrate - new.toml --by zone=zone", first, second)) !=
+        std::string::npos);
+  const std::string dump = read_file(first) + read_file(second);
+  const Outcome steps = run({"migrate", "-", folder.write("new.toml", suggested_spec(dump)), "--format", "json"}, dump);
+  const nlohmann::json plan = nlohmann::json::parse(steps.out);
+  CHECK(plan["steps"].size() == 2);
+  for (const nlohmann::json& step : plan["steps"]) CHECK(step["action"] != "label");
 }
 
 TEST_CASE("the fix for members that may share a node does not pin them to one zone") {
@@ -174,7 +285,7 @@ TEST_CASE("the fix for members that may share a node does not pin them to one zo
   for (const char* name : {"x", "y", "z"})
     spec += fmt::format("[services.{}]\nimage = \"box:1\"\nreplicas = 1\n", name);
   spec += "[quorums.q]\nservices = [\"x\", \"y\", \"z\"]\n";
-  const std::string fix = "un 3 members of q: 1 in eu.a, 1 in eu.b and 1 in eu.c";
+  const std::string fix = "\"z=true\" = [\"eu-c-worker-1\"]";
   CHECK(suggested_text(spec).find(fix) != std::string::npos);
   CHECK(run({"report", "-"}, spec).out.find(fix) != std::string::npos);
   CHECK(run({"lint", "-"}, spec).out.find("such as eu-a-worker-1") == std::string::npos);
@@ -191,14 +302,13 @@ TEST_CASE("a member that is down is started or removed before another is added")
                             "DesiredState": "running", "Status": {{"State": "running"}}}})",
                         zone, ++slot);
   }
-  CHECK(suggested_text(dump).find("remove it from etcd first, and then add one member of etcd in c") !=
-        std::string::npos);
+  CHECK(suggested_text(dump).find("remove them from etcd before you add others") != std::string::npos);
 }
 
 TEST_CASE("suggest leaves a spec as it is if the change would break it") {
   const TemporaryFolder folder;
-  const std::string spec =
-      std::string(kThreeOneOne) + "[quorums.q]\nmembers = [\"eu-a-manager-3\", \"eu.b\", \"eu.c\"]\n";
+  const std::string spec = std::string(kThreeOneOne) +
+                           "[quorums.q]\nmembers = [\"eu-a-manager-1\", \"eu-a-manager-2\", \"eu-a-manager-3\"]\n";
   const std::string file = folder.write("a.toml", spec);
   const Outcome outcome = run({"suggest", file, "--write"});
   CHECK(outcome.code == 2);

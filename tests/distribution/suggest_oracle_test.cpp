@@ -37,6 +37,8 @@ struct TriedLayout {
   std::string spec;
   std::vector<std::pair<std::string, std::vector<unsigned>>> after_one;  // each domain, and the sides without it
   std::vector<std::vector<std::vector<unsigned>>> after_goal;  // by goal: the sides after each loss that it names
+  std::map<std::string, std::vector<std::vector<unsigned>>> after_two;  // the same for two groups, regions or zones
+  std::map<std::string, int> survived_today;
 };
 
 int below(std::mt19937& random, int end) { return static_cast<int>(random() % static_cast<unsigned>(end)); }
@@ -129,6 +131,11 @@ void add_losses(const TriedLayout& tried, std::map<std::string, int> goal, const
 }
 
 void list_losses(TriedLayout& tried) {
+  for (const std::string level : {"group", "region", "zone"}) {
+    std::set<TriedSides> found;
+    add_losses(tried, {{level, 2}}, {}, found);
+    for (const TriedSides& sides : found) tried.after_two[level].emplace_back(sides.begin(), sides.end());
+  }
   for (const auto& [id, level] : tried.level_of) {
     const TriedSides sides = sides_without(tried, {id});
     tried.after_one.emplace_back(id, std::vector<unsigned>(sides.begin(), sides.end()));
@@ -221,7 +228,47 @@ struct Trial {
     return ids;
   }
 
-  using Rank = std::tuple<int, std::size_t, int, int, double, std::vector<int>>;
+  /// Losses at once, up to two. The new site is one more domain of each level.
+  int survived(const std::string& level) const {
+    const Trial without_site{tried, counts, 0, all};
+    int losses = 2, domains = extra > 0 ? 1 : 0;
+    for (const auto& [id, sides] : tried.after_one) {
+      if (tried.level_of.at(id) != level) continue;
+      ++domains;
+      if (stops(sides, 0)) return 0;
+      if (extra > 0 && without_site.stops(sides, 0)) losses = 1;
+    }
+    if (domains < 2 || losses < 2) return std::min(domains, 1);
+    return std::ranges::any_of(tried.after_two.at(level), [&](const auto& sides) { return stops(sides, 0); }) ? 1 : 2;
+  }
+
+  std::vector<std::string> worse() const {
+    std::vector<std::string> levels;
+    for (const auto& [level, today] : tried.survived_today)
+      if (today > 0 && survived(level) < today) levels.push_back(level);
+    return levels;
+  }
+
+  std::vector<std::vector<int>> spread() const {
+    std::vector<std::vector<int>> levels;
+    for (const std::string level : {"group", "region", "zone"}) {
+      std::map<std::string, int> inside{{"new", extra}};
+      for (std::size_t i = 0; i < counts.size(); ++i)
+        for (const std::string& id : tried.zones[i].domains)
+          if (tried.level_of.at(id) == level) inside[id] += counts[i];
+      std::vector<int>& sorted = levels.emplace_back();
+      for (const auto& [id, count] : inside)
+        if (count > 0 && inside.size() > 1) sorted.push_back(count);
+      std::ranges::sort(sorted, std::greater<>());
+    }
+    return levels;
+  }
+
+  /// The first parts of the rank, which are quick to compute.
+  std::pair<int, std::size_t> start() const { return {missed_survival(), fatal_count()}; }
+
+  using Rank =
+      std::tuple<int, std::size_t, std::size_t, int, int, std::vector<std::vector<int>>, double, std::vector<int>>;
   Rank rank() const {
     const double ms = extra == 0 ? commit_ms() : 0;
     int missed = tried.commit_goal > 0 && ms > tried.commit_goal ? 1 : 0, changes = extra;
@@ -231,7 +278,7 @@ struct Trial {
       changes += std::abs(counts[i] - tried.zones[i].managers);
       names.push_back(-counts[i]);
     }
-    return {missed, fatal_count(), changes, all, ms, names};
+    return {missed, fatal_count(), worse().size(), changes, all, spread(), ms, names};
   }
 };
 
@@ -260,7 +307,7 @@ void each_placement(const TriedLayout& tried, bool new_site, const std::function
 std::optional<Trial::Rank> first_placement(const TriedLayout& tried, bool new_site) {
   std::optional<Trial::Rank> best;
   each_placement(tried, new_site, [&](const Trial& trial) {
-    if (best && std::get<0>(*best) == 0 && trial.fatal_count() > std::get<1>(*best)) return;  // saves time
+    if (best && trial.start() > std::pair(std::get<0>(*best), std::get<1>(*best))) return;  // saves time
     Trial::Rank rank = trial.rank();
     if (!best || rank < *best) best = std::move(rank);
   });
@@ -295,10 +342,13 @@ bool check_new_site(const TriedLayout& tried, const model::Cluster& cluster, con
 }
 
 TEST_CASE("the suggested managers are the first of all placements, by brute force") {
-  int changed = 0, with_new_site = 0, missing_goals = 0;
+  int changed = 0, with_new_site = 0, missing_goals = 0, worse = 0;
   for (int seed = 0; seed < test::cases(1000); ++seed) {
     std::mt19937 random(static_cast<unsigned>(seed));
-    const TriedLayout tried = tried_layout(random);
+    TriedLayout tried = tried_layout(random);
+    Trial today{tried, {}};
+    for (const TriedZone& zone : tried.zones) today.all += today.counts.emplace_back(zone.managers);
+    for (const auto& [level, losses] : tried.after_two) tried.survived_today[level] = today.survived(level);
     INFO("seed ", seed, "\n", tried.spec);
     const layout::Reading reading = layout::read_cluster(tried.spec, "tried.toml");
     REQUIRE_MESSAGE(reading.cluster, reading.findings.front().message);
@@ -307,7 +357,9 @@ TEST_CASE("the suggested managers are the first of all placements, by brute forc
     const Trial found = trial_of(tried, advice.best);
     REQUIRE(advice.proved);
     REQUIRE(found.rank() == *best);
-    CHECK(advice.best.changes == std::get<2>(*best));
+    CHECK(advice.best.changes == std::get<3>(*best));
+    CHECK(advice.best.worse == found.worse());
+    worse += advice.best.worse.empty() ? 0 : 1;
     CHECK(std::ssize(advice.best.missed_goals) == std::get<0>(*best));
     CHECK(found.fatal() == ids_of_fatal(*reading.cluster, advice.best));
     CHECK(trial_of(tried, advice.now).fatal() == ids_of_fatal(*reading.cluster, advice.now));
@@ -316,6 +368,7 @@ TEST_CASE("the suggested managers are the first of all placements, by brute forc
     with_new_site += check_new_site(tried, *reading.cluster, advice) ? 1 : 0;
   }
   CHECK(changed > 500);
+  CHECK(worse > 0);
   CHECK(missing_goals > 100);
   CHECK(with_new_site > 50);
 }

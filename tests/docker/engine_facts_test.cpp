@@ -49,7 +49,7 @@ TEST_CASE("the release that mends a fault is that of the engine's own line") {
 }
 
 TEST_CASE("releases in words") {
-  CHECK(docker::write_releases(kFact.in) == "before 25.0.12, 28.0 until 28.3");
+  CHECK(docker::write_releases(kFact.in) == "before 25.0.12, 28.0 to 28.2.x");
   constexpr docker::Releases since[] = {{{29, 0, 0}, docker::kAfterNewest}};
   CHECK(docker::write_releases(since) == "since 29.0");
 }

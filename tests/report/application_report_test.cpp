@@ -69,7 +69,7 @@ TEST_CASE("a data quorum that a zone stops is the first sentence, with its fix a
   CHECK(says(text, "if you lose application managers entry etcd services"));
   CHECK(says(text, "eu.a STOPS ok, 2 of 3 ok, 1 of 2 STOPS, 1 of 3 ok"));
   CHECK(says(text, "eu.c works ok, 2 of 3 ok, 2 of 2 ok, 3 of 3 ok"));
-  CHECK(says(text, "What to change Move one member of etcd from eu.a to eu.c"));
+  CHECK(says(text, "This moves etcd from a2 to c1."));
   CHECK(says(text, "etcd is a quorum that needs 2 of its 3 members, going by the image etcd"));
   CHECK(says(text, "Goals met: the managers survive the loss of 1 zone."));
   CHECK_FALSE(contains(text, "SURVIVES"));
@@ -88,7 +88,7 @@ TEST_CASE("a service whose data is on one node is weaker than a quorum that need
   CHECK(first_line(text).starts_with("LOSING b1 STOPS THE APPLICATION: redis keeps its data there"));
   CHECK(says(text, "LOSING eu.a STOPS etcd"));
   CHECK(says(text, "ok, 2 of 3 redis STOPS"));
-  CHECK(says(text, "1. Replicate the data of redis"));
+  CHECK(says(text, "1. Placement cannot help redis"));
 }
 
 TEST_CASE("what recovers says after how long, and what is unknown is not counted as surviving") {

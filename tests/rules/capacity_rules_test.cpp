@@ -29,7 +29,8 @@ TEST_CASE("a service that does not fit now is reported once, and not again for e
   CHECK(findings[0].place == "api");
   CHECK(findings[0].where.line == 10);
   CHECK(findings[0].message ==
-        "13 replicas of api want nodes with 2 CPUs free: fra.a, fra.b and fra.c hold 12, the rest stays pending");
+        "13 replicas of api need nodes with 2 CPUs free, but "
+        "fra.a, fra.b and fra.c have room for only 12, the rest stays pending");
   CHECK(findings[0].help == "1 more node like fra-a-worker-1 would be enough, or reserve less or run fewer replicas");
 }
 
@@ -63,7 +64,8 @@ TEST_CASE("a port conflict is not reported as a lack of size, nor a global servi
   const std::vector<text::Finding> both = reported(sized, port + "[services.web]\nimage = \"x:1\"\n" + port);
   REQUIRE(rules_of(both) == Rules{"replicas-do-not-fit"});
   CHECK(both[0].message ==
-        "api and web together want port 443/tcp on 12 nodes: fra.a, fra.b and fra.c hold 6, the rest stays pending");
+        "api and web together need port 443/tcp on 12 nodes, but "
+        "fra.a, fra.b and fra.c have room for only 6, the rest stays pending");
   CHECK(both[0].help == "give one of them another port, or put them on different nodes with constraints");
   const std::vector<text::Finding> large = reported(sized, "global = true\nreserve = { cpus = 5 }");
   REQUIRE(rules_of(large) == Rules{"replicas-do-not-fit"});
@@ -77,8 +79,9 @@ TEST_CASE("a service that does not fit after a loss is a warning, and an error i
   REQUIRE(rules_of(risk) == Rules{"replicas-do-not-fit-after-loss"});
   CHECK(risk[0].severity == text::Severity::warning);
   CHECK(risk[0].message ==
-        "after the loss of fra.a (and of 2 more of 3 zones) 12 replicas of api want nodes with 2 CPUs free: fra.b and "
-        "fra.c hold 8");
+        "after the loss of fra.a (and of 2 more of 3 zones) 12 replicas of api need nodes with 2 CPUs free, but "
+        "fra.b and "
+        "fra.c have room for only 8");
   const std::vector<text::Finding> promised = reported(sized, service, goal);
   REQUIRE(rules_of(promised) == Rules{"capacity-goal-missed"});
   CHECK(promised[0].severity == text::Severity::error);
@@ -148,9 +151,9 @@ TEST_CASE("an update that cannot complete is an error now and a warning after a 
   REQUIRE(stuck.size() == 1);
   CHECK(stuck[0].severity == text::Severity::error);
   CHECK(stuck[0].message ==
-        "an update of api never ends: counting the task that an update starts first, 7 replicas of api want nodes with "
+        "an update of api never ends: counting the task that an update starts first, 7 replicas of api need nodes with "
         "port "
-        "443/tcp free: fra.a, fra.b and fra.c hold 6");
+        "443/tcp free, but fra.a, fra.b and fra.c have room for only 6");
   const std::vector<text::Finding> later = reported("", "replicas = 4\n" + port);
   REQUIRE(rules_of(later) == Rules{"start-first-deadlock"});
   CHECK(later[0].severity == text::Severity::warning);

@@ -56,7 +56,7 @@ TEST_CASE("a tag that moves may still run an old release: a warning where the en
   for (const auto& [tag, release] : {std::pair{"v2.11", "2.11.31"},
                                      {"v2", "2.11.31"},
                                      {"v3", "3.6.1"},
-                                     {"latest", "3.6.1 (of version 2: 2.11.31)"}}) {
+                                     {"latest", "3.6.1"}}) {
     const std::vector<text::Finding> found = on(refusing, traefik(tag), rule);
     REQUIRE(found.size() == 1);
     CHECK(found[0].severity == text::Severity::warning);

@@ -35,7 +35,7 @@ TEST_CASE("a constraint on a missing label value is reported at the service's he
   CHECK(findings[0].place == "api");
   CHECK(findings[0].where.line == 11);
   CHECK(findings[0].severity == text::Severity::error);
-  CHECK(findings[0].help.find("values of disk here: ssd") != std::string::npos);
+  CHECK(findings[0].help.find("values that the nodes have: ssd") != std::string::npos);
 }
 
 TEST_CASE("no message suggests declaring a label that swarmplan sets itself") {

@@ -48,7 +48,7 @@ TEST_CASE("a global service that does not run on a node which may run it is repo
   add_task(dump, "w1");
   const std::vector<text::Finding> findings = found(dump, "service-pending");
   REQUIRE(findings.size() == 1);
-  CHECK(findings[0].message.find("but not on w2:") != std::string::npos);
+  CHECK(findings[0].message.find("but does not run on w2:") != std::string::npos);
   add_task(dump, "w2");
   CHECK(found(dump, "service-pending").empty());
 }

@@ -101,7 +101,7 @@ TEST_CASE("goals: a met one is silent, a missed one names the worst loss, joint 
   const std::vector<text::Finding> two = judge_spec("[goals]\nsurvive = { zone = 2 }\n" + zones);
   // Any two of three zones always have half of the managers or more, so no layout can reach this.
   REQUIRE(rules_of(two) == std::vector<std::string>{"impossible-goal", "survival-goal-missed"});
-  CHECK(two[0].message.find("5 zones are needed, and there are 3") != std::string::npos);
+  CHECK(two[0].message.find("at least 5 zones, but the layout has only 3") != std::string::npos);
   CHECK(two[1].where.line == 2);
   CHECK(two[1].message.find("losing fra.a and fra.b leaves 2 of 7 managers, 4 are needed") != std::string::npos);
   const std::string seven =

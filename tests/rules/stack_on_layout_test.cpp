@@ -52,13 +52,14 @@ std::string constrained(const std::string& list, const std::string& more = "") {
 
 TEST_CASE("more replicas than fit, by CPU, memory and generic resources: reported at the line of replicas") {
   CHECK(reported(three_zones(), reserving("13", "cpus: '2'")) ==
-        Lines{"6 error replicas-do-not-fit: 13 replicas of api want nodes with 2 CPUs free: fra.a, fra.b and fra.c "
-              "hold 12, the rest stays pending"});
+        Lines{"6 error replicas-do-not-fit: 13 replicas of api need nodes with 2 CPUs free, but fra.a, fra.b and fra.c "
+              "have room for only 12, the rest stays pending"});
   CHECK(reported(three_zones(), reserving("13", "cpus: 4/2"))[0].find("with 2 CPUs free") != std::string::npos);
   CHECK(reported(three_zones(), reserving("7", "memory: 5G"))[0].find(
-            "with 5 GiB free: fra.a, fra.b and fra.c hold 6") != std::string::npos);
+            "with 5 GiB free, but fra.a, fra.b and fra.c have room for only 6") != std::string::npos);
   const std::string pieces = "generic_resources: [{discrete_resource_spec: {kind: gpu, value: 1}}]";
-  CHECK(reported(three_zones(), reserving("1", pieces))[0].find("with 1 gpu free: there is none") != std::string::npos);
+  CHECK(reported(three_zones(), reserving("1", pieces))[0].find(
+            "with 1 gpu free, but there is none") != std::string::npos);
   CHECK(reported(three_zones("", ", generic = { gpu = 1 }"), reserving("4", pieces)).empty());
 }
 
@@ -78,18 +79,18 @@ TEST_CASE("replicas that do not fit after the loss of a zone: a warning, or the 
   CHECK(
       reported(three_zones(), stack) ==
       Lines{"6 warning replicas-do-not-fit-after-loss: after the loss of fra.a (and of 2 more of 3 zones) 12 replicas "
-            "of api want nodes with 2 CPUs free: fra.b and fra.c hold 8"});
+            "of api need nodes with 2 CPUs free, but fra.b and fra.c have room for only 8"});
   CHECK(reported(three_zones("[goals]\ncapacity = { zone = 1 }\n"), stack) ==
         Lines{"6 error capacity-goal-missed: the goal of room for every task after the loss of 1 zone is missed: "
               "without fra.a "
-              "12 replicas of api want nodes with 2 CPUs free: fra.b and fra.c hold 8"});
+              "12 replicas of api need nodes with 2 CPUs free, but fra.b and fra.c have room for only 8"});
   CHECK(reported(three_zones("[goals]\ncapacity = { zone = 1 }\n"), reserving("8", "cpus: '2'")).empty());
 }
 
 TEST_CASE("max_replicas_per_node and host ports limit too, and two services may compete for the same room") {
   CHECK(reported(three_zones(), api("      replicas: 7\n      placement: {max_replicas_per_node: 1}\n")) ==
-        Lines{"6 error replicas-do-not-fit: 7 replicas of api want nodes, at most 1 on each: fra.a, fra.b and fra.c "
-              "hold 6, the rest stays pending"});
+        Lines{"6 error replicas-do-not-fit: 7 replicas of api need a node each, but fra.a, fra.b and fra.c "
+              "have room for only 6, the rest stays pending"});
   const std::string port = "    ports: [{target: 80, published: 80, mode: host}]\n";
   CHECK(reported(three_zones(), api("      replicas: 7\n", port))[0].find("port 80/tcp free") != std::string::npos);
   const std::string other =

@@ -1,6 +1,6 @@
 #pragma once
 // The parts that must survive for the application to work, and where their members may be. part_outcome.hpp says what a
-// loss does to a part, verdict.hpp what all single losses do, and part_fix.hpp what to change.
+// loss does to a part, and verdict.hpp what all single losses do.
 #include <cstddef>
 #include <cstdint>
 #include <memory>

@@ -146,7 +146,10 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   const std::vector<model::PlaceIndex> places = places_named(cluster.topology, database.regions);
   const bool everywhere =
       engine.region_free && database.hosting != model::Hosting::self && database.regions.size() != 1;
-  if (places.empty() && everywhere) return out_of_reach(std::move(part), engine.product);
+  // The regions of a provider have no dots, so such a name was meant to be a place of the spec.
+  const bool mistaken =
+      std::ranges::any_of(database.regions, [](const std::string& name) { return name.find('.') != name.npos; });
+  if (places.empty() && everywhere && !mistaken) return out_of_reach(std::move(part), engine.product);
   const Gap gap = database.hosting == model::Hosting::self ? Gap::unknown : Gap::place;
   if (places.empty()) return unchecked(std::move(part), gap, without_places("database", database.regions));
   // A note on a region-free product says that it has one primary.

@@ -1,9 +1,9 @@
-// What a user writes down so that a part whose state is not known gets a verdict.
+#include "planner/analysis/application/settle_doubt.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
-#include "planner/analysis/application/part_fix.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/shell_word.hpp"
@@ -52,7 +52,8 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
 std::string outside_words(const Part& part) {
   if (part.kind == Kind::entry) return "give an autoscaled pool of load balancers a minimum of at least 1";
   if (part.kind == Kind::storage) return "name places of the spec in the regions of [storage]";
-  return "declare the servers of the database with their places in [quorums.NAME], in place of [database]";
+  return "name the regions or the zones of its servers in `regions` of [database], with the names that the spec gives "
+         "them. If one of the servers is a primary, also declare them with their places in [quorums.NAME]";
 }
 
 }  // namespace

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include <algorithm>
+
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -22,28 +24,29 @@ std::string wanted_nodes(const Bottleneck& bottleneck) {
   std::vector<std::string> parts;
   for (const auto& [resource, amount] : bottleneck.needs) parts.push_back(resource_amount(resource, amount));
   for (const std::string& port : bottleneck.ports) parts.push_back(fmt::format("port {}", port));
+  if (parts.empty() && bottleneck.most_per_node == 1) return "a node each";
   std::string text = parts.empty() ? "nodes" : fmt::format("nodes with {} free", text::enumerate(parts));
-  if (bottleneck.most_per_node) text += fmt::format(", at most {} on each", *bottleneck.most_per_node);
+  if (bottleneck.most_per_node) text += fmt::format(" (at most {} on each)", *bottleneck.most_per_node);
   return text;
 }
 
 std::string holders(const Bottleneck& bottleneck, std::string_view held) {
   if (bottleneck.places.empty()) return "there is none";
-  return fmt::format("{} {} {}", text::enumerate(bottleneck.places), bottleneck.places.size() == 1 ? "holds" : "hold",
-                     held);
+  return fmt::format("{} {} room for only {}", text::enumerate(bottleneck.places),
+                     bottleneck.places.size() == 1 ? "has" : "have", held);
 }
 
 std::string alone(const Bottleneck& bottleneck) {
   const std::string& name = bottleneck.services.front();
   if (bottleneck.global)
-    return fmt::format("{} runs on {} and wants {}: {} of them can take it", name,
+    return fmt::format("{} runs on {} and needs {}, but only {} of them can take it", name,
                        text::counted(static_cast<int>(bottleneck.wanted), "node"), wanted_nodes(bottleneck),
                        bottleneck.held);
   const std::string tasks = bottleneck.wanted == 1 ? fmt::format("1 replica of {}", name)
                                                    : fmt::format("{} replicas of {}", bottleneck.wanted, name);
   const char* verb = bottleneck.wanted == 1 ? "s" : "";
   if (bottleneck.may_use == 0) return fmt::format("{} find{} no node that may run it", tasks, verb);
-  return fmt::format("{} want{} {}: {}", tasks, verb, wanted_nodes(bottleneck),
+  return fmt::format("{} need{} {}, but {}", tasks, verb, wanted_nodes(bottleneck),
                      holders(bottleneck, std::to_string(bottleneck.held)));
 }
 
@@ -99,10 +102,10 @@ std::string bottleneck_words(const Bottleneck& bottleneck) {
   switch (bottleneck.kind) {
     case Shortage::Kind::alone: return alone(bottleneck);
     case Shortage::Kind::resource:
-      return fmt::format("{} together reserve {}: {}", names, resource_amount(bottleneck.what, bottleneck.wanted),
+      return fmt::format("{} together reserve {}, but {}", names, resource_amount(bottleneck.what, bottleneck.wanted),
                          holders(bottleneck, resource_amount(bottleneck.what, bottleneck.held)));
     case Shortage::Kind::port:
-      return fmt::format("{} together want port {} on {} nodes: {}", names, bottleneck.what, bottleneck.wanted,
+      return fmt::format("{} together need port {} on {} nodes, but {}", names, bottleneck.what, bottleneck.wanted,
                          holders(bottleneck, std::to_string(bottleneck.held)));
     case Shortage::Kind::addresses: return addresses_words(bottleneck.what, bottleneck.held, bottleneck.addresses);
     case Shortage::Kind::packing: break;
@@ -114,8 +117,13 @@ std::string bottleneck_words(const Bottleneck& bottleneck) {
 std::string bottlenecks_words(const CapacityAfter& after) {
   if (after.bottlenecks.empty()) return "";
   std::string text = bottleneck_words(after.bottlenecks.front());
-  if (const std::size_t more = after.bottlenecks.size() - 1; more > 0)
-    text += "; and " + text::counted(static_cast<int>(more), "more shortage");
+  std::vector<std::string> others;
+  for (const Bottleneck& each : after.bottlenecks)
+    for (const std::string& name : each.services)
+      if (std::ranges::count(after.bottlenecks.front().services, name) + std::ranges::count(others, name) == 0)
+        others.push_back(name);
+  if (!others.empty())
+    text += fmt::format(". There is also too little room for {}", text::enumerate(others));
   return text;
 }
 

@@ -12,7 +12,7 @@ namespace planner::capacity {
 /// "1 CPU", "0.5 CPUs", "512 MiB", "2 gpu".
 std::string resource_amount(std::string_view resource, std::int64_t amount);
 
-/// "12 replicas of api want nodes with 1 CPU free: us.west.az-1 and us.west.az-3 hold 9"
+/// "12 replicas of api need nodes with 1 CPU free, but us.west.az-1 has room for only 9"
 std::string bottleneck_words(const Bottleneck& bottleneck);
 
 /// Describes the first bottleneck and gives the number of the others.

@@ -10,13 +10,19 @@ namespace planner::distribution {
 namespace {
 
 Arrangement arrangement_of(const Seating& seating, const model::Topology& topology, const Distribution& found) {
-  return {by_zone(seating, found.counts),
-          found.counts,
-          found.size,
-          fatal_domains(seating, topology, found.counts, found.size.needs),
-          found.score.changes,
-          found.score.seat_changes,
-          found.missed_goals};
+  Arrangement result{by_zone(seating, found.counts),
+                     found.counts,
+                     found.size,
+                     fatal_domains(seating, topology, found.counts, found.size.needs),
+                     found.score.changes,
+                     found.score.seat_changes,
+                     found.missed_goals,
+                     tolerances_of(seating, topology, found.counts, found.size.needs)};
+  for (const Goal& kept : seating.problem.kept)
+    if (const auto [level, losses] = kept.losses.front();
+        std::ranges::find(result.tolerances, level, &Tolerance::level)->losses < losses)
+      result.worse.push_back(topology.levels[at(level)]);
+  return result;
 }
 
 Obstacle obstacle_at(const Seating& seating, const model::Topology& topology, model::DomainIndex fatal) {
@@ -80,13 +86,16 @@ void try_new_site(Advice& advice, Seating seating, const model::Topology& topolo
 
 }  // namespace
 
-Advice advise(const Seating& seating, const model::Topology& topology, Size now) {
+Advice advise(Seating seating, const model::Cluster& cluster, Size now) {
+  const model::Topology& topology = cluster.topology;
+  const bool all_pairs = keep_tolerances(seating, cluster, now.needs);
   Advice advice;
   const Counts today = counts_today(seating);
   advice.now = {by_zone_today(seating), today, now, fatal_domains(seating, topology, today, now.needs)};
+  advice.now.tolerances = tolerances_of(seating, topology, today, now.needs);
   const std::optional<Distribution> best = best_distribution(seating.problem);
   advice.best = best ? arrangement_of(seating, topology, *best) : advice.now;
-  advice.proved = !best || best->proved;
+  advice.proved = !best || (best->proved && (all_pairs || best->score.seat_changes == 0));
   advice.obstacle = best ? obstacle_of(seating, topology, advice.best) : Obstacle{Obstacle::Kind::few_nodes, "", {}};
   if (!best || best->score.fatal > 0 || best->score.missed > 0) try_new_site(advice, seating, topology, best);
   return advice;

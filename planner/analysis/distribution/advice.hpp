@@ -18,6 +18,8 @@ struct Arrangement {
   int changes = 0;                             // members added and removed, zone by zone
   int seat_changes = 0;                        // the same, with moves inside a zone and members that are replaced
   std::vector<std::string> missed_goals = {};  // as keys of [goals]; with a new site, only the survival goals
+  std::vector<Tolerance> tolerances = {};
+  std::vector<std::string> worse = {};  // levels of which it survives fewer losses at once than today
 };
 
 /// Why a domain stays fatal on the present sites.
@@ -48,6 +50,6 @@ struct AllAdvice {
 };
 
 /// `seating` holds today's members and the candidate sizes. If it has room for none of these, `best` is `now`.
-Advice advise(const Seating& seating, const model::Topology& topology, Size now);
+Advice advise(Seating seating, const model::Cluster& cluster, Size now);
 
 }  // namespace planner::distribution

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iterator>
 #include <map>
+#include <numeric>
 #include <set>
 
 #include "planner/base/text/wording.hpp"
@@ -117,14 +118,16 @@ std::string change_and_gain(const Advised& advised, const Arrangement& target) {
 
 std::string change_words(const Advised& advised, const Arrangement& target) {
   const Arrangement& now = advised.advice.now;
-  const ByZone added = surplus(target.zones, now.zones), removed = surplus(now.zones, target.zones);
+  ByZone zones = target.zones;
+  if (!advised.new_site.empty() && zones.back().first == kNewSite) zones.back().first = advised.new_site;
+  const ByZone added = surplus(zones, now.zones), removed = surplus(now.zones, zones);
   if (target.seat_changes == 0 && target.changes == 0) return "";
   if (added.empty() && removed.empty())
     return fmt::format("replace {} by another node of the same zone",
                        some_words(advised, (target.seat_changes + 1) / 2));
   if (now.zones.empty() || added.size() + removed.size() > 3)
     return fmt::format("run {}: {}", some_words(advised, target.size.members),
-                       shares_words(in_few_places(advised.topology, target.zones), "in"));
+                       shares_words(in_few_places(advised.topology, zones), "in"));
   if (removed.empty()) return "add " + part_words(advised, added, "in");
   if (added.empty()) return "remove " + part_words(advised, removed, "from");
   if (sum_of(added) != sum_of(removed))
@@ -134,10 +137,36 @@ std::string change_words(const Advised& advised, const Arrangement& target) {
   return fmt::format("move {}: {}", part_words(advised, removed, "from"), shares_words(added, "to"));
 }
 
+std::vector<std::string> loss_words(const Advised& advised, const Arrangement& target) {
+  const Arrangement& now = advised.advice.now;
+  const std::string owner = owner_of(advised);
+  std::vector<std::string> clauses;
+  if (const auto lost = only_in(advised.topology, target.fatal, now.fatal); !lost.empty())
+    clauses.push_back(fmt::format("{} no longer survives the loss of {}", owner, any_of_words(lost)));
+  for (const Tolerance& before : now.tolerances) {
+    const Tolerance& after = *std::ranges::find(target.tolerances, before.level, &Tolerance::level);
+    const std::string& level = advised.topology.levels[at(before.level)];
+    if (before.losses == 2 && after.losses < 2)
+      clauses.push_back(fmt::format("{} no longer survives the loss of any two {}", owner, text::plural(level)));
+    if (after.losses > 0 && after.spare < before.spare)
+      clauses.push_back(fmt::format("after the loss of one {}, {} may fail, where {} may today", level,
+                                    after.spare == 0 ? fmt::format("no further {}", noun_of(advised))
+                                                     : fmt::format("{} more {}", after.spare,
+                                                                   after.spare == 1 ? std::string(noun_of(advised))
+                                                                                    : text::plural(noun_of(advised))),
+                                    before.spare));
+  }
+  const int before = std::accumulate(now.counts.begin(), now.counts.end(), 0) - now.size.needs;
+  if (const int after = target.size.members - target.size.needs; after < before)
+    clauses.push_back(fmt::format("{} keeps its quorum with {} down, where it does with {} today", owner,
+                                  some_words(advised, after), before));
+  return clauses;
+}
+
 std::string gain_words(const Advised& advised, const Arrangement& target) {
   const Arrangement& now = advised.advice.now;
   const std::vector<std::string> gained = only_in(advised.topology, now.fatal, target.fatal);
-  const std::vector<std::string> lost = only_in(advised.topology, target.fatal, now.fatal);
+  std::vector<std::string> lost = only_in(advised.topology, target.fatal, now.fatal);
   std::vector<std::string> goals;
   for (const std::string& goal : now.missed_goals)
     if (std::ranges::find(target.missed_goals, goal) == target.missed_goals.end() &&
@@ -148,11 +177,12 @@ std::string gain_words(const Advised& advised, const Arrangement& target) {
                                  text::counted(target.size.members, noun_of(advised)));
   if (!goals.empty()) gain = fmt::format("meets the goal{} {}", goals.size() > 1 ? "s" : "", text::enumerate(goals));
   if (!gained.empty() && now.size.members > 0) gain = "survives the loss of " + any_of_words(gained);
-  if (!lost.empty() && !gain.starts_with("survives"))
-    return fmt::format("{} then {}, but no longer survives the loss of {}", owner_of(advised), gain,
-                       any_of_words(lost));
+  for (const Tolerance& before : now.tolerances)
+    if (const std::string& level = advised.topology.levels[at(before.level)];
+        before.losses == 2 && std::ranges::count(target.worse, level) > 0)
+      lost.push_back("any two " + text::plural(level));
   return fmt::format("{} then {}{}", owner_of(advised), gain,
-                     lost.empty() ? "" : fmt::format(", but no longer that of {}", any_of_words(lost)));
+                     lost.empty() ? "" : ", but no longer survives the loss of " + any_of_words(lost));
 }
 
 std::string obstacle_words(const Advised& advised) {
@@ -183,6 +213,7 @@ bool recommends_new_site(const Advised& advised) {
   const auto missed = [](const Arrangement& each) {
     return std::ranges::count_if(each.missed_goals, [](const std::string& goal) { return goal != "max_managers"; });
   };
+  if (!advised.new_site.empty()) return true;
   return advice.with_new_site && missed(advice.best) >= missed(advice.now) &&
          fatal_levels(advised.topology, advice.best).size() >= fatal_levels(advised.topology, advice.now).size();
 }

@@ -11,7 +11,8 @@ namespace planner::distribution {
 struct Advised {
   const model::Topology& topology;
   const Advice& advice;
-  std::string quorum = {};  // the name of a data quorum; empty: the managers
+  std::string quorum = {};    // the name of a data quorum; empty: the managers
+  std::string new_site = {};  // the zone that the user has named for it, and so chosen
 };
 
 /// "move one manager from eu.a to eu.b"; empty if `target` changes nothing.
@@ -19,6 +20,9 @@ std::string change_words(const Advised& advised, const Arrangement& target);
 
 /// "the Swarm then survives the loss of eu.a"
 std::string gain_words(const Advised& advised, const Arrangement& target);
+
+/// What `target` survives less well than today's members: "it keeps its quorum with three managers down, not five".
+std::vector<std::string> loss_words(const Advised& advised, const Arrangement& target);
 
 /// "us and eu are the only groups, and one of two always holds at least half of the managers"; empty without obstacle.
 std::string obstacle_words(const Advised& advised);

@@ -15,6 +15,7 @@
 #include <algorithm>
 #include <map>
 #include <numeric>
+#include <tuple>
 
 #include "planner/analysis/distribution/partial.hpp"
 #include "planner/base/text/index.hpp"
@@ -48,6 +49,8 @@ std::vector<int> find_twins(const Problem& problem) {
     for (const int domain : seat.domains) ++seats_in_domain[at(domain)];
   }
   for (const Partition& partition : problem.partitions) ++seats_in_domain[at(partition.domain)];  // it is unique
+  for (const Partition& partition : problem.double_partitions)
+    for (const int domain : {partition.domain, partition.second}) ++seats_in_domain[at(domain)];
   std::map<std::vector<int>, int> last;
   for (std::size_t i = 0; i < problem.seats.size(); ++i) {
     const Seat& seat = problem.seats[i];
@@ -55,9 +58,10 @@ std::vector<int> find_twins(const Problem& problem) {
     for (const int domain : seat.domains)
       key.push_back(seats_in_domain[at(domain)] > 1 ? domain : -1 - problem.level_of[at(domain)]);
     std::ranges::sort(key);
-    for (const Partition& partition : problem.partitions) key.push_back(partition.side_of_seat[i]);
-    key.insert(key.end(), {seat.now, std::min(seat.most, problem.sizes.back().members), problem.zone_now[at(seat.zone)],
-                           seats_in_zone[at(seat.zone)] > 1 ? seat.zone : -1});
+    for (const std::vector<Partition>* partitions : {&problem.partitions, &problem.double_partitions})
+      for (const Partition& partition : *partitions) key.push_back(partition.side_of_seat[i]);
+    key.insert(key.end(), {seat.now, seat.held, std::min(seat.most, problem.sizes.back().members),
+                           problem.zone_now[at(seat.zone)], seats_in_zone[at(seat.zone)] > 1 ? seat.zone : -1});
     const auto [entry, first] = last.try_emplace(std::move(key), 0);
     if (!first && equally_far(problem.ms, at(problem.seats[at(entry->second)].zone), at(seat.zone)))
       twins[i] = entry->second;
@@ -116,7 +120,13 @@ class Search {
     return false;
   }
 
-  bool may_win(const Score& bound, std::size_t position) const {
+  /// Adds the spread to the bound if that can decide.
+  bool may_win(Score& bound, std::size_t position) {
+    const auto start = [](const Score& score) {
+      return std::tie(score.missed, score.fatal, score.worse, score.changes, score.members);
+    };
+    if (partial_.left() == 0 || (best_ && start(bound) == start(best_->score)))
+      bound.spread = partial_.best_spread(position);
     return !best_ || bound < best_->score || (bound == best_->score && may_win_by_name(position));
   }
 
@@ -147,11 +157,11 @@ class Search {
             {partial_.left(), problem_.seats[at(seat)].most, twin < 0 ? kMostMembers : partial_.counts()[at(twin)]});
         if (most == 0) continue;
       }
-      const Score bound = partial_.bound(position);
+      Score bound = partial_.bound(position);
       if (!may_win(bound, position)) return;
       if (partial_.left() == 0) return finish(bound);
       const int now = problem_.seats[at(order_[position])].now;
-      const int first = now > 0 ? std::min(now, most) : most;
+      const int first = std::clamp(now, 1, most);
       for (int count = first; count > 0; --count) try_count(position, count);
       for (int count = first + 1; count <= most; ++count) try_count(position, count);
     }

@@ -1,6 +1,7 @@
 #pragma once
 // The best distribution of the members of a quorum over the places that can hold them. The managers and every data
 // quorum use this one search.
+#include <array>
 #include <compare>
 #include <cstdint>
 #include <functional>
@@ -17,6 +18,9 @@ struct Seat {
   int now = 0;               // members that are up
   int most = 0;              // members that it can hold
   std::vector<int> domains;  // sorted
+  /// Its group, region and zone, by any numbers. A level that it lacks repeats the next one.
+  std::array<int, 3> places = {};
+  int held = 0;  // of `now`, those that hold data
 };
 
 struct Size {
@@ -31,13 +35,14 @@ struct Goal {
   std::string name = {};
 };
 
-/// A domain whose loss cuts the links between the others.
+/// A domain whose loss cuts the links between the others, or two of one level that do so together.
 struct Partition {
   static constexpr int kLost = -1;
   static constexpr int kEverySide = -2;
   int domain = 0;
   int sides = 0;
   std::vector<int> side_of_seat;
+  int second = -1;
 };
 
 /// Members by seat.
@@ -50,10 +55,12 @@ struct Problem {
   std::vector<Size> sizes;    // the candidates, ascending; none has more than kMostMembers
   std::vector<Goal> goals = {};
   std::vector<Partition> partitions = {};
-  std::vector<std::vector<double>> ms = {};    // round trips between zones; empty: not known
-  std::optional<double> commit_goal_ms = {};   // needs `ms`
-  std::function<int(const Counts&)> missed{};  // all goals that it misses, where the search cannot see some of them
-  std::int64_t missed_steps = 0;               // what one call of `missed` costs
+  std::vector<Goal> kept = {};                    // what today's members survive, a level each
+  std::vector<Partition> double_partitions = {};  // of the levels in `kept` with two losses
+  std::vector<std::vector<double>> ms = {};       // round trips between zones; empty: not known
+  std::optional<double> commit_goal_ms = {};      // needs `ms`
+  std::function<int(const Counts&)> missed{};     // all goals that it misses, where the search cannot see some of them
+  std::int64_t missed_steps = 0;                  // what one call of `missed` costs
 };
 
 constexpr int kMostMembers = 63;
@@ -62,10 +69,13 @@ constexpr int kMostMembers = 63;
 struct Score {
   int missed = 0;   // goals
   int fatal = 0;    // single domains whose loss stops the quorum
+  int worse = 0;    // of Problem::kept, those that it misses
   int changes = 0;  // members added and removed, zone by zone
   int members = 0;
-  double commit_ms = 0;  // with the slowest leader
-  int seat_changes = 0;  // as `changes`, seat by seat
+  std::vector<int> spread;  // members by group, region and zone, each from the largest; empty in a quick bound
+  double commit_ms = 0;     // with the slowest leader
+  int displaced = 0;        // members that hold data and must go
+  int seat_changes = 0;     // as `changes`, seat by seat
 
   friend auto operator<=>(const Score&, const Score&) = default;
 };

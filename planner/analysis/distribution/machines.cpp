@@ -43,28 +43,21 @@ struct Chooser {
     });
     const int promoted = std::min(count, static_cast<int>(free.size()));
     changes.promote.insert(changes.promote.end(), free.begin(), free.begin() + promoted);
-    if (promoted < count) changes.counts.push_back({place.place, count - promoted, own_domains(seat, place.place)});
+    if (promoted < count) changes.add.push_back({place.place, count - promoted, own_domains(seat, place.place)});
   }
 
-  /// Managers that are down always go. Of the others the last ones go first, and the leader last.
+  /// Managers that are down always go. Of the others the last ones go first, then the leader, then those with data.
   void remove(const SeatPlace& place, int count) {
     std::vector<model::NodeIndex> managers;
     for (auto node = place.nodes.rbegin(); node != place.nodes.rend(); ++node) {
       if (pool_of(*node).role != model::Role::manager) continue;
       (pool_of(*node).down ? changes.demote : managers).push_back(*node);
     }
-    std::stable_partition(managers.begin(), managers.end(),
-                          [&](model::NodeIndex node) { return cluster.topology.nodes[node].id != hints.leader; });
+    std::ranges::stable_sort(managers, {}, [&](model::NodeIndex node) {
+      return std::pair(hints.busy.contains(node), cluster.topology.nodes[node].id == hints.leader);
+    });
     managers.resize(at(std::max(0, count)));
-    for (const model::NodeIndex node : managers) {
-      if (named(node))
-        changes.demote.push_back(node);
-      else if (!changes.counts.empty() && changes.counts.back().managers < 0 &&
-               &pool_of(changes.counts.back().like) == &pool_of(node))
-        --changes.counts.back().managers;
-      else
-        changes.counts.push_back({place.place, -1, {}, node});
-    }
+    for (const model::NodeIndex node : managers) (named(node) ? changes.demote : changes.remove).push_back(node);
   }
 };
 
@@ -80,6 +73,7 @@ RoleChanges role_changes(const model::Cluster& cluster, const Seating& seating, 
   }
   std::ranges::sort(chooser.changes.promote);
   std::ranges::sort(chooser.changes.demote);
+  std::ranges::sort(chooser.changes.remove);
   return std::move(chooser.changes);
 }
 

@@ -8,22 +8,22 @@
 
 namespace planner::distribution {
 
-/// Managers that a spec gains or loses by its counts, because it names no machine for the purpose.
-struct CountChange {
+/// Managers that a spec gains, because it names no machine that could be promoted.
+struct AddedManagers {
   model::PlaceIndex place{};
-  int managers = 0;                  // negative: fewer
+  int count = 0;
   std::vector<std::string> domains;  // declared domains that hold these managers, but not their whole place
-  model::NodeIndex like{};           // with fewer: one of the managers of the pool that shrinks
 };
 
 struct RoleChanges {
   std::vector<model::NodeIndex> promote, demote;
-  std::vector<CountChange> counts;
+  std::vector<model::NodeIndex> remove;  // counted managers of a spec
+  std::vector<AddedManagers> add;
 };
 
 struct MachineHints {
   std::set<std::string> named;      // host names that a spec writes out; every node of a running Swarm counts as named
-  std::set<model::NodeIndex> busy;  // they hold data or a vote, so others are promoted first
+  std::set<model::NodeIndex> busy;  // they hold data or a vote, so others change their role first
   std::string leader;               // it is the last to be demoted
 };
 

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <numeric>
 
+#include "planner/analysis/application/part_outcome.hpp"
 #include "planner/analysis/distribution/trial_layout.hpp"
 #include "planner/analysis/links/round_trips.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
@@ -79,9 +80,23 @@ Seating manager_seating(const model::Cluster& cluster) {
   return seating;
 }
 
-Advice advise_on_managers(const model::Cluster& cluster) {
+std::set<model::NodeIndex> nodes_in_use(const application::Application& application) {
+  std::set<model::NodeIndex> nodes;
+  for (const application::Part& part : application.parts) {
+    if (part.kind == application::Kind::swarm || !part.checked()) continue;
+    const bool bound = part.kind == application::Kind::quorum || part.tie == application::Tie::data;
+    if (!application::is_determined(application, part) || (!bound && part.fatal_nodes.empty())) continue;
+    for (const application::SpotIndex spot : application::member_spots(application, part))
+      if (const auto node = application.spots[spot].node) nodes.insert(*node);
+  }
+  return nodes;
+}
+
+Advice advise_on_managers(const model::Cluster& cluster, const std::set<model::NodeIndex>& in_use) {
   Seating seating = manager_seating(cluster);
   Problem& problem = seating.problem;
+  for (const model::NodeIndex node : model::managers_up(cluster.topology))
+    if (in_use.contains(node)) ++problem.seats[at(seating.seat_of[node])].held;
   const int today = std::accumulate(problem.zone_now.begin(), problem.zone_now.end(), 0);
   problem.sizes = manager_sizes(cluster, problem, today);
   const bool with_latency = add_round_trips(seating, cluster);
@@ -90,7 +105,7 @@ Advice advise_on_managers(const model::Cluster& cluster) {
     problem.missed = [&](const Counts& counts) { return static_cast<int>(trial.missed_goals(counts).size()); };
     problem.missed_steps = kTrialStepsPerDomain * std::ssize(problem.level_of);
   }
-  Advice advice = advise(seating, cluster.topology, {today, quorum::majority_of(today)});
+  Advice advice = advise(seating, cluster, {today, quorum::majority_of(today)});
   const std::optional<model::MaxManagers>& most = cluster.goals.max_managers;
   advice.proved = advice.proved && with_latency && (!most || std::min(most->count, today) <= kMostMembers);
   advice.now.missed_goals = trial.missed_goals(advice.now.counts);

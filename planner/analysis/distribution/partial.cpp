@@ -20,6 +20,7 @@ namespace {
 
 /// What one call of quorum::worst_loss costs, in steps.
 constexpr std::int64_t kWorstLossSteps = 20;
+constexpr std::int64_t kSpreadSteps = 2;
 
 }  // namespace
 
@@ -29,6 +30,8 @@ Partial::Partial(const Problem& problem, const std::vector<int>& order)
       domain_end_(problem.level_of.size(), 0),
       zone_now_from_(order.size() + 1, 0),
       seat_now_from_(order.size() + 1, 0),
+      held_from_(order.size() + 1, 0),
+      even_(problem, order),
       today_(std::accumulate(problem.zone_now.begin(), problem.zone_now.end(), 0)),
       counts_(problem.seats.size(), 0),
       in_zone_(problem.zone_now.size(), 0),
@@ -38,6 +41,7 @@ Partial::Partial(const Problem& problem, const std::vector<int>& order)
     const bool last = position + 1 == order.size() || problem.seats[at(order[position + 1])].zone != seat.zone;
     zone_now_from_[position] = zone_now_from_[position + 1] + (last ? problem.zone_now[at(seat.zone)] : 0);
     seat_now_from_[position] = seat_now_from_[position + 1] + seat.now;
+    held_from_[position] = held_from_[position + 1] + seat.held;
     for (const int domain : seat.domains) domain_end_[at(domain)] = std::max(domain_end_[at(domain)], position + 1);
   }
   add_layers();
@@ -75,6 +79,7 @@ void Partial::put(int seat, int count) {
   int& in_zone = in_zone_[at(here.zone)];
   kept_in_zones_ += std::clamp(problem_.zone_now[at(here.zone)] - in_zone, 0, count);
   kept_in_seats_ += std::min(here.now, count);
+  kept_holders_ += std::min(here.held, count);
   in_zone += count;
   placed_ += count;
   counts_[at(seat)] = count;
@@ -97,6 +102,7 @@ void Partial::undo() {
   in_zone -= count;
   kept_in_zones_ -= std::clamp(problem_.zone_now[at(here.zone)] - in_zone, 0, count);
   kept_in_seats_ -= std::min(here.now, count);
+  kept_holders_ -= std::min(here.held, count);
   for (Layer& layer : layers_) {
     const int domain = layer.domain_of_seat[at(seat)];
     if (domain < 0) continue;
@@ -170,6 +176,18 @@ bool Partial::misses(const Goal& goal, std::size_t position) {
   return allowed < 0 || (layers > 1 && domains > 1 && placed_ > allowed && worst_loss_so_far(goal) > allowed);
 }
 
+bool Partial::is_worse(const Goal& kept, std::size_t position) {
+  return misses(kept, position) || std::ranges::any_of(problem_.double_partitions, [&](const Partition& partition) {
+           return problem_.level_of[at(partition.domain)] == kept.losses.front().first &&
+                  best_side(partition) < size_.needs;
+         });
+}
+
+std::vector<int> Partial::best_spread(std::size_t position) {
+  steps_ += kSpreadSteps;
+  return even_.best(taken_, counts_, position, left());
+}
+
 std::vector<std::string> Partial::missed_goals() {
   std::vector<std::string> names;
   for (const Goal& goal : problem_.goals)
@@ -214,7 +232,7 @@ double Partial::least_commit_ms() {
 }
 
 Score Partial::bound(std::size_t position) {
-  steps_ += 1 + std::ssize(layers_) / 8 + std::ssize(problem_.partitions);
+  steps_ += 1 + std::ssize(layers_) / 8 + std::ssize(problem_.partitions) + std::ssize(problem_.double_partitions);
   Score score;
   score.members = size_.members;
   for (const Layer& layer : layers_) score.fatal += least_fatal(layer, position);
@@ -226,6 +244,8 @@ Score Partial::bound(std::size_t position) {
     if (in_domain_[at(partition.domain)] + left() <= tolerated()) ++score.fatal;
   }
   for (const Goal& goal : problem_.goals) score.missed += misses(goal, position) ? 1 : 0;
+  for (const Goal& kept : problem_.kept) score.worse += is_worse(kept, position) ? 1 : 0;
+  score.displaced = held_from_[0] - kept_holders_ - std::min(left(), held_from_[position]);
   score.commit_ms = least_commit_ms();
   if (problem_.commit_goal_ms && score.commit_ms > *problem_.commit_goal_ms) ++score.missed;
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/analysis/distribution/distribution.hpp"
+#include "planner/analysis/distribution/even_spread.hpp"
 
 namespace planner::distribution {
 
@@ -24,6 +25,9 @@ class Partial {
   /// No completion that uses only the seats from `position` of the order on scores better. Exact if no member is left,
   /// apart from Problem::missed.
   Score bound(std::size_t position);
+
+  /// Score::spread, which `bound` leaves empty because it seldom decides.
+  std::vector<int> best_spread(std::size_t position);
 
   /// Of a complete distribution, after `bound`.
   std::vector<std::string> missed_goals();
@@ -52,6 +56,7 @@ class Partial {
   int least_heaviest(const Layer& layer, std::size_t position, int count);
   int worst_loss_so_far(const Goal& goal);
   bool misses(const Goal& goal, std::size_t position);
+  bool is_worse(const Goal& kept, std::size_t position);
   int best_side(const Partition& partition);
   int today_from(std::size_t position) const;
   double least_commit_ms();
@@ -63,14 +68,16 @@ class Partial {
   std::vector<std::size_t> domain_end_;  // by domain: the position after its last seat
   std::vector<int> zone_now_from_;       // by position: today's members of the zones with a seat there or later
   std::vector<int> seat_now_from_;       // the same of the seats
-  int today_ = 0;                        // all members, also those of zones without a seat
+  std::vector<int> held_from_;           // the same of Seat::held
+  EvenSpread even_;
+  int today_ = 0;  // all members, also those of zones without a seat
 
   Size size_;
   int placed_ = 0;
   Counts counts_;
   std::vector<int> in_zone_, in_domain_;
   std::vector<int> taken_;  // seats with members, in the order of `put`
-  int kept_in_zones_ = 0, kept_in_seats_ = 0;
+  int kept_in_zones_ = 0, kept_in_seats_ = 0, kept_holders_ = 0;
 
   std::int64_t steps_ = 0;
   std::vector<int> weights_, parted_levels_;

@@ -1,9 +1,12 @@
 #include "planner/analysis/distribution/quorum_advice.hpp"
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
+#include "planner/analysis/application/crowding.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::distribution {
 namespace {
@@ -14,10 +17,11 @@ Size size_of_quorum(const model::DataQuorum& stated, const application::Part& pa
   return {2 * needs - 1, needs};
 }
 
-/// Tasks can go to the active nodes, one to each. Members outside the stack can go to any zone.
+/// Tasks can go to the nodes of the room, one to each. Members outside the stack can go to any zone.
 Seating quorum_seating(const model::Cluster& cluster, const application::Application& application,
-                       const std::vector<application::SpotIndex>& members, bool tasks) {
+                       const QuorumRoom& room, bool tasks) {
   const model::Topology& topology = cluster.topology;
+  const std::vector<application::SpotIndex>& members = room.members;
   std::set<const model::Pool*> holding;
   std::vector<model::PlaceIndex> outside;
   for (const application::SpotIndex index : members) {
@@ -28,8 +32,7 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
       outside.push_back(spot.place);
   }
   const auto usable = [&](const model::Pool& pool) {
-    const bool runs_tasks = pool.availability == model::Availability::active && pool.role != model::Role::loadbalancer;
-    return holding.contains(&pool) || (!pool.down && !topology.places[pool.place].edge && (!tasks || runs_tasks));
+    return holding.contains(&pool) || room.pools.contains(model::PoolIndex(&pool - &*topology.pools.begin()));
   };
   Seating seating = seats_of(cluster, usable, outside);
   for (const application::SpotIndex index : members) {
@@ -44,7 +47,7 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
                        model::count_places(topology, model::Level::zone) > 0;
     if (vague || (tasks && place.nodes.empty()))
       seat.most = std::min(seat.now, kMostMembers);
-    else if (tasks)
+    else if (tasks && !room.grows)
       seat.most = std::min(static_cast<int>(place.nodes.size()), kMostMembers);
   }
   return seating;
@@ -52,23 +55,61 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
 
 }  // namespace
 
-std::optional<Advice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
-                                       const application::Verdict& verdict, const application::Part& part) {
-  if (part.kind != application::Kind::quorum || !part.checked() || part.unseen > 0) return std::nullopt;
+QuorumRoom room_of_quorum(const model::Cluster& cluster, const application::Application& application,
+                          const application::Part& part) {
+  const model::Topology& topology = cluster.topology;
+  const model::DataQuorum& stated = cluster.quorums[*part.quorum];
+  QuorumRoom room;
+  for (const model::PoolIndex index : topology.pools.indices())
+    if (const model::Pool& pool = topology.pools[index];
+        !pool.down && !topology.places[pool.place].edge &&
+        (!cluster.residency || cluster.residency->only_named ||
+         model::lies_in(topology, pool.place, cluster.residency->places)))
+      room.pools.insert(index);
+  const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(topology);
+  for (const model::Service& member : cluster.services) {
+    if (cluster.control != model::Control::centralized || std::ranges::count(stated.services, member.name) == 0)
+      continue;
+    model::Service free{.constraints = member.constraints, .on = member.on, .arch = member.arch};
+    std::erase_if(free.constraints, stackfile::picks_nodes);
+    const std::vector<model::PoolIndex> eligible = stackfile::eligible_pools(topology, free, nodes);
+    std::erase_if(room.pools, [&](model::PoolIndex pool) {
+      return !std::ranges::binary_search(eligible, pool) || topology.pools[pool].role == model::Role::loadbalancer ||
+             application::room_for(application::needs_of(member), topology.pools[pool], 1) == 0;
+    });
+  }
+  const bool all_known = application::is_determined(application, part);
+  for (const application::Part& each : application.parts)
+    if ((all_known ? &each == &part : each.is_member() && each.quorum == part.quorum) && each.checked() &&
+        application::is_determined(application, each))
+      std::ranges::copy(application::member_spots(application, each), std::back_inserter(room.members));
+  return room;
+}
+
+std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
+                                             const application::Verdict& verdict, const application::Part& part,
+                                             const QuorumRoom& room) {
+  if (!part.checked() || part.unseen > 0) return std::nullopt;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   const Size size = size_of_quorum(stated, part);
-  if (size.members > kMostMembers || part.needs < 2) return std::nullopt;
-  std::vector<application::SpotIndex> members;
-  if (application::is_determined(application, part)) members = application::member_spots(application, part);
-  Seating seating = quorum_seating(cluster, application, members, !stated.services.empty());
+  if (size.members > kMostMembers) return std::nullopt;
+  Seating seating = quorum_seating(cluster, application, room, !stated.services.empty());
   seating.problem.sizes = {size};
   if (part.assumed) seating.problem.goals.clear();
-  Advice advice = advise(seating, cluster.topology, {part.members, part.needs});
+  for (const model::SurvivalGoal& goal :
+       part.required ? cluster.goals.application : std::vector<model::SurvivalGoal>()) {
+    seating.problem.goals.push_back(goal_of(cluster.topology, goal));
+    seating.problem.goals.back().name = "application." + goal.losses.front().first;
+  }
+  Advice advice = advise(seating, cluster, {part.members, part.needs});
   advice.now.fatal = part.fatal;
   if (advice.obstacle && advice.obstacle->kind == Obstacle::Kind::few_nodes) advice.best = advice.now;
   for (const application::MissedGoal& missed : verdict.missed_survival)
     if (missed.hit.part == &part) advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);
-  return advice;
+  for (const application::MissedGoal& missed : verdict.missed_application)
+    if (missed.hit.part == &part)
+      advice.now.missed_goals.push_back("application." + cluster.goals.application[missed.goal].losses.front().first);
+  return QuorumAdvice{std::move(seating), std::move(advice)};
 }
 
 }  // namespace planner::distribution

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <tuple>
 
 #include "planner/analysis/failure/promise.hpp"
@@ -11,6 +12,9 @@
 
 namespace planner::distribution {
 namespace {
+
+/// Pairs of domains times the size of the routing: about a tenth of a second.
+constexpr std::size_t kMostPairSteps = 20'000'000;
 
 int level_number(const model::Topology& topology, std::string_view level) {
   return static_cast<int>(std::ranges::find(topology.levels, level) - topology.levels.begin());
@@ -77,26 +81,69 @@ std::map<SeatKey, Found> find_seats(const model::Topology& topology, const Membe
   return found;
 }
 
-void add_partitions(Seating& seating, const model::Cluster& cluster) {
-  const model::Topology& topology = cluster.topology;
-  const links::SiteMap map = links::map_sites(cluster, {});
-  links::Sides sides(map.routing);
-  for (std::size_t i = 0; i < topology.domains.size(); ++i) {
-    links::RoutingLoss loss{std::vector<bool>(map.part_places.size(), false), {}};
-    const std::vector<int> down = links::parts_down(map, topology, topology.domains[model::DomainIndex(i)]);
-    if (down.empty()) continue;
-    for (const int part : down) loss.parts[at(part)] = true;
-    const std::vector<int>& side_of_site = sides.find(loss);
-    Partition partition{static_cast<int>(i), *std::ranges::max_element(side_of_site) + 1, {}};
-    if (partition.sides < 2) continue;
-    for (std::size_t seat = 0; seat < seating.places.size(); ++seat) {
-      const int site = map.site_of_place[seating.places[seat].place];
-      const bool lost = site < 0 || std::ranges::binary_search(seating.problem.seats[seat].domains, partition.domain);
+bool has_links(const model::Cluster& cluster) {
+  return !cluster.links.empty() && cluster.control == model::Control::centralized;
+}
+
+class PartitionFinder {
+ public:
+  PartitionFinder(const Seating& seating, const model::Cluster& cluster)
+      : seating_(seating), topology_(cluster.topology), map_(links::map_sites(cluster, {})), sides_(map_.routing) {}
+
+  /// Adds the partition that the loss causes, if any. `second` may be -1.
+  void add(int first, int second, std::vector<Partition>& partitions) {
+    links::RoutingLoss loss{std::vector<bool>(map_.part_places.size(), false), {}};
+    for (const int domain : {first, second})
+      if (domain >= 0)
+        for (const int part : links::parts_down(map_, topology_, topology_.domains[model::DomainIndex(domain)]))
+          loss.parts[at(part)] = true;
+    if (std::ranges::count(loss.parts, true) == 0) return;
+    const std::vector<int>& side_of_site = sides_.find(loss);
+    Partition partition{first, *std::ranges::max_element(side_of_site) + 1, {}, second};
+    if (partition.sides < 2) return;
+    for (std::size_t seat = 0; seat < seating_.places.size(); ++seat) {
+      const int site = map_.site_of_place[seating_.places[seat].place];
+      const std::vector<int>& domains = seating_.problem.seats[seat].domains;
+      const bool lost =
+          site < 0 || std::ranges::binary_search(domains, first) || std::ranges::binary_search(domains, second);
       partition.side_of_seat.push_back(lost ? Partition::kLost : side_of_site[at(site)]);
     }
-    seating.problem.partitions.push_back(std::move(partition));
+    partitions.push_back(std::move(partition));
   }
+
+ private:
+  const Seating& seating_;
+  const model::Topology& topology_;
+  links::SiteMap map_;
+  links::Sides sides_;
+};
+
+int largest_side(const Partition& partition, const Counts& counts) {
+  std::map<int, int> on_side;
+  for (std::size_t seat = 0; seat < counts.size(); ++seat)
+    if (counts[seat] > 0) on_side[partition.side_of_seat[seat]] += counts[seat];
+  int largest = 0;
+  for (const auto& [side, members] : on_side)
+    if (side >= 0) largest = std::max(largest, members);
+  return largest + on_side[Partition::kEverySide];
 }
+
+/// By domain: the members of the largest connected side after its loss.
+std::vector<int> left_after_each(const Problem& problem, const Counts& counts) {
+  std::vector<int> left(problem.level_of.size(), std::accumulate(counts.begin(), counts.end(), 0));
+  for (std::size_t seat = 0; seat < counts.size(); ++seat)
+    for (const int domain : problem.seats[seat].domains) left[at(domain)] -= counts[seat];
+  for (const Partition& partition : problem.partitions) left[at(partition.domain)] = largest_side(partition, counts);
+  return left;
+}
+
+std::array<int, 3> places_around(const model::Topology& topology, model::PlaceIndex place) {
+  const model::PlaceIndex zone = zone_around(topology, place);
+  const model::PlaceIndex region = model::ancestor(topology, place, model::Level::region).value_or(zone);
+  return {model::ancestor(topology, place, model::Level::group).value_or(region).value(), region.value(), zone.value()};
+}
+
+}  // namespace
 
 Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated) {
   Goal goal;
@@ -110,8 +157,6 @@ Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated)
   return goal;
 }
 
-}  // namespace
-
 Seating seats_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
                  std::span<const model::PlaceIndex> outside) {
   const model::Topology& topology = cluster.topology;
@@ -123,7 +168,8 @@ Seating seats_of(const model::Cluster& cluster, const std::function<bool(const m
   for (auto& [key, here] : found) {
     const auto& [zone, place, declared] = key;
     if (seating.zones.empty() || seating.zones.back() != zone) seating.zones.emplace_back(zone);
-    Seat seat{static_cast<int>(seating.zones.size()) - 1, 0, kMostMembers, in.of_place[place]};
+    Seat seat{static_cast<int>(seating.zones.size()) - 1, 0, kMostMembers, in.of_place[place],
+              places_around(topology, place)};
     seat.domains.insert(seat.domains.end(), declared.begin(), declared.end());
     if (here.outside) seating.seat_outside[place] = static_cast<int>(problem.seats.size());
     for (const model::NodeIndex node : here.nodes) seating.seat_of[node] = static_cast<int>(problem.seats.size());
@@ -134,7 +180,9 @@ Seating seats_of(const model::Cluster& cluster, const std::function<bool(const m
   for (const model::FailureDomain& domain : topology.domains)
     problem.level_of.push_back(level_number(topology, domain.level));
   for (const model::SurvivalGoal& goal : cluster.goals.survive) problem.goals.push_back(goal_of(topology, goal));
-  if (!cluster.links.empty() && cluster.control == model::Control::centralized) add_partitions(seating, cluster);
+  if (!has_links(cluster)) return seating;
+  PartitionFinder finder(seating, cluster);
+  for (const model::DomainIndex domain : topology.domains.indices()) finder.add(domain.value(), -1, problem.partitions);
   return seating;
 }
 
@@ -146,11 +194,20 @@ void add_member(Seating& seating, int seat, bool up) {
 
 void add_new_site(Seating& seating, const model::Topology& topology) {
   Problem& problem = seating.problem;
-  Seat seat{static_cast<int>(seating.zones.size()), 0, 0, {}};
+  Seat seat{static_cast<int>(seating.zones.size()), 0, 0, {}, {-1, -1, -1}};
   for (std::size_t level = 0; level < topology.levels.size(); ++level) {
     if (topology.levels[level] == model::name_of(model::Level::node)) continue;
     seat.domains.push_back(static_cast<int>(problem.level_of.size()));
     problem.level_of.push_back(static_cast<int>(level));
+  }
+  for (Partition& partition : problem.double_partitions) partition.side_of_seat.push_back(Partition::kEverySide);
+  for (Partition partition : problem.partitions) {
+    const int level = problem.level_of[at(partition.domain)];
+    const auto is_twice = [&](const Goal& kept) { return kept.losses.front() == std::pair(level, 2); };
+    if (std::ranges::none_of(problem.kept, is_twice)) continue;
+    partition.second = *std::ranges::find(seat.domains, level, [&](int each) { return problem.level_of[at(each)]; });
+    partition.side_of_seat.push_back(Partition::kLost);
+    problem.double_partitions.push_back(std::move(partition));
   }
   problem.seats.push_back(std::move(seat));
   problem.zone_now.push_back(0);
@@ -181,26 +238,66 @@ ByZone by_zone_today(const Seating& seating) {
 
 std::vector<model::DomainIndex> fatal_domains(const Seating& seating, const model::Topology& topology,
                                               const Counts& counts, int needs) {
-  const Problem& problem = seating.problem;
-  std::vector<int> left(problem.level_of.size(), 0);
-  int all = 0;
-  for (std::size_t seat = 0; seat < counts.size(); ++seat) {
-    all += counts[seat];
-    for (const int domain : problem.seats[seat].domains) left[at(domain)] -= counts[seat];
-  }
-  for (int& each : left) each += all;
-  for (const Partition& partition : problem.partitions) {
-    std::map<int, int> on_side;
-    for (std::size_t seat = 0; seat < counts.size(); ++seat) on_side[partition.side_of_seat[seat]] += counts[seat];
-    int largest = 0;
-    for (const auto& [side, members] : on_side)
-      if (side >= 0) largest = std::max(largest, members);
-    left[at(partition.domain)] = largest + on_side[Partition::kEverySide];
-  }
+  const std::vector<int> left = left_after_each(seating.problem, counts);
   std::vector<model::DomainIndex> fatal;
   for (std::size_t i = 0; i < topology.domains.size(); ++i)
     if (left[i] < needs) fatal.emplace_back(i);
   return fatal;
+}
+
+std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topology& topology, const Counts& counts,
+                                     int needs) {
+  const Problem& problem = seating.problem;
+  const int all = std::accumulate(counts.begin(), counts.end(), 0);
+  const std::vector<int> left = left_after_each(problem, counts);
+  std::vector<int> inside(left.size(), 0);
+  for (std::size_t seat = 0; seat < counts.size(); ++seat)
+    for (const int domain : problem.seats[seat].domains) inside[at(domain)] += counts[seat];
+  std::vector<Tolerance> tolerances;
+  for (const char* name : {"group", "region", "zone", "rack"}) {
+    const int level = level_number(topology, name);
+    int after_one = all, domains = 0, first = 0, second = 0;
+    for (std::size_t domain = 0; domain < left.size(); ++domain) {
+      if (problem.level_of[domain] != level) continue;
+      ++domains;
+      after_one = std::min(after_one, left[domain]);
+      second = std::max(second, std::min(first, inside[domain]));
+      first = std::max(first, inside[domain]);
+    }
+    int after_two = domains < 2 ? 0 : all - first - second;
+    for (const Partition& partition : problem.double_partitions)
+      if (problem.level_of[at(partition.domain)] == level)
+        after_two = std::min(after_two, largest_side(partition, counts));
+    if (domains > 0)
+      tolerances.push_back({level, after_one < needs ? 0 : after_two < needs ? 1 : 2, after_one - needs});
+  }
+  return tolerances;
+}
+
+bool keep_tolerances(Seating& seating, const model::Cluster& cluster, int needs) {
+  Problem& problem = seating.problem;
+  const auto today = [&] { return tolerances_of(seating, cluster.topology, counts_today(seating), needs); };
+  bool exact = true;
+  for (const Tolerance& tolerance : today()) {
+    if (tolerance.losses < 2 || !has_links(cluster)) continue;
+    std::vector<int> domains;
+    for (const model::DomainIndex domain : cluster.topology.domains.indices())
+      if (problem.level_of[at(domain.value())] == tolerance.level) domains.push_back(domain.value());
+    const bool few =
+        domains.size() * domains.size() / 2 * (cluster.topology.places.size() + cluster.links.size()) <= kMostPairSteps;
+    exact = exact && few;
+    PartitionFinder finder(seating, cluster);
+    for (std::size_t first = 0; few && first < domains.size(); ++first)
+      for (std::size_t second = 0; second < first; ++second)
+        finder.add(domains[first], domains[second], problem.double_partitions);
+  }
+  for (const Tolerance& tolerance : today()) {
+    if (tolerance.losses > 0) problem.kept.push_back({{{tolerance.level, tolerance.losses}}});
+    if (tolerance.losses < 2)
+      std::erase_if(problem.double_partitions,
+                    [&](const Partition& each) { return problem.level_of[at(each.domain)] == tolerance.level; });
+  }
+  return exact;
 }
 
 Counts counts_today(const Seating& seating) {

@@ -34,6 +34,8 @@ struct Seating {
 Seating seats_of(const model::Cluster& cluster, const std::function<bool(const model::Pool&)>& usable,
                  std::span<const model::PlaceIndex> outside = {});
 
+Goal goal_of(const model::Topology& topology, const model::SurvivalGoal& stated);
+
 void add_member(Seating& seating, int seat, bool up);
 
 /// Adds a last seat, as yet without room, that shares no domain with the others and reaches each of them directly.
@@ -48,6 +50,20 @@ ByZone by_zone_today(const Seating& seating);
 /// The domains whose loss leaves no connected side with `needs` of these members, in the order of the topology.
 std::vector<model::DomainIndex> fatal_domains(const Seating& seating, const model::Topology& topology,
                                               const Counts& counts, int needs);
+
+/// What members survive at one of the levels group, region, zone and rack.
+struct Tolerance {
+  int level = 0;
+  int losses = 0;  // at once, counted up to two
+  int spare = 0;   // members that may fail after the worst single loss; negative if that stops them
+};
+
+/// One for each such level of the layout.
+std::vector<Tolerance> tolerances_of(const Seating& seating, const model::Topology& topology, const Counts& counts,
+                                     int needs);
+
+/// Sets Problem::kept. Returns false if there are too many pairs of domains to try each against the links.
+bool keep_tolerances(Seating& seating, const model::Cluster& cluster, int needs);
 
 /// By seat, the members that are up today.
 Counts counts_today(const Seating& seating);

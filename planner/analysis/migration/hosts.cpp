@@ -1,6 +1,8 @@
 // Matches the nodes and the failure domains of two layouts.
 #include "planner/analysis/migration/hosts.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -8,6 +10,7 @@
 
 #include "planner/analysis/drift/differences.hpp"
 #include "planner/analysis/drift/match_nodes.hpp"
+#include "planner/base/docker/address.hpp"
 #include "planner/input/live/live_cluster.hpp"
 
 namespace planner::migration {
@@ -98,18 +101,31 @@ class DomainMatch {
   }
 
   void add_start() {
+    std::vector<std::vector<int>> own(all_.hosts.size());
     for (const model::FailureDomain& domain : start_.domains) {
       std::vector<std::size_t> hosts;
       for (const model::NodeIndex node : model::nodes_of(start_, domain))
         if (const std::size_t host = at_start_[at(node.value())]; host != kNone) hosts.push_back(host);
-      if (const std::optional<int> same = counterpart(domain, hosts))
+      const std::optional<int> same = counterpart(domain, hosts);
+      if (same)
         merge(hosts, *same);
       else
         keep(domain, hosts);
+      for (const std::size_t host : hosts)
+        own[host].push_back(same.value_or(static_cast<int>(all_.domains.size()) - 1));
     }
+    std::set<std::string_view> levels(start_.levels.begin(), start_.levels.end());
     for (roles::Machine& machine : all_.machines) {
       std::ranges::sort(machine.domains);
       machine.domains.erase(std::unique(machine.domains.begin(), machine.domains.end()), machine.domains.end());
+    }
+    all_.at_start = all_.machines;
+    for (std::size_t host = 0; host < own.size(); ++host) {
+      std::vector<int>& domains = all_.at_start[host].domains;
+      std::erase_if(domains, [&](int domain) { return levels.contains(all_.domains[at(domain)].level); });
+      domains.insert(domains.end(), own[host].begin(), own[host].end());
+      std::ranges::sort(domains);
+      domains.erase(std::unique(domains.begin(), domains.end()), domains.end());
     }
   }
 
@@ -148,8 +164,11 @@ class DomainMatch {
     std::vector<int> domains;
     for (const std::size_t host : hosts) {
       if (!in_target_[host].empty()) {
-        if (all_.domains[at(number)].level == "zone" && !std::ranges::binary_search(in_target_[host], number))
-          all_.relocated.push_back(host);
+        if (std::ranges::binary_search(in_target_[host], number)) continue;
+        if (all_.domains[at(number)].level == "zone") all_.relocated.push_back(host);
+        if (target_.domains[model::DomainIndex(number)].place) continue;
+        all_.disputed.emplace_back(host, number);
+        all_.machines[host].domains.push_back(number);
         continue;
       }
       if (domains.empty()) domains = around(number);
@@ -178,10 +197,49 @@ class DomainMatch {
   std::map<std::pair<std::string, std::string>, int> numbers_;  // by level and id
 };
 
+/// The address by which a node is known. A dump also shows placeholders, and one address for all nodes behind a
+/// gateway.
+std::map<model::NodeIndex, std::string> own_addresses(const Side& side, std::string model::Node::*kind) {
+  std::map<std::string, std::vector<model::NodeIndex>> holders;
+  for (const model::NodeIndex node : side.cluster.topology.nodes.indices())
+    if (pool_of(side, node).in_swarm && !pool_of(side, node).down)
+      holders[side.cluster.topology.nodes[node].*kind].push_back(node);
+  std::map<model::NodeIndex, std::string> addresses;
+  for (const auto& [address, nodes] : holders)
+    if (nodes.size() == 1 && docker::parse_subnet(address) && address != "0.0.0.0" && !address.starts_with("127."))
+      addresses.emplace(nodes.front(), address);
+  return addresses;
+}
+
 }  // namespace
 
+std::string mistaken_identity(const Side& from, const Side& to) {
+  const std::vector<Host> hosts = list_hosts(from, to);
+  std::set<const Host*> settled;
+  for (const auto kind : {&model::Node::address, &model::Node::public_address}) {
+    std::map<model::NodeIndex, std::string> before = own_addresses(from, kind), after = own_addresses(to, kind);
+    std::map<std::string, const Host*> named_before;
+    for (const Host& host : hosts)
+      if (host.from && before.contains(*host.from)) named_before.emplace(before[*host.from], &host);
+    for (const Host& host : hosts) {
+      if (!host.to || !after.contains(*host.to) || settled.contains(&host)) continue;
+      const std::string& address = after[*host.to];
+      const bool known = host.from && before.contains(*host.from);
+      // A node that joined without --advertise-addr may be known to the Swarm by its public address.
+      if (known && before[*host.from] != address &&
+          before[*host.from] != to.cluster.topology.nodes[*host.to].public_address)
+        return fmt::format("{} is {} in {} and {} in {}", host.name, before[*host.from], from.file, address, to.file);
+      if (known) settled.insert(&host);
+      if (const auto other = named_before.find(address);
+          kind == &model::Node::address && other != named_before.end() && other->second != &host)
+        return fmt::format("{} is {} in {} and {} in {}", address, other->second->name, from.file, host.name, to.file);
+    }
+  }
+  return "";
+}
+
 Hosts match_hosts(const Side& from, const Side& to) {
-  Hosts all{list_hosts(from, to), {}, {}, {}};
+  Hosts all{list_hosts(from, to), {}, {}, {}, {}, {}};
   const std::string leader = from.dump != nullptr ? live::leader_of(*from.dump) : "";
   for (const Host& host : all.hosts) {
     roles::Machine& machine = all.machines.emplace_back();

@@ -3,6 +3,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "planner/analysis/roles/exposure.hpp"
@@ -41,10 +42,17 @@ struct Hosts {
   std::vector<roles::Machine> machines;  // by host
   std::vector<NamedDomain> domains;      // those of the target first
   std::vector<std::size_t> relocated;    // hosts whose zone differs in the two layouts
+  std::vector<roles::Machine> at_start;  // as `machines`, in the domains that the start gives them
+  /// Hosts with a declared domain that both layouts have, and that holds them only in the start.
+  std::vector<std::pair<std::size_t, int>> disputed;
 };
 
-/// A machine never moves: where the layouts disagree, the target is right. A domain of the start is the target's domain
-/// of the same name, else the one of its level that holds all its remaining nodes, else one of its own.
+/// A name that the layouts give to different machines, or a machine that has two names, as a clause; empty if none.
+std::string mistaken_identity(const Side& from, const Side& to);
+
+/// A machine never moves. Where the layouts give it different places, the steps count with the target's; where they
+/// give it different declared domains, with both. A domain of the start is the target's domain of the same name, else
+/// the one of its level that holds all its remaining nodes, else one of its own.
 Hosts match_hosts(const Side& from, const Side& to);
 
 }  // namespace planner::migration

@@ -6,6 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "planner/base/docker/constraint.hpp"
+
 namespace planner::migration {
 namespace {
 
@@ -24,6 +26,8 @@ class StepList {
     for (const model::PoolIndex pool : to.cluster.topology.pools.indices())
       for (const auto& [key, value] : target_.of(pool).attributes.labels) keys_.insert(key);
     add_stage(roles::members_before(result_.all.machines));
+    result_.now = result_.stages.front();
+    result_.now.fatal = roles::fatal_domains(result_.all.at_start, result_.now.members);
     result_.held_back = std::move(unsafe);
   }
 
@@ -127,7 +131,7 @@ class StepList {
   }
 
   /// The step that gives a node of both layouts its labels, and what the node is like then. Keeps labels whose keys the
-  /// target gives to no node.
+  /// target gives to no node, and those whose value a spec cannot state.
   std::pair<Step, NodeState> relabelling(std::size_t host) const {
     const NodeState wanted = target_.of(*hosts()[host].to);
     NodeState next = workload_.state(host);
@@ -136,10 +140,11 @@ class StepList {
     for (const auto& label : labels)
       if (!std::ranges::binary_search(next.attributes.labels, label)) step.add.push_back(label);
     for (const auto& label : next.attributes.labels) {
-      if (!keys_.contains(label.first))
-        labels.push_back(label);
-      else if (std::ranges::count(labels, label.first, &model::Labels::value_type::first) == 0)
+      if (std::ranges::count(labels, label.first, &model::Labels::value_type::first) > 0) continue;
+      if (keys_.contains(label.first) && docker::is_label_value(label.second))
         step.remove.push_back(label.first);
+      else
+        labels.push_back(label);
     }
     std::ranges::sort(labels);
     next.attributes.labels = std::move(labels);

@@ -53,6 +53,7 @@ struct HeldBack {
 
 struct Migration {
   Hosts all;
+  Stage now = {};                  // the start, by its own domains
   std::vector<Stage> stages = {};  // the first is the start
   std::vector<Step> steps = {};
   std::vector<HeldBack> held_back = {};
@@ -61,6 +62,8 @@ struct Migration {
   std::vector<std::string> notes = {};   // whole sentences
 
   int exposed_states() const;
+  /// The steps reach the target.
+  bool is_complete() const { return held_back.empty() && all.disputed.empty(); }
 };
 
 /// Both sides need a manager, and the start a quorum.

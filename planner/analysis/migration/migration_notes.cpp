@@ -2,11 +2,15 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <set>
 
 #include "planner/analysis/migration/migration.hpp"
 #include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/spread_labels.hpp"
 
 namespace planner::migration {
 namespace {
@@ -25,6 +29,13 @@ class Notes {
     add(names_of(migration_.all.relocated),
         "The two layouts give different zones for {}. The steps only change labels, and count with the "
         "zones of the second layout. If a machine really moves, give it a new host name there.");
+    std::map<int, std::vector<std::size_t>> disputed;
+    for (const auto& [host, domain] : migration_.all.disputed) disputed[domain].push_back(host);
+    for (const auto& [domain, hosts] : disputed)
+      notes.push_back(fmt::format(
+          "{0} has {1} in {2}, and {3} does not. No step moves a machine, so the steps count it there. To replace it, "
+          "give the new machine another host name in {3}. If {0} is wrong, correct it.",
+          from_.file, text::enumerate(names_of(hosts)), migration_.all.domains[at(domain)].id, to_.file));
     std::vector<std::size_t> unplaced;
     for (std::size_t host = 0; host < hosts_.size(); ++host)
       if (hosts_[host].place.empty() && (migration_.all.machines[host].before || migration_.all.machines[host].after))
@@ -34,6 +45,20 @@ class Notes {
         "managers are with --places FILE or --by zone=LABEL.");
     add(names_where([](const Host& host) { return host.scaled; }),
         "The steps leave {} alone: such workers may belong to an autoscaled pool.");
+  }
+
+  void on_labels() {
+    std::set<std::string> derived;
+    for (const Step& step : migration_.steps)
+      for (const auto& [key, value] : step.add)
+        if (hosts_[step.host].from) derived.insert(key);
+    std::vector<std::string> keys = stackfile::derived_spread_labels(to_.cluster.topology, to_.stack);
+    for (const std::string& level : model::level_labels(to_.cluster.topology))
+      if (level.starts_with("worker-") && std::ranges::count(keys, level) == 0) keys.push_back(level);
+    std::erase_if(keys, [&](const std::string& key) { return !derived.contains(key); });
+    add(keys,
+        "The steps set {} for an even spread. Swarm gives each value of a spread label a share of the tasks, so a node "
+        "in a place where they cannot run gets the value of the nearest place where they can.");
   }
 
   void on_managers() {
@@ -119,6 +144,7 @@ class Notes {
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services) {
   Notes notes(migration, from, to);
   notes.on_layouts();
+  notes.on_labels();
   notes.on_managers();
   notes.on_engines();
   notes.on_services(services);

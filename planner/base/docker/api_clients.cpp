@@ -20,25 +20,25 @@ constexpr ApiClient kClients[] = {
      {{{{}, {2, 11, 31}}, {{3, 0, 0}, {3, 6, 1}}}},
      24,
      kNoRoutes,
-     "3.6.1 (of version 2: 2.11.31)",
+     "3.6.1 or later, or 2.11.31 or a later 2.x",
      kTraefik},
     {"portainer/portainer-ce",
      {{{{}, {2, 33, 5}}, {{2, 34, 0}, {2, 36, 0}}}},
      41,
      kNoEnvironment,
-     "2.36 (of 2.33: 2.33.5)",
+     "2.36 or later, or 2.33.5 or a later 2.33.x",
      kPortainer},
     {"portainer/portainer-ee",
      {{{{}, {2, 33, 5}}, {{2, 34, 0}, {2, 36, 0}}}},
      41,
      kNoEnvironment,
-     "2.36 (of 2.33: 2.33.5)",
+     "2.36 or later, or 2.33.5 or a later 2.33.x",
      kPortainer},
     {"crazymax/swarm-cronjob",
      {{{{}, {1, 13, 0}}}},
      12,
      "it ends at once, and no job runs",
-     "1.13",
+     "1.13 or later",
      "https://github.com/crazy-max/swarm-cronjob/issues/307"},
     {"containrrr/watchtower",
      {{{{}, kAfterAll}}},
@@ -46,9 +46,9 @@ constexpr ApiClient kClients[] = {
      "it ends at once and updates nothing",
      "",
      "https://github.com/containrrr/watchtower/issues/2124"},
-    {"library/docker", {{{{}, {21, 0, 0}}}}, 41, kNoCommand, "25", kMatrix},
-    {"library/docker", {{{{23, 0, 0}, {24, 0, 0}}}}, 42, kNoCommand, "25", kMatrix},
-    {"library/docker", {{{{24, 0, 0}, {25, 0, 0}}}}, 43, kNoCommand, "25", kMatrix},
+    {"library/docker", {{{{}, {21, 0, 0}}}}, 41, kNoCommand, "25 or later", kMatrix},
+    {"library/docker", {{{{23, 0, 0}, {24, 0, 0}}}}, 42, kNoCommand, "25 or later", kMatrix},
+    {"library/docker", {{{{24, 0, 0}, {25, 0, 0}}}}, 43, kNoCommand, "25 or later", kMatrix},
 };
 
 }  // namespace
@@ -84,7 +84,7 @@ std::optional<MovingTag> moving_tag(std::string_view image) {
     std::optional<Release> mended;
     for (const Releases& range : client.in)
       if (releases && range.from < releases->until && releases->from < range.until) mended = range.until;
-    if (mended) return MovingTag{&client, write_release(*mended)};
+    if (mended) return MovingTag{&client, write_release(*mended) + " or later"};
   }
   return std::nullopt;
 }

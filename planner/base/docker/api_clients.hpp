@@ -28,7 +28,7 @@ const ApiClient* api_client(std::string_view image);
 
 struct MovingTag {
   const ApiClient* client = nullptr;
-  std::string mended;  // the first release under that tag that is mended
+  std::string mended;  // the releases under that tag that are fixed: "2.11.31 or later"
 };
 
 /// For a tag that has named both old and mended releases, such as "v2.11" or "latest"; nullopt for any other.

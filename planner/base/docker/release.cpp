@@ -34,6 +34,17 @@ std::string write_release(const Release& release) {
   return fmt::format("{}.{}.{}", release.major, release.minor, release.patch);
 }
 
+namespace {
+
+/// "25.0.14" before 25.0.15, "28.2.x" before 28.3, "27.x" before 28.0.
+std::string last_before(const Release& release) {
+  if (release.patch > 0) return fmt::format("{}.{}.{}", release.major, release.minor, release.patch - 1);
+  return release.minor > 0 ? fmt::format("{}.{}.x", release.major, release.minor - 1)
+                           : fmt::format("{}.x", release.major - 1);
+}
+
+}  // namespace
+
 std::string write_releases(std::span<const Releases> ranges) {
   std::string text;
   for (const Releases& range : ranges) {
@@ -46,7 +57,7 @@ std::string write_releases(std::span<const Releases> ranges) {
     else if (range.until > kNewestRead)
       text += fmt::format("since {}", write_release(range.from));
     else
-      text += fmt::format("{} until {}", write_release(range.from), write_release(range.until));
+      text += fmt::format("{} to {}", write_release(range.from), last_before(range.until));
   }
   return text;
 }

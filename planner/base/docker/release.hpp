@@ -38,7 +38,7 @@ std::optional<Releases> parse_releases(std::string_view version);
 /// "28.3" for 28.3.0, else all three numbers.
 std::string write_release(const Release& release);
 
-/// "before 25.0.12, 26.0 until 28.3, since 29.0": the release after "until" is none of them.
+/// "before 25.0.12, 26.0 to 28.2.x, since 29.0"
 std::string write_releases(std::span<const Releases> ranges);
 
 }  // namespace planner::docker

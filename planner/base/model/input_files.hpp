@@ -51,6 +51,14 @@ struct GivenStack {
   std::string text;
 };
 
+/// The command line, for the commands that the output offers. Each text is quoted, and has a space in front.
+struct Typed {
+  std::string parts = {};  // further files of the same dump
+  std::string context = {};
+  std::string places = {};     // the options that gave PlaceLabels, and --root
+  std::string variables = {};  // those that gave Variables
+};
+
 struct InputFiles {
   FileLookup read;                     // empty: no file can be read
   std::optional<Variables> variables;  // nullopt: variables stay in the stack until deploy time
@@ -60,7 +68,7 @@ struct InputFiles {
   /// These are judged as they are written, in place of the layout's own services. Without a layout, the first one
   /// gives its name to the input.
   std::vector<GivenStack> stacks = {};
-  std::string options = {};  // that gave `variables` and `places`, as typed, with a space in front
+  Typed typed = {};
 };
 
 }  // namespace planner::model

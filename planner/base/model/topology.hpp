@@ -1,7 +1,7 @@
 #pragma once
 // The layout as a graph: a tree of places with pools and nodes, and failure
 // domains and links across the tree. All parts are vectors, and relations are
-// typed indices into them. planner::layout builds it; it never changes afterwards.
+// typed indices into them. planner::layout builds it, and edit_topology.hpp changes single nodes.
 #include <cstdint>
 #include <optional>
 #include <string>

@@ -10,6 +10,7 @@
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/links/round_trips.hpp"
+#include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
 #include "planner/commands/pipeline/judge_stack.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
@@ -180,14 +181,18 @@ namespace {
 
 void find_advice(rules::Facts& facts, bool all) {
   const model::Cluster& cluster = facts.cluster;
+  facts.fixes = fixes::find_fixes(facts.judged(), assume_nodes);
   if (!cluster.has_layout()) return;
   if (cluster.control == model::Control::centralized &&
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
-    facts.advice.managers = distribution::advise_on_managers(cluster);
-  for (std::size_t i = 0; all && i < facts.application.parts.size(); ++i)
-    if (auto advice =
-            distribution::advise_on_quorum(cluster, facts.application, facts.verdict, facts.application.parts[i]))
-      facts.advice.quorums.emplace(i, std::move(*advice));
+    facts.advice.managers = distribution::advise_on_managers(cluster, distribution::nodes_in_use(facts.application));
+  for (std::size_t i = 0; all && i < facts.application.parts.size(); ++i) {
+    const application::Part& part = facts.application.parts[i];
+    if (part.kind != application::Kind::quorum || part.needs < 2) continue;
+    if (auto found = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, part,
+                                                    distribution::room_of_quorum(cluster, facts.application, part)))
+      facts.advice.quorums.emplace(i, std::move(found->advice));
+  }
 }
 
 /// After the capacity, which knows the losses that leave too little room.
@@ -214,7 +219,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   rules::Facts& facts = report.facts;
   facts.file = file;
   facts.spec_from_plan = inputs.spec_from_plan;
-  facts.options = inputs.options;
+  facts.typed = inputs.typed;
   facts.today = ask.today;
   facts.cluster = std::move(*opened.cluster);
   facts.dump = std::move(opened.dump);

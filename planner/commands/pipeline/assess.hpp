@@ -7,6 +7,7 @@
 //   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
 //   5 make_stack       services → what is deployed
 //   6 judge_fitting    whether the tasks fit, where their requests and data go, what stops each part of the application
+//     find_advice      the best places for managers and members, and a tried fix for each weak part
 //   7 run_rules        facts → findings
 //   8 judge_stack      stack → findings, as on a user's own stack file
 #include <optional>

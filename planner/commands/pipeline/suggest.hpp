@@ -22,6 +22,7 @@ struct Suggested {
   std::string content = {};
   std::string spec = {};                // changed, or as it was; set for `write` and for the format toml
   std::vector<std::string> notes = {};  // sentences for the error stream, beside the format toml
+  bool needs_new_site = false;          // one more site would help, and the user has not named it
 };
 
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,

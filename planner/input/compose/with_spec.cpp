@@ -16,6 +16,7 @@ void append_all(std::vector<T>& to, const std::vector<T>& from) {
 
 void take_place(model::Service& to, const model::Service& spec) {
   to.on = spec.on;
+  to.on_written = spec.on_written;
   to.where = spec.where;
   to.arch = spec.arch;
   to.edge = spec.edge;

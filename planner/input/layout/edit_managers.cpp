@@ -6,6 +6,7 @@
 #include <array>
 #include <charconv>
 #include <map>
+#include <span>
 
 #include "planner/base/text/index.hpp"
 #include "planner/base/text/text_edit.hpp"
@@ -59,24 +60,45 @@ class ManagerEditor {
   bool set_role(const std::string& host, std::string_view role) {
     const auto node = hosts_.find(host);
     const Entry* written = node == hosts_.end() ? nullptr : find(path_with(node->second, "role"));
-    if (written != nullptr) replace({written->value.begin + 1, written->value.end - 1}, std::string(role));
-    return written != nullptr;
+    if (written == nullptr) return false;
+    replace({written->value.begin + 1, written->value.end - 1}, std::string(role));
+    if (has(path_with(node->second, "defaults")) || machine_defaults("managers") == machine_defaults("workers"))
+      return true;
+    const std::string key = fmt::format("defaults = \"{}\"", role == "manager" ? "workers" : "managers");
+    if (written->form == Entry::Form::in_braces)
+      insert(written->value.end, ", " + key);
+    else
+      insert(written->start, key + std::string(newline_) + std::string(indent_of(*written)));
+    return true;
   }
 
-  bool change_count(const ManagerCount& change) {
+  /// Counted machines are named by their position. So only the last ones can go by a lower count, and a new one would
+  /// get the name of one that goes.
+  bool change_place(const PlaceManagers& change, bool name_new) {
     KeyPath place = path_of_place(change.place, false);
     if (below(place).empty()) place = path_of_place(change.place, true);
     const std::vector<KeyPath> pools = pools_of(place);
-    if (change.managers > 0) return add(place, pools, change);
-    int number = 0;
-    for (const KeyPath& pool : pools)
-      if (count_of(pool) != 0 && number++ == change.pool) return shrink(pool, -change.managers);
-    return false;
+    const auto first_gone = std::ranges::find(change.today, false, &CountedManager::stays);
+    const bool shifts = std::any_of(first_gone, change.today.end(), [](const auto& each) { return each.stays; });
+    const bool named = name_new || first_gone != change.today.end();
+    std::vector<std::string> tables;
+    for (const NewManagers& added : change.added)
+      if (named || change.added.size() > 1 || !grow(pools, added)) add_tables(added, named, tables);
+    for (const CountedManager& manager : change.today)
+      if (!manager.stays) forget(manager.name);
+    if (shifts || (first_gone != change.today.end() && !tables.empty())) return write_out(pools, change.today, tables);
+    std::span<const CountedManager> rest = change.today;
+    for (const KeyPath& pool : first_gone == change.today.end() ? std::vector<KeyPath>() : pools) {
+      if (count_of(pool) < 0) return false;
+      const auto gone = std::ranges::count(rest.first(at(count_of(pool))), false, &CountedManager::stays);
+      rest = rest.subspan(at(count_of(pool)));
+      if (gone > 0) shrink(pool, static_cast<int>(gone));
+    }
+    return tables.empty() || write_pools(place, pools, tables);
   }
 
   std::string finish() {
     for (const auto& [pool, more] : counted_) replace(count_entry(pool)->value, std::to_string(count_of(pool) + more));
-    for (const auto& [place, pools] : new_pools_) write_pools(place, pools);
     return text::apply_edits(spec_, std::move(edits_));
   }
 
@@ -132,8 +154,7 @@ class ManagerEditor {
   }
 
   /// The lists of addresses lose their last items with the managers.
-  bool shrink(const KeyPath& pool, int fewer) {
-    if (count_of(pool) < fewer) return false;
+  void shrink(const KeyPath& pool, int fewer) {
     counted_[pool] -= fewer;
     for (const char* key : {"address", "public"}) {
       const Entry* list = find(path_with(pool, key));
@@ -147,7 +168,6 @@ class ManagerEditor {
       const std::size_t end = find(items[items.size() - at(fewer) - 1])->value.end;
       if (spec_[end] == ',' && value_of(*list).find('\n') == std::string_view::npos) replace({end, end + 1}, "");
     }
-    return true;
   }
 
   /// With the blanks before it and the comma after it. A comment stays.
@@ -156,46 +176,103 @@ class ManagerEditor {
     replace({spec_.find_last_not_of(" \t", item.start - 1) + 1, spec_[next] == ',' ? next + 1 : item.value.end}, "");
   }
 
-  bool add(const KeyPath& place, const std::vector<KeyPath>& pools, const ManagerCount& change) {
-    const auto plain = std::ranges::find_if(pools, [&](const KeyPath& pool) {
-      return count_of(pool) >= 0 && counted_.find(pool) == counted_.end() &&
-             std::ranges::none_of(std::array{"address", "public", "domains", "hostname"},
-                                  [&](const char* key) { return has(path_with(pool, key)); });
-    });
-    if (change.domains.empty() && plain != pools.end()) {
-      counted_[*plain] += change.managers;
-      return true;
-    }
-    new_pools_[place].push_back(change);
-    const Entry* managers = find(path_with(place, "managers"));
-    return pools.empty() || (managers != nullptr && managers->form != Entry::Form::header);
+  std::string_view indent_of(const Entry& entry) const {
+    const std::size_t line = spec_.find_last_not_of(" \t", entry.start - 1) + 1;
+    return entry.start == 0 ? "" : spec_.substr(line, entry.start - line);
   }
 
-  static std::string pools_text(const std::vector<ManagerCount>& pools) {
-    std::vector<std::string> tables;
-    for (const ManagerCount& pool : pools) {
-      std::vector<std::string> domains;
-      for (const std::string& id : pool.domains) domains.push_back(toml_text::TomlLanguage::quote(id));
-      tables.push_back(fmt::format("{{ count = {}{} }}", pool.managers,
-                                   domains.empty() ? "" : fmt::format(", domains = [{}]", fmt::join(domains, ", "))));
-    }
-    return fmt::format("{}", fmt::join(tables, ", "));
+  /// What [defaults] says about the machines of a role.
+  std::map<KeyPath, std::string_view> machine_defaults(const std::string& role) const {
+    std::map<KeyPath, std::string_view> values;
+    for (const Entry* entry : below({"defaults", role}))
+      if (entry->form != Entry::Form::header && entry->path[2] != "availability" && entry->path[2] != "hostname")
+        values.emplace(KeyPath(entry->path.begin() + 2, entry->path.end()), value_of(*entry));
+    return values;
   }
 
-  void write_pools(const KeyPath& place, const std::vector<ManagerCount>& pools) {
+  /// Takes a machine that goes out of the lists of domains and labels.
+  void forget(const std::string& host) {
+    for (const KeyPath& lists : {KeyPath{"domains"}, KeyPath{"cluster", "labels"}})
+      for (const Entry* entry : below(lists))
+        if (const std::string_view value = value_of(*entry);
+            entry->form == Entry::Form::item && value.size() > 2 && value.substr(1, value.size() - 2) == host)
+          drop_item(*entry);
+  }
+
+  /// Raises the count of the last pool, unless that says something about particular machines.
+  bool grow(const std::vector<KeyPath>& pools, const NewManagers& added) {
+    if (pools.empty() || !added.domains.empty() || count_of(pools.back()) < 0) return false;
+    for (const char* key : {"address", "public", "domains", "hostname", "labels"})
+      if (has(path_with(pools.back(), key))) return false;
+    counted_[pools.back()] += static_cast<int>(added.names.size());
+    return true;
+  }
+
+  static void add_tables(const NewManagers& added, bool named, std::vector<std::string>& tables) {
+    std::vector<std::string> ids;
+    for (const std::string& id : added.domains) ids.push_back(toml_text::TomlLanguage::quote(id));
+    const std::string domains = ids.empty() ? "" : fmt::format(", domains = [{}]", fmt::join(ids, ", "));
+    if (!named) return tables.push_back(fmt::format("{{ count = {}{} }}", added.names.size(), domains));
+    for (const std::string& name : added.names)
+      tables.push_back(fmt::format("{{ count = 1, hostname = \"{}\"{} }}", name, domains));
+  }
+
+  /// One machine of a pool as a pool of its own, with its name.
+  std::string table_of(const KeyPath& pool, int number, const std::string& name) const {
+    std::string table = fmt::format("{{ count = 1, hostname = \"{}\"", name);
+    for (const Entry* entry : below(pool)) {
+      if (entry->form == Entry::Form::item || entry->path.size() != pool.size() + entry->parts.size()) continue;
+      const std::string& key = entry->path[pool.size()];
+      if (key == "count" || key == "hostname") continue;
+      const Entry* own =
+          key == "address" || key == "public" ? find(path_with(entry->path, fmt::format("#{}", number))) : nullptr;
+      table += own != nullptr ? fmt::format(", {} = [{}]", key, value_of(*own))
+                              : fmt::format(", {}", spec_.substr(entry->start, entry->value.end - entry->start));
+    }
+    return table + " }";
+  }
+
+  /// From the first pool that loses a machine on, each machine that stays gets a pool with its name.
+  bool write_out(const std::vector<KeyPath>& pools, std::span<const CountedManager> managers,
+                 const std::vector<std::string>& added) {
+    bool begun = false;
+    for (const KeyPath& pool : pools) {
+      const Entry* entry = find(pool);
+      if (entry == nullptr || entry->form == Entry::Form::header || count_of(pool) < 0) return false;
+      std::vector<std::string> tables;
+      for (int number = 0; number < count_of(pool); ++number, managers = managers.subspan(1)) {
+        begun = begun || !managers.front().stays;
+        if (managers.front().stays) tables.push_back(table_of(pool, number, managers.front().name));
+      }
+      if (!begun) continue;
+      if (&pool == &pools.back()) tables.insert(tables.end(), added.begin(), added.end());
+      if (tables.empty()) tables.emplace_back("{ count = 0 }");
+      const bool item = entry->form == Entry::Form::item;
+      const bool own_line = item && spec_[entry->start - indent_of(*entry).size() - 1] == '\n';
+      const std::string text = fmt::to_string(
+          fmt::join(tables, own_line ? fmt::format(",{}{}", newline_, indent_of(*entry)) : std::string(", ")));
+      replace(entry->value, item ? text : "[" + text + "]");
+    }
+    return true;
+  }
+
+  bool write_pools(const KeyPath& place, const std::vector<KeyPath>& pools, const std::vector<std::string>& added) {
     const Entry* managers = find(path_with(place, "managers"));
-    const std::string tables = pools_text(pools);
+    const std::string tables = fmt::to_string(fmt::join(added, ", "));
+    if (managers == nullptr ? !pools.empty() : managers->form == Entry::Form::header) return false;
     if (managers == nullptr) {
-      const bool number = pools.size() == 1 && pools.front().domains.empty();
-      return write_key(place, number ? std::to_string(pools.front().managers) : "[" + tables + "]");
+      constexpr std::size_t kBeforeCount = std::string_view("{ count = ").size();
+      const bool number = tables.find(',') == std::string::npos;
+      write_key(place, number ? tables.substr(kBeforeCount, tables.size() - kBeforeCount - 2) : "[" + tables + "]");
+    } else if (value_of(*managers).front() != '[') {
+      insert(managers->value.begin, is_number(managers) ? "[{ count = " : "[");
+      insert(managers->value.end, fmt::format("{}, {}]", is_number(managers) ? " }" : "", tables));
+    } else if (pools.empty()) {
+      insert(managers->value.begin + 1, tables);
+    } else {
+      insert(find(pools.back())->value.end, ", " + tables);
     }
-    if (value_of(*managers).front() == '[') {
-      const std::vector<KeyPath> items = items_of(managers->path);
-      if (items.empty()) return insert(managers->value.begin + 1, tables);
-      return insert(find(items.back())->value.end, ", " + tables);
-    }
-    insert(managers->value.begin, is_number(managers) ? "[{ count = " : "[");
-    insert(managers->value.end, fmt::format("{}, {}]", is_number(managers) ? " }" : "", tables));
+    return true;
   }
 
   /// Writes `managers` before the first key of the place, in the same form.
@@ -203,12 +280,10 @@ class ManagerEditor {
     const Entry& first = *below(place).front();
     const std::size_t own = first.parts[first.parts.size() - (first.path.size() - place.size())];
     const std::string_view prefix = spec_.substr(first.parts.front(), own - first.parts.front());
-    const std::size_t line = spec_.find_last_not_of(" \t", first.start - 1) + 1;
-    const std::string_view indent = first.start == 0 ? "" : spec_.substr(line, first.start - line);
     if (first.form == Entry::Form::in_braces)
       return insert(first.start, fmt::format("{}managers = {}, ", prefix, value));
     if (first.form == Entry::Form::line)
-      return insert(first.start, fmt::format("{}managers = {}{}{}", prefix, value, newline_, indent));
+      return insert(first.start, fmt::format("{}managers = {}{}{}", prefix, value, newline_, indent_of(first)));
     if (const Entry* header = find(place))
       return insert(spec_.find(newline_, header->value.end), fmt::format("{}managers = {}", newline_, value));
     insert(first.start, fmt::format("[{0}]{1}managers = {2}{1}{1}", fmt::join(place, "."), newline_, value));
@@ -219,7 +294,6 @@ class ManagerEditor {
   std::map<KeyPath, Entry> entries_;
   std::map<std::string, KeyPath> hosts_;
   std::map<KeyPath, int> counted_;  // pools, and the managers that they gain
-  std::map<KeyPath, std::vector<ManagerCount>> new_pools_;
   std::vector<text::TextEdit> edits_;
 };
 
@@ -230,8 +304,8 @@ EditedSpec edit_managers(std::string_view spec, const ManagerEdits& edits) {
   for (const auto& [hosts, role] : {std::pair(&edits.promote, "manager"), std::pair(&edits.demote, "worker")})
     for (const std::string& host : *hosts)
       if (!editor.set_role(host, role)) return {"", fmt::format("the role of {} is not written in it", host)};
-  for (const ManagerCount& change : edits.counts)
-    if (!editor.change_count(change))
+  for (const PlaceManagers& change : edits.places)
+    if (!editor.change_place(change, edits.name_new))
       return {"", fmt::format("the managers of {} are not written as a number or as inline tables with a count",
                               change.place)};
   return {editor.finish(), ""};

@@ -1,5 +1,6 @@
 #pragma once
-// Changes the managers in the text of a spec, and keeps its comments and its notation.
+// Changes the managers in the text of a spec, and keeps its comments and its notation. Every machine that stays keeps
+// its name, its addresses and what it has from [defaults].
 #include <set>
 #include <string>
 #include <string_view>
@@ -7,16 +8,27 @@
 
 namespace planner::layout {
 
-struct ManagerCount {
-  std::string place;                 // id of a zone or rack
-  int managers = 0;                  // negative: fewer
-  std::vector<std::string> domains;  // with more: declared domains that the new ones must name
-  int pool = 0;                      // with fewer: the number of the pool, among the counted managers of the place
+struct CountedManager {
+  std::string name;
+  bool stays = true;
+};
+
+struct NewManagers {
+  std::vector<std::string> names;    // that no machine has today; written only where counting would give a wrong one
+  std::vector<std::string> domains;  // declared domains that they must name
+};
+
+/// The counted managers of a zone or rack.
+struct PlaceManagers {
+  std::string place;
+  std::vector<CountedManager> today;  // in the order of the text
+  std::vector<NewManagers> added;
 };
 
 struct ManagerEdits {
   std::vector<std::string> promote, demote;  // host names in `nodes`
-  std::vector<ManagerCount> counts;
+  std::vector<PlaceManagers> places;
+  bool name_new = false;  // write the names of new managers in any case
 };
 
 struct EditedSpec {

@@ -27,6 +27,7 @@ void resolve_cluster(Resolver& resolver, std::string_view file) {
   check_addresses_once(resolver);
   resolve_homes(resolver);
   resolve_domains(resolver);
+  resolve_node_labels(resolver);
   // From here on references can be resolved, and the levels are known.
   resolve_goals(resolver);
   resolve_availability(resolver);
@@ -65,7 +66,7 @@ Reading read_cluster(std::string_view text, std::string_view file) {
   Resolver resolver{reading.spec, decoder, {}, {}, {}, {}, 0, {}, {}, {}};
   if (reading.complete && reading.spec.places.empty() && decoder.findings.empty())
     decoder.error("invalid-place", {}, "the spec holds no place, so there is nothing to plan",
-                  "for example: [fra.a] managers = 1, workers = 3 on one line, or run swarmplan init");
+                  "write [fra] on one line and a = { managers = 1, workers = 3 } on the next, or run swarmplan init");
   else if (reading.complete)
     resolve_within_limits(resolver, file);
   resolver.cluster.allowances = text::read_allowances(reading.comments);

@@ -33,6 +33,9 @@ const Field kClusterFields[] = {
                                       "Label every node with its places and its role. false: nodes have only the "
                                       "labels that this spec gives them, as in a Swarm that you labelled yourself.",
                                       {.fallback = "true"}),
+    field<&ClusterSpec::labels>("labels", Shape::text_list_map,
+                                "Labels for single nodes, also counted ones, by their host names: "
+                                "\"etcd=true\" = [\"eu-a-worker-1\", \"eu-b-worker-1\"]."),
 };
 const Record kClusterRecord{"cluster", "The cluster as a whole.", kClusterFields};
 

@@ -11,6 +11,7 @@ namespace planner::layout {
 namespace {
 
 constexpr std::string_view kAvailabilities[] = {"active", "pause", "drain"};
+constexpr std::string_view kDefaultTables[] = {"managers", "workers"};
 constexpr std::string_view kPlaceKinds[] = {"edge"};
 constexpr std::string_view kSystems[] = {"linux", "windows"};
 
@@ -85,6 +86,10 @@ const Field kMachineFields[] = {
     field<&PoolSpec::hostname>("hostname", Shape::text, "Unique host name of the node.",
                                {.grammar = &kHostName, .required = true}),
     field<&PoolSpec::role>("role", Shape::text, "Role of the node.", {.choices = kRoles, .required = true}),
+    field<&PoolSpec::defaults>("defaults", Shape::text,
+                               "The table of [defaults] that describes this machine, for one that has changed its "
+                               "role. The availability follows the role.",
+                               {.fallback = "that of its role", .choices = kDefaultTables}),
     field<&PoolSpec::address>("address", Shape::text_or_texts, "Address that other nodes connect to.",
                               {.grammar = &kAddress}),
     field<&PoolSpec::public_address>(

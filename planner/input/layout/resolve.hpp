@@ -126,6 +126,7 @@ std::vector<std::string> find_countries(Resolver& resolver, const Located<std::s
 
 /// Reports user labels that Swarm cannot use or that swarmplan sets itself.
 void check_labels(Resolver& resolver, const TextMap& labels);
+void resolve_node_labels(Resolver& resolver);  // of [cluster]; it changes the numbers of the pools
 void check_level_labels(Resolver& resolver);  // once all places exist
 
 /// Sorts labels; for a duplicate key the last entry wins.

@@ -3,8 +3,11 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "planner/base/docker/constraint.hpp"
+#include "planner/base/model/edit_topology.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/input/layout/resolve.hpp"
 
 namespace planner::layout {
@@ -46,6 +49,41 @@ void check(Resolver& resolver, const TextEntry& entry) {
 
 void check_labels(Resolver& resolver, const TextMap& labels) {
   for (const TextEntry& entry : labels) check(resolver, entry);
+}
+
+void resolve_node_labels(Resolver& resolver) {
+  if (!resolver.spec.cluster || resolver.spec.cluster->labels.empty()) return;
+  std::vector<std::pair<model::NodeIndex, const TextEntry*>> given;
+  std::set<model::NodeIndex> nodes;
+  TextMap labels;
+  labels.reserve(resolver.spec.cluster->labels.size());
+  resolver.labels_like_levels.clear();
+  for (const TextListEntry& entry : resolver.spec.cluster->labels) {
+    const std::string& both = entry.key.value;
+    const std::size_t sign = both.find('=');
+    if (sign == std::string::npos || entry.is_table) {
+      resolver.decoder.error("invalid-value", entry.key.where,
+                             fmt::format("cluster.labels: {} is not a label with a value and a list of nodes",
+                                         text::shortened(both)),
+                             "write \"KEY=VALUE\" = [\"HOST\"], with the quotes");
+      continue;
+    }
+    labels.push_back({{both.substr(0, sign), entry.key.where}, {both.substr(sign + 1), entry.key.where}});
+    for (const Located<std::string>& host : entry.items) {
+      const std::optional<Reference> found = find_reference(resolver, host, "cluster.labels");
+      if (found && found->node) given.emplace_back(*nodes.insert(*found->node).first, &labels.back());
+      if (found && !found->node)
+        resolver.decoder.error("invalid-value", host.where,
+                               fmt::format("cluster.labels: {} is not the host name of a node", host.value),
+                               "to label all nodes of a place or a pool, write labels in its own table");
+    }
+  }
+  check_labels(resolver, labels);
+  check_level_labels(resolver);
+  model::Topology& topology = resolver.cluster.topology;
+  model::separate_nodes(topology, nodes);
+  for (const auto& [node, label] : given)
+    model::set_label(topology.pools[topology.nodes[node].pool].labels, label->key.value, label->value.value);
 }
 
 void check_level_labels(Resolver& resolver) {

@@ -84,6 +84,11 @@ const PoolSpec* defaults_of(const Spec& spec, model::Role role) {
   return found ? &*found : nullptr;
 }
 
+const PoolSpec* machine_defaults(const Spec& spec, const PoolSpec& pool, model::Role role) {
+  if (pool.defaults) role = pool.defaults->value == "managers" ? model::Role::manager : model::Role::worker;
+  return defaults_of(spec, role);
+}
+
 template <class T>
 const T& either(const T& own, const PoolSpec* defaults, T PoolSpec::*member) {
   return own || !defaults ? own : defaults->*member;
@@ -122,12 +127,12 @@ std::size_t bytes_of(const model::Pool& pool) {
 
 model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceIndex place, model::Role role,
                       const Inherited& inherited) {
-  const PoolSpec* defaults = defaults_of(resolver.spec, role);
+  const PoolSpec* defaults = machine_defaults(resolver.spec, spec, role);
   model::Pool pool;
   pool.place = place;
   pool.role = role;
   pool.where = spec.where;
-  pool.availability = availability_of(resolver, spec, defaults, role);
+  pool.availability = availability_of(resolver, spec, defaults_of(resolver.spec, role), role);
   pool.in_swarm = resolver.cluster.control == model::Control::centralized && !inherited.edge;
   copy_sizes(pool, spec, defaults);
   TextMap labels = defaults ? defaults->labels : TextMap{};
@@ -153,7 +158,7 @@ model::Pool make_pool(Resolver& resolver, const PoolSpec& spec, model::PlaceInde
 }
 
 void join_domains(Resolver& resolver, const PoolSpec& spec, model::Role role) {
-  const PoolSpec* defaults = defaults_of(resolver.spec, role);
+  const PoolSpec* defaults = machine_defaults(resolver.spec, spec, role);
   const auto pool = resolver.cluster.topology.pools.next();
   const Texts& domains = spec.domains.empty() && defaults ? defaults->domains : spec.domains;
   for (const Located<std::string>& domain : domains) {

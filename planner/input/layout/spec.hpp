@@ -15,6 +15,7 @@ struct ClusterSpec {
   text::SourceRange where;
   Text name, topology, hostname, engine;
   Flag autolock, place_labels;
+  TextListMap labels;
 };
 
 struct LossSpec {  // { region = 1, zone = 2 }
@@ -54,7 +55,7 @@ struct AvailabilitySpec {
 struct PoolSpec {
   text::SourceRange where;
   Integer count, min, max, weight, requests;
-  Text hostname, role, arch, os, availability, engine, match;
+  Text hostname, role, arch, os, availability, engine, match, defaults;
   Number cpus;
   Integer memory;  // bytes
   IntegerMap generic;

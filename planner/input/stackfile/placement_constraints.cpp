@@ -4,7 +4,10 @@
 
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/template.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/ascii.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -90,9 +93,32 @@ SwarmNodes swarm_nodes(const model::Topology& topology) {
   return nodes;
 }
 
+/// A variable may name any node, a manager too.
+bool names_nodes(const std::string& written) {
+  const std::optional<docker::Constraint> constraint =
+      docker::parse_constraint(docker::with_variables_as(written, "manager"));
+  if (!constraint) return docker::holds_variable(written);
+  const std::string key = text::lower_case(constraint->key);
+  const std::string value = text::lower_case(constraint->value);
+  if (key == "node.role") return constraint->equal ? value == "manager" : value == "worker";
+  return constraint->equal && (key == "node.id" || key == "node.hostname" || key == "node.ip" ||
+                               key.starts_with("node.labels.") || key.starts_with("engine.labels."));
+}
+
+bool picks_nodes(const model::Text& constraint) {
+  const std::string key = text::lower_case(constraint->substr(0, constraint->find_first_of("=!")));
+  const auto has = [&](std::string_view word) { return key.find(word) != std::string::npos; };
+  const std::optional<docker::Constraint> parsed = docker::parse_constraint(*constraint);
+  return !has("node.role") && !has("node.platform.") && !has("engine.labels.") &&
+         !(parsed && parsed->key == "node.labels.role");
+}
+
 std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes) {
   std::vector<model::Text> constraints;
   add_roles(service, nodes, constraints);
+  std::erase_if(constraints, [&](const model::Text& role) {
+    return std::ranges::any_of(service.constraints, [&](const model::Text& own) { return own && *own == *role; });
+  });
   constraints.insert(constraints.end(), service.constraints.begin(), service.constraints.end());
   add_archs(service, nodes, constraints);
   return constraints;

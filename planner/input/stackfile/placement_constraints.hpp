@@ -21,6 +21,12 @@ struct SwarmNodes {
 
 SwarmNodes swarm_nodes(const model::Topology& topology);
 
+/// True for a constraint on managers, a node or a label. A service of a compose file with one is not held to workers.
+bool names_nodes(const std::string& constraint);
+
+/// True if it chooses by the name or the labels of a node, and not by its role or its platform.
+bool picks_nodes(const model::Text& constraint);
+
 /// Returns constraints for the role, the user's own, then the architecture.
 std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes);
 

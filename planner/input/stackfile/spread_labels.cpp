@@ -111,6 +111,20 @@ void add_spread_labels(model::Cluster& cluster) {
   }
 }
 
+void remove_spread_labels(model::Cluster& cluster) {
+  std::set<std::string> keys;
+  for (model::Service& service : cluster.services) {
+    if (service.spread_written || service.spread().size() != 1) continue;
+    const std::string key = service.spread().front();
+    if (const std::size_t end = key.find(kOfService); end != std::string::npos) {
+      keys.insert(key);
+      service.preferences = {model::spread_over(key.substr(0, end))};
+    }
+  }
+  for (model::Pool& pool : cluster.topology.pools)
+    std::erase_if(pool.labels, [&](const auto& label) { return keys.contains(label.first); });
+}
+
 std::vector<std::string> derived_spread_labels(const model::Topology& topology, const Stack& stack) {
   const std::vector<std::string> levels = model::level_labels(topology);
   const auto replaces_level = [&](const std::string& key) {

@@ -14,6 +14,9 @@ namespace planner::stackfile {
 /// Adds these labels to the pools, and lets the services spread over them. Leaves a spread that the user wrote.
 void add_spread_labels(model::Cluster& cluster);
 
+/// Takes them away again, before the services or the nodes change.
+void remove_spread_labels(model::Cluster& cluster);
+
 /// The labels over which the stack spreads in place of a level, sorted: worker-zone, zone-of-api. They come and go with
 /// changes of the spec, so nodes that were labelled for an earlier stack may lack them.
 std::vector<std::string> derived_spread_labels(const model::Topology& topology, const Stack& stack);

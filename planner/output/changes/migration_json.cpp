@@ -43,7 +43,7 @@ JsonText emit_migration_json(const Migrated& migrated) {
         {{"action", name_of(held.action)}, {"node", plan.all.hosts[held.host].name}, {"why", reason_of(plan, held)}});
   return json_text({{"exposed_states", plan.exposed_states()},
                     {"optimal", plan.proved == roles::Proved::fewest_changes},
-                    {"now", stage_json(plan, plan.stages.front())},
+                    {"now", stage_json(plan, plan.now)},
                     {"steps", std::move(steps)},
                     {"held_back", std::move(held_back)},
                     {"notes", plan.notes}}) +

@@ -70,7 +70,11 @@ Section verdict_of(const Migrated& migrated) {
   if (!plan.held_back.empty())
     add("INCOMPLETE:", fmt::format("{} cannot be changed without stopping a service. See the end of the steps.",
                                    text::counted(static_cast<int>(plan.held_back.size()), "node")));
-  if (plan.steps.empty() && plan.held_back.empty())
+  if (!plan.all.disputed.empty())
+    add("INCOMPLETE:", fmt::format("the layouts put {} into different failure domains, and no step moves a machine. "
+                                   "See the notes.",
+                                   plan.all.hosts[plan.all.disputed.front().first].name));
+  if (plan.steps.empty() && plan.is_complete())
     add("NOTHING TO DO:", "both layouts have the same nodes, roles, labels and availability.");
   else if (plan.stages.size() == 1)
     add("", "The managers stay the same.");
@@ -80,8 +84,10 @@ Section verdict_of(const Migrated& migrated) {
                     exposed.size() == 1 ? "step" : "steps", text::enumerate(exposed),
                     plan.proved == roles::Proved::nothing ? "" : " No order with these nodes has fewer."));
   else
-    add("NO EXPOSED STATE:", "a zone or other failure domain that both layouts can lose may also fail after any step.");
-  add("Now:", tolerance_of(plan, plan.stages.front()));
+    add("EVERY STEP IS SAFE FOR THE MANAGERS:",
+        "after each one, the Swarm still survives the loss of any zone or other failure domain that it survives both "
+        "before and after the migration.");
+  add("Now:", tolerance_of(plan, plan.now));
   return section;
 }
 

@@ -38,6 +38,10 @@ Xml as_html(const report::Command& command) {
   return {"<pre{}><code>{}</code></pre>\n", indent_class(command.depth), command.text};
 }
 
+Xml as_html(const report::Listing& listing) {
+  return {"<pre{}><code>{}</code></pre>\n", indent_class(listing.depth), Xml::join(listing.lines, "\n")};
+}
+
 Xml as_html(const report::Names& names) {
   return {"<p{}>{}: <code>{}</code></p>\n", indent_class(names.depth), names.label,
           Xml::join(names.names, "</code> <code>")};

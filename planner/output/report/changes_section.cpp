@@ -2,12 +2,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
 #include <set>
 
-#include "planner/analysis/application/part_fix.hpp"
+#include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/rules/placement_fix.hpp"
 #include "planner/rules/rule.hpp"
@@ -15,7 +15,8 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kOwnFixesAtMost = 2;  // of services that stop for the same reason
+constexpr std::size_t kOwnFixesAtMost = 2;  // of services whose data is in one place
+constexpr std::size_t kFixesAtMost = 8;
 constexpr std::size_t kErrorsAtMost = 3;
 constexpr std::size_t kSettledAtMost = 8;
 
@@ -23,25 +24,11 @@ std::string as_sentence(const std::string& words) {
   return words.empty() ? "" : text::upper(words.substr(0, 1)) + words.substr(1) + ".";
 }
 
-std::string fix_of_many(application::Cause cause, const std::vector<std::string>& services) {
-  const std::string names = text::join(services, " and ");
-  if (cause == application::Cause::data)
-    return fmt::format(
-        "These services keep their data on a node: {}. Replicate that data, or move it to storage that other nodes "
-        "reach. Otherwise keep backups, and accept the outage.",
-        names);
-  if (cause == application::Cause::pinned)
-    return fmt::format("Relax the constraints of {}, or add nodes elsewhere that meet them.", names);
-  if (cause == application::Cause::room)
-    return fmt::format("Add nodes that may run {}, or lower the reservations.", names);
-  if (cause == application::Cause::attempts)
-    return fmt::format("Remove max_attempts from the restart policy of {}.", names);
-  if (cause == application::Cause::server)
-    return fmt::format("Keep the data of {} on storage that does not depend on one node.", names);
-  if (cause == application::Cause::partition)
-    return fmt::format("Add a link, so that no loss cuts the nodes of {} off from the managers.", names);
-  return fmt::format("Let Swarm replace the tasks of {}: set the restart condition to any.", names);
-}
+struct Advice {
+  std::string words;
+  std::vector<std::string> lines = {};  // that the user adapts
+  const fixes::Edit* edit = nullptr;
+};
 
 /// Empty if nothing about the managers is wrong, or only that one place holds every node.
 std::string fix_of_managers(const rules::Facts& facts) {
@@ -50,40 +37,55 @@ std::string fix_of_managers(const rules::Facts& facts) {
   words.replace(0, 1, text::upper(words.substr(0, 1)));
   const std::optional<distribution::Advice>& advice = facts.advice.managers;
   if (!advice || (advice->best.seat_changes == 0 && !advice->with_new_site)) return words;
-  return words + " `swarmplan suggest` shows that layout.";
+  return fmt::format("{} `swarmplan suggest {}` shows that layout.", words, input_words(facts));
 }
 
-std::vector<std::string> fixes_of_parts(const Survey& survey) {
-  std::map<application::Cause, std::vector<std::string>> services;
-  for (const Weakness& weak : survey.verdict.weaknesses)
-    if (weak.hit.outcome.stops() && weak.hit.part->kind == application::Kind::service && !weak.hit.part->is_member())
-      services[weak.hit.outcome.cause].push_back(weak.hit.part->id);
+/// The weakest first, then those that only a goal names.
+std::vector<const application::Part*> parts_that_stop(const application::Verdict& verdict) {
+  std::vector<const application::Part*> parts;
+  std::set<const application::Part*> known;
+  const auto add = [&](const Hit& hit) {
+    if (hit.outcome.stops() && known.insert(hit.part).second) parts.push_back(hit.part);
+  };
+  for (const Weakness& weak : verdict.weaknesses) add(weak.hit);
+  for (const auto* goals : {&verdict.missed_survival, &verdict.missed_application})
+    for (const application::MissedGoal& missed : *goals) add(missed.hit);
+  return parts;
+}
+
+std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   const rules::Facts& facts = survey.facts;
+  std::vector<std::string> only_copies, left_out;
+  const std::vector<const application::Part*> parts = parts_that_stop(survey.verdict);
+  for (const application::Part* part : parts)
+    if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_copy)
+      only_copies.push_back(part->id);
   std::string managers = fix_of_managers(facts);
-  std::vector<std::string> fixes;
-  for (const Weakness& weak : survey.verdict.weaknesses) {
-    const application::Part& part = *weak.hit.part;
-    if (!weak.hit.outcome.stops()) continue;
-    const std::vector<std::string>& alike = services[weak.hit.outcome.cause];
-    if (part.kind == application::Kind::swarm)
-      fixes.push_back(std::exchange(managers, ""));
-    else if (part.kind != application::Kind::service || part.is_member() || alike.size() <= kOwnFixesAtMost)
-      fixes.push_back(as_sentence(rules::hit_fix_words(facts, weak.hit, weak.worst)));
-    else if (part.id == alike.front())
-      fixes.push_back(fix_of_many(weak.hit.outcome.cause, alike));
+  std::vector<Advice> advice;
+  for (const application::Part* part : parts) {
+    const fixes::Fix* fix = rules::fix_of(facts, *part);
+    if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
+    if (fix == nullptr) continue;
+    if (!all && advice.size() >= kFixesAtMost)
+      left_out.push_back(part->id);
+    else if (!fix->only_copy || only_copies.size() <= kOwnFixesAtMost)
+      advice.push_back({as_sentence(fix->advice()), {}, &fix->edit});
+    else if (part->id == only_copies.front())
+      advice.push_back(
+          {fmt::format("Placement cannot help {}: each has one copy of its data. Keep the data in storage that "
+                       "all nodes reach, or keep backups and accept the outage.",
+                       text::join(only_copies, " and "))});
   }
-  fixes.push_back(std::move(managers));
+  if (!left_out.empty())
+    advice.push_back({fmt::format("`swarmplan report {} --details` has the advice for {}.", input_words(facts),
+                                  text::enumerate(left_out))});
+  advice.push_back({std::move(managers)});
   if (std::ranges::any_of(survey.verdict.whole,
                           [&](auto each) { return facts.cluster.topology.domains[each].level == "zone"; }))
-    fixes.emplace_back("To survive the loss of a zone, spread the nodes over three zones.");
-  std::erase(fixes, "");
-  return fixes;
+    advice.push_back({"To survive the loss of a zone, spread the nodes over three zones."});
+  std::erase_if(advice, [](const Advice& each) { return each.words.empty(); });
+  return advice;
 }
-
-struct Advice {
-  std::string words;
-  std::vector<std::string> lines = {};
-};
 
 /// What would settle each part whose state is not known, the first few.
 void add_settling(const Survey& survey, std::vector<Advice>& advice) {
@@ -139,9 +141,15 @@ std::string shared_hint(const Survey& survey) {
 
 }  // namespace
 
-Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings) {
-  std::vector<Advice> fixes;
-  for (std::string& words : fixes_of_parts(survey)) fixes.push_back({std::move(words)});
+void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Section& section) {
+  for (FixLines& each : lines_of(facts, edit)) {
+    section.blocks.emplace_back(Paragraph{std::move(each.lead), "", "", depth});
+    section.blocks.emplace_back(Listing{std::move(each.language), std::move(each.lines), depth});
+  }
+}
+
+Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
+  std::vector<Advice> fixes = fixes_of_parts(survey, all);
   add_settling(survey, fixes);
   std::set<std::string> shown;
   for (const text::Finding& finding : findings) {
@@ -154,9 +162,10 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   }
   Section section{"What to change", {}, Purpose::changes};
   int number = 0;
-  for (const auto& [words, lines] : fixes) {
+  for (const auto& [words, lines, edit] : fixes) {
     section.blocks.emplace_back(Paragraph{words, "", fixes.size() == 1 ? "" : fmt::format("{}.", ++number), 0});
     for (const std::string& line : lines) section.blocks.emplace_back(Command{line, fixes.size() == 1 ? 0 : 1});
+    if (edit != nullptr) add_lines(survey.facts, *edit, fixes.size() == 1 ? 0 : 1, section);
   }
   if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
   if (const std::string hint = shared_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));

@@ -48,6 +48,10 @@ Table node_loss_table(const Survey& survey);
 /// The table of losses against parts, and what recovers by itself.
 Section losses_section(const Survey& survey);
 
-Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings);
+/// Without `all` it has the fixes of the weakest parts only.
+Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all);
+
+/// The lines for the user's files that make the edit.
+void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Section& section);
 
 }  // namespace planner::report

@@ -194,14 +194,15 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
   if (best.at_most == 0)
     return fmt::format("Stopping {} {} would {}.", simulated.stop ? "one more" : "any", most.level,
                        why_none(simulated));
-  return fmt::format("{} {}. Meanwhile {}.{}",
-                     !simulated.stop             ? "You may stop"
-                     : simulated.stop->allowed() ? "In addition you may stop"
-                                                 : "If you do it anyway, you may also stop",
-                     parts_of(simulated.cluster.topology, best, most.level), text::enumerate(kept),
-                     best.largest < best.at_most
-                         ? fmt::format(" The search ended early: up to {} may be possible.", best.at_most)
-                         : "");
+  return fmt::format(
+      "{} {}. Meanwhile {}.{}",
+      !simulated.stop             ? "You may stop"
+      : simulated.stop->allowed() ? "In addition you may stop"
+                                  : "If you do it anyway, you may also stop",
+      parts_of(simulated.cluster.topology, best, most.level), text::enumerate(kept),
+      best.largest < best.at_most
+          ? fmt::format(" swarmplan found no larger set, but cannot rule out one of up to {}.", best.at_most)
+          : "");
 }
 
 Section largest_section(const Simulated& simulated) {

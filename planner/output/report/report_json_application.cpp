@@ -5,6 +5,7 @@
 #include <set>
 
 #include "planner/analysis/failure/promise.hpp"
+#include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/report_json.hpp"
 #include "planner/output/report/story.hpp"
 
@@ -34,6 +35,21 @@ Json json_part(const model::Topology& topology, const application::Application& 
   json["uses"] = json_ids(all, uses);
   if (!part.note.empty()) json["note"] = part.note;
   return json;
+}
+
+Json json_fixes(const rules::Facts& facts) {
+  Json all = Json::array();
+  for (const auto& [id, fix] : facts.fixes) {
+    Json changes = Json::array();
+    for (const FixLines& each : lines_of(facts, fix.edit))
+      changes.push_back({{"file", each.file.empty() ? Json() : Json(each.file)},
+                         {"language", each.language},
+                         {"where", each.lead},
+                         {"lines", each.lines}});
+    all.push_back(
+        {{"id", id.second}, {"advice", fix.advice()}, {"changes", std::move(changes)}, {"complete", fix.rest.empty()}});
+  }
+  return all;
 }
 
 }  // namespace
@@ -76,7 +92,8 @@ Json json_application(const rules::Facts& facts) {
           {"not_checked", std::move(not_checked)},
           {"missed_goals", std::move(missed)},
           {"goals", std::move(goals)},
-          {"assumed", std::move(assumed)}};
+          {"assumed", std::move(assumed)},
+          {"fixes", json_fixes(facts)}};
 }
 
 }  // namespace planner::report

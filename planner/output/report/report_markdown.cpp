@@ -23,6 +23,12 @@ Markdown as_markdown(const Command& command) {
   return MarkdownLanguage::fenced("sh", text::visible_text(command.text), 3 * command.depth);
 }
 
+Markdown as_markdown(const Listing& listing) {
+  std::string code;
+  for (const std::string& line : listing.lines) code += (code.empty() ? "" : "\n") + text::visible_text(line);
+  return MarkdownLanguage::fenced(Markdown::of(listing.language), code, 3 * listing.depth);
+}
+
 Markdown as_markdown(const Names& names) {
   Markdown line = Markdown("{}- {}:", list_indent(names.depth), Markdown::of(names.label));
   for (const std::string& name : names.names) line += " " + markdown_code(name);

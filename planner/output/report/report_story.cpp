@@ -59,7 +59,7 @@ std::vector<Section> no_managers_sections(const model::Cluster& cluster) {
 }
 
 /// What is down in a running Swarm comes first, and so do the steps for it.
-std::vector<Section> main_sections(const Report& report) {
+std::vector<Section> main_sections(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
   if (facts.cluster.control == model::Control::centralized && !facts.quorum && facts.cluster.has_layout())
     return no_managers_sections(facts.cluster);
@@ -68,7 +68,7 @@ std::vector<Section> main_sections(const Report& report) {
   sections.front() = verdict_section(survey, std::move(sections.front().blocks));
   if (facts.now && facts.now->up < facts.now->majority) return sections;
   sections.insert(facts.now ? sections.end() - 1 : sections.end(), losses_section(survey));
-  if (repair_section(report).blocks.empty()) sections.push_back(changes_section(survey, report.findings));
+  if (repair_section(report).blocks.empty()) sections.push_back(changes_section(survey, report.findings, details));
   return sections;
 }
 
@@ -87,6 +87,12 @@ std::vector<Section> detail_sections(const Report& report) {
   return sections;
 }
 
+std::string typed_file(const std::string& file) { return file == "<stdin>" ? "-" : text::shell_word(file); }
+
+std::string layout_words(const rules::Facts& facts) {
+  return facts.cluster.live && facts.file == "swarm" ? "--live" + facts.typed.context : typed_file(facts.file);
+}
+
 Section pointers_section(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
   const std::string input = input_words(facts);
@@ -94,9 +100,8 @@ Section pointers_section(const Report& report, bool details) {
   if (!report.findings.empty())
     pointers.lines.emplace_back(count_findings(report.findings), "swarmplan lint " + input_words(facts, true));
   if (!details && facts.cluster.has_layout())
-    pointers.lines.emplace_back("All details", fmt::format("swarmplan report {}{} --details", input, facts.options));
-  if (!facts.cluster.has_layout())
-    pointers.lines.emplace_back("Your nodes", "swarmplan report nodes.txt " + input + facts.options);
+    pointers.lines.emplace_back("All details", fmt::format("swarmplan report {} --details", input));
+  if (!facts.cluster.has_layout()) pointers.lines.emplace_back("Your nodes", "swarmplan report nodes.txt " + input);
   if (!facts.cluster.has_layout()) return {"", {std::move(pointers)}, Purpose::pointers};
   pointers.lines.emplace_back("In an outage", facts.cluster.live ? "swarmplan explain quorum-lost"
                                               : facts.quorum
@@ -108,14 +113,19 @@ Section pointers_section(const Report& report, bool details) {
 }  // namespace
 
 std::string input_words(const rules::Facts& facts, bool lint) {
-  const auto typed = [](const std::string& file) { return file == "<stdin>" ? "-" : text::shell_word(file); };
-  if (facts.cluster.live && facts.file == "swarm") return "--live";
   std::vector<std::string> words;
-  if (facts.cluster.has_layout()) words.push_back(typed(facts.file));
+  if (facts.cluster.has_layout()) words.push_back(layout_words(facts) + facts.typed.parts);
   if (const std::optional<model::AsWritten>& written = facts.cluster.as_written)
     for (const std::string& file : written->files)
-      words.push_back((lint && written->files.size() > 1 ? "-c " : "") + typed(file));
-  return fmt::to_string(fmt::join(words, " "));
+      words.push_back((lint && written->files.size() > 1 ? "-c " : "") + typed_file(file));
+  return fmt::format("{}{}{}", fmt::join(words, " "), facts.typed.places, lint ? "" : facts.typed.variables);
+}
+
+std::string migrate_command(const rules::Facts& facts, const std::string& target) {
+  if (facts.typed.parts.empty())
+    return fmt::format("swarmplan migrate {} {}{}", layout_words(facts), target, facts.typed.places);
+  return fmt::format("cat {}{} | swarmplan migrate - {}{}", layout_words(facts), facts.typed.parts, target,
+                     facts.typed.places);
 }
 
 std::string files_words(const model::Cluster& cluster, const std::string& file) {
@@ -142,7 +152,7 @@ std::string layout_sentence(const model::Topology& topology) {
 
 Story report_story(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
-  Story story{facts.cluster.name, "",   files_words(facts.cluster, facts.file), main_sections(report),
+  Story story{facts.cluster.name, "",   files_words(facts.cluster, facts.file), main_sections(report, details),
               report.columns,     false};
   story.sections.push_back(other_goals_section(facts));
   if (details && facts.cluster.has_layout()) append(story.sections, detail_sections(report));

@@ -27,6 +27,13 @@ struct Command {
   int depth = 0;
 };
 
+/// Lines of a file or a shell, printed verbatim.
+struct Listing {
+  std::string language;  // "toml", "yaml", "sh"
+  std::vector<std::string> lines;
+  int depth = 0;
+};
+
 /// Host names after a label.
 struct Names {
   std::string label;  // "us"
@@ -46,7 +53,7 @@ struct Pointers {
   std::vector<std::pair<std::string, std::string>> lines;
 };
 
-using Block = std::variant<Paragraph, Command, Names, Table, Pointers>;
+using Block = std::variant<Paragraph, Command, Listing, Names, Table, Pointers>;
 
 /// The sections that a format may set apart. A report has at most one of each.
 enum class Purpose { other, verdict, losses, changes, pointers };
@@ -141,8 +148,12 @@ std::vector<std::string> assumed_storage(const application::Application& applica
 
 Section not_checked_section(const Report& report);
 
-/// How a command names the same input: "cluster.toml", "--live". `lint` merges stack files only after -c.
+/// How a command names the same input, with its options: "cluster.toml", "--live". `lint` merges stack files only after
+/// -c, and takes no variables.
 std::string input_words(const rules::Facts& facts, bool lint = false);
+
+/// The command that prints the steps from this input to the spec `target`.
+std::string migrate_command(const rules::Facts& facts, const std::string& target);
 
 /// The files of the input, for the title of a story.
 std::string files_words(const model::Cluster& cluster, const std::string& file);

@@ -40,6 +40,13 @@ Lines print(const Command& command, int indent, int /*columns*/) {
   return {blanks(indent + 3 * command.depth + 2) + text::visible_text(command.text)};
 }
 
+Lines print(const Listing& listing, int indent, int /*columns*/) {
+  Lines lines;
+  for (const std::string& line : listing.lines)
+    lines.push_back(blanks(indent + 3 * listing.depth + 2) + text::visible_text(line));
+  return lines;
+}
+
 /// The names follow the label, or stand below it if it is long.
 Lines print(const Names& names, int indent, int columns) {
   const int at = indent + 3 * names.depth;

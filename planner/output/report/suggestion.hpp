@@ -18,7 +18,13 @@ struct Suggestion {
   bool written = false;                  // the spec has been changed in place
   std::string not_editable = {};         // why the spec cannot be changed, as a clause; empty if it can
   std::vector<text::Finding> new_findings = {};  // that only the changed spec has
+  std::vector<std::string> added = {};  // host names of the machines that the changed spec has, and this one has not
+  std::vector<std::string> worse = {};  // clauses on what the layout that is written survives less well
+  std::size_t harm = 0;                 // of `worse`, those on the application
 };
+
+/// Sentences on the machines that must be added, and on those that can go.
+std::vector<std::string> machine_sentences(const Suggestion& suggestion);
 
 Story suggestion_story(const Suggestion& suggestion);
 

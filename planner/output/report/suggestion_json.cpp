@@ -24,6 +24,7 @@ void add_advice(Json& json, const model::Topology& topology, const distribution:
   const auto changed = [&](const distribution::Arrangement& arrangement) {
     Json result = arrangement_json(topology, arrangement, members);
     result["changes"] = arrangement.changes;
+    result["worse"] = arrangement.worse;
     return result;
   };
   json["now"] = arrangement_json(topology, advice.now, members);
@@ -41,6 +42,9 @@ JsonText suggestion_json(const Suggestion& suggestion) {
   if (facts.advice.managers) add_advice(json, topology, *facts.advice.managers, "managers");
   json["promote"] = hosts_of(topology, suggestion.roles.promote);
   json["demote"] = hosts_of(topology, suggestion.roles.demote);
+  json["add"] = suggestion.added;
+  json["remove"] = hosts_of(topology, suggestion.roles.remove);
+  json["gets_worse"] = suggestion.worse;
   json["quorums"] = Json::array();
   for (const auto& [part, advice] : facts.advice.quorums) {
     Json quorum = {{"id", facts.application.parts[part].id}, {"assumed", facts.application.parts[part].assumed}};

@@ -5,7 +5,6 @@
 #include <map>
 
 #include "planner/analysis/distribution/advice_words.hpp"
-#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/suggestion.hpp"
@@ -55,7 +54,7 @@ Table arrangements_table(const Advised& advised) {
     goals.push_back(columns[i]->missed_goals.empty() ? "none" : text::enumerate(columns[i]->missed_goals));
   }
   for (auto& [key, cells] : zones) {
-    cells.insert(cells.begin(), key.second);
+    cells.insert(cells.begin(), key.first && !advised.new_site.empty() ? advised.new_site : key.second);
     table.rows.push_back(std::move(cells));
   }
   table.rows.push_back(std::move(all));
@@ -86,9 +85,10 @@ std::string new_site_words(const model::Topology& topology, const Arrangement& w
 }
 
 /// The recommendation, its table, and what to know about it.
-std::vector<Section> managers_advice_sections(const rules::Facts& facts) {
+std::vector<Section> managers_advice_sections(const Suggestion& suggestion) {
+  const rules::Facts& facts = suggestion.facts;
   const model::Topology& topology = facts.cluster.topology;
-  const Advised advised{topology, *facts.advice.managers};
+  const Advised advised{topology, *facts.advice.managers, "", suggestion.new_site};
   Section verdict, section;
   if (!changes_something(advised.advice.best) && !advised.advice.with_new_site)
     verdict.blocks.emplace_back(
@@ -110,29 +110,47 @@ std::vector<Section> managers_advice_sections(const rules::Facts& facts) {
   return {std::move(verdict), {"", {arrangements_table(advised)}}, std::move(section)};
 }
 
+std::string without_new_site(const Suggestion& suggestion) {
+  return suggestion.facts.advice.managers->with_new_site && suggestion.new_site.empty() ? ", without a new site" : "";
+}
+
 Section machines_section(const Suggestion& suggestion) {
   const model::Topology& topology = suggestion.facts.cluster.topology;
   const distribution::RoleChanges& roles = suggestion.roles;
   Section section{"Machines", {}};
   if (!roles.promote.empty()) section.blocks.emplace_back(Names{"promote", hosts_of(topology, roles.promote)});
   if (!roles.demote.empty()) section.blocks.emplace_back(Names{"demote", hosts_of(topology, roles.demote)});
-  // The table has only zones.
-  const auto in_rack = [&](const distribution::CountChange& change) {
-    return topology.places[change.place].level == model::Level::rack;
-  };
-  if (section.blocks.empty() && std::ranges::none_of(roles.counts, in_rack)) return {};
+  for (std::string& sentence : machine_sentences(suggestion)) section.blocks.emplace_back(plain(std::move(sentence)));
+  if (section.blocks.empty()) return {};
   for (const model::NodeIndex node : roles.demote)
     if (topology.pools[topology.nodes[node].pool].down)
       section.blocks.emplace_back(plain(fmt::format(
           "{} is demoted because it is down. If it can return, start it and ask again.", topology.nodes[node].id)));
-  for (const distribution::CountChange& change : roles.counts)
-    section.blocks.emplace_back(plain(fmt::format(
-        "{} {} {} {}.", change.managers > 0 ? "Add" : "Remove", text::counted(std::abs(change.managers), "manager"),
-        change.managers > 0 ? "in" : "from", topology.places[change.place].id)));
-  if (suggestion.facts.advice.managers->with_new_site && suggestion.new_site.empty())
-    section.title += ", without a new site";
+  section.title += without_new_site(suggestion);
   section.blocks.emplace_back(plain("The order matters: swarmplan migrate prints one that keeps the quorum."));
   return section;
+}
+
+Section worse_section(const std::string& condition, const std::vector<std::string>& clauses) {
+  Section section{"What gets worse" + condition, {}};
+  for (const std::string& clause : clauses) {
+    section.blocks.emplace_back(advice_sentence(clause));
+    std::get<Paragraph>(section.blocks.back()).marker = "-";
+  }
+  return section;
+}
+
+std::vector<Section> worse_sections(const Suggestion& suggestion) {
+  const distribution::Advice& advice = *suggestion.facts.advice.managers;
+  std::vector<Section> sections{worse_section(without_new_site(suggestion), suggestion.worse)};
+  if (suggestion.worse.empty() && suggestion.not_editable.empty() &&
+      (changes_something(advice.best) || !suggestion.new_site.empty()))
+    sections.front().blocks.emplace_back(plain("Nothing that swarmplan checks gets worse."));
+  if (advice.with_new_site && suggestion.new_site.empty())
+    sections.push_back(
+        worse_section(", with a new site",
+                      distribution::loss_words({suggestion.facts.cluster.topology, advice}, *advice.with_new_site)));
+  return sections;
 }
 
 Section new_findings_section(const Suggestion& suggestion) {
@@ -154,13 +172,15 @@ Section quorum_advice_section(const rules::Facts& facts, const application::Part
     return section;
   }
   const Advised advised{facts.cluster.topology, found->second, part.id};
-  const std::string words = rules::placement_words(facts, part);
-  if (!changes_something(advised.advice.best) && !advised.advice.with_new_site && part.fatal_nodes.empty())
-    section.blocks.emplace_back(plain("Keep them where they are. No other placement on these sites is better."));
-  else
-    section.blocks.emplace_back(advice_sentence(words));
-  if (changes_something(advised.advice.best) || advised.advice.with_new_site)
-    section.blocks.emplace_back(arrangements_table(advised));
+  const fixes::Fix* fix = rules::fix_of(facts, part);
+  const bool said = facts.cluster.as_written && part.required;  // under "What to change"
+  if (fix == nullptr)
+    section.blocks.emplace_back(plain("Keep them where they are. No other placement on these sites survives more."));
+  if (fix != nullptr && !said) {
+    section.blocks.emplace_back(advice_sentence(fix->advice()));
+    add_lines(facts, fix->edit, 0, section);
+  }
+  if (advised.advice.with_new_site) section.blocks.emplace_back(arrangements_table(advised));
   add_limits(section, advised.advice);
   if (part.assumed) section.blocks.emplace_back(plain(assumed_words(facts.cluster, part)));
   return section;
@@ -170,25 +190,44 @@ Section next_commands_section(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
   const std::optional<distribution::Advice>& advice = facts.advice.managers;
   if (!advice) return {};
-  const std::string file = facts.file.starts_with('<') ? "FILE" : text::shell_word(facts.file);
+  const std::string input = input_words(facts);
   if (suggestion.written)
-    return {"", {Pointers{{{"Check the changed spec", "swarmplan report " + file}}}}, Purpose::pointers};
+    return {"", {Pointers{{{"Check the changed spec", "swarmplan report " + input}}}}, Purpose::pointers};
   if (!suggestion.not_editable.empty())
     return {"", {plain(fmt::format("Change the spec by hand: {}.", suggestion.not_editable))}};
   Pointers pointers;
   if (advice->with_new_site)
     pointers.lines.emplace_back("With a new site",
-                                fmt::format("swarmplan suggest {} --format toml --new-site {} >new.toml", file,
+                                fmt::format("swarmplan suggest {} --format toml --new-site {} >new.toml", input,
                                             suggestion.new_site.empty() ? "REGION.ZONE" : suggestion.new_site));
-  if (changes_something(advice->best))
+  if (changes_something(advice->best) && suggestion.new_site.empty())
     pointers.lines.emplace_back(advice->with_new_site ? "Without it" : "The new spec",
-                                fmt::format("swarmplan suggest {} --format toml >new.toml", file));
+                                fmt::format("swarmplan suggest {} --format toml >new.toml", input));
   if (pointers.lines.empty()) return {};
-  pointers.lines.emplace_back("The safe steps", fmt::format("swarmplan migrate {} new.toml", file));
+  pointers.lines.emplace_back("The safe steps", migrate_command(facts, "new.toml"));
   return {"", {std::move(pointers)}, Purpose::pointers};
 }
 
 }  // namespace
+
+std::vector<std::string> machine_sentences(const Suggestion& suggestion) {
+  const model::Topology& topology = suggestion.facts.cluster.topology;
+  std::vector<std::string> places, sentences;
+  for (const distribution::AddedManagers& added : suggestion.roles.add)
+    places.push_back(fmt::format("{} in {}{}", text::counted(added.count, "manager"), topology.places[added.place].id,
+                                 added.domains.empty() ? "" : " (" + text::enumerate(added.domains) + ")"));
+  if (!suggestion.new_site.empty())
+    places.push_back(fmt::format(
+        "{} in {}", text::counted(suggestion.facts.advice.managers->with_new_site->counts.back(), "manager"),
+        suggestion.new_site));
+  if (!places.empty())
+    sentences.push_back(fmt::format("Add {}{}{}.", text::join(places, " and "), suggestion.added.empty() ? "" : ": ",
+                                    text::join(suggestion.added, " and ")));
+  if (!suggestion.roles.remove.empty())
+    sentences.push_back(fmt::format("After the migration, {} can go.",
+                                    text::join(hosts_of(topology, suggestion.roles.remove), " and ")));
+  return sentences;
+}
 
 Story suggestion_story(const Suggestion& suggestion) {
   const rules::Facts& facts = suggestion.facts;
@@ -196,7 +235,7 @@ Story suggestion_story(const Suggestion& suggestion) {
   story.capital_titles = false;
   if (facts.cluster.as_written) {
     const Survey survey(facts);
-    story.sections = {unread_section(facts), verdict_section(survey, {}), changes_section(survey, {})};
+    story.sections = {unread_section(facts), verdict_section(survey, {}), changes_section(survey, {}, true)};
   }
   if (!facts.cluster.has_layout()) {
     story.sections.push_back(assumed_section(facts.cluster, facts.application));
@@ -204,8 +243,9 @@ Story suggestion_story(const Suggestion& suggestion) {
                               {plain("To place the managers and the members of clusters, name a spec or the output "
                                      "of `docker node ls` in front of the stack file.")}});
   } else if (facts.advice.managers) {
-    for (Section& section : managers_advice_sections(facts)) story.sections.push_back(std::move(section));
+    for (Section& section : managers_advice_sections(suggestion)) story.sections.push_back(std::move(section));
     story.sections.push_back(machines_section(suggestion));
+    for (Section& section : worse_sections(suggestion)) story.sections.push_back(std::move(section));
     story.sections.push_back(new_findings_section(suggestion));
   } else {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});

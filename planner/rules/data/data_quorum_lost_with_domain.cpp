@@ -4,12 +4,12 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/analysis/application/part_fix.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/data_quorum_words.hpp"
 #include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/placement_fix.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -67,7 +67,7 @@ text::Finding Judge::finding(std::string_view level, const std::vector<std::stri
                        .file = quorum.file,
                        .where = quorum.where,
                        .place = ids.front(),
-                       .help = data_quorum_fix(facts, part, ids.front())};
+                       .help = part_fix_words(facts, part)};
   if (outcome.cause == application::Cause::partition) result.message += "; the others are cut off from each other";
   if (ids.size() > 1)
     result.message += fmt::format("; it is also at risk from the loss of {}",
@@ -101,10 +101,10 @@ void check_quorum(const Judge& judge, std::vector<text::Finding>& findings) {
 text::Finding stopped_already(const Facts& facts, const application::Part& part) {
   text::Finding finding = Judge{facts, part}.finding("node", {""}, {});
   finding.place = part.id;
-  finding.help =
-      application::words_of(
-          {.change = application::Change::restore, .level = "", .from = "", .count = part.members - part.up}, part) +
-      finding.help;
+  const int down = part.members - part.up;
+  finding.help = fmt::format("start the {} of {} that {} down or without a node{}",
+                             down == 1 ? "member" : text::number_word(down) + " members", part.id,
+                             down == 1 ? "is" : "are", finding.help);
   return finding;
 }
 

@@ -32,7 +32,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (database.empty() || database.starts_with("CockroachDB") || replicates(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
-             .message = fmt::format("services.{} runs {} on every node: these are different databases behind one name",
+             .message = fmt::format("services.{} runs {} on each node that it may use: these are "
+                                    "different databases behind one name",
                                     service.name, database),
              .where = service.mode.where,
              .help = "replicas: 1, and a constraint on the node that has the data"}};

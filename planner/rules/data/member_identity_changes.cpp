@@ -1,11 +1,19 @@
 // Servers whose identity is the name of their container, which is new with each task.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/input/systems/traps.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::member_identity_changes {
 namespace {
+
+bool is_named_by_slot(const systems::NamedService& named) {
+  const auto has_slot = [](std::string_view text) { return text.find(".Task.Slot") != std::string_view::npos; };
+  return has_slot(named.hostname) ||
+         std::ranges::any_of(named.service->env, [&](const model::Pair& each) { return has_slot(*each.value); });
+}
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   const std::vector<systems::NamedService> services = named_services(stack);
@@ -13,6 +21,16 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const auto& [system, member, in_cluster] : servers_of(services)) {
     const model::Service& service = *member.named->service;
     const std::string source = in_cluster || !service.volumes.empty() ? systems::changing_identity(system, member) : "";
+    if (in_cluster && service.is_global() && member.seat.listed > 0 && is_named_by_slot(*member.named))
+      findings.push_back(
+          {.severity = text::Severity::warning,
+           .message = fmt::format(
+               "services.{} is global and names its members with {{{{.Task.Slot}}}}: a global task has no "
+               "slot, so Swarm puts the id of its node there, and {} does not find it in its list of members",
+               service.name, system.name),
+           .where = service.where,
+           .place = service.name,
+           .help = "use replicas with max_replicas_per_node: 1, or name the members with {{.Node.Hostname}}"});
     if (source.empty()) continue;
     const std::string name = service.is_global()   ? "\"{{.Node.Hostname}}\""
                              : service.count() > 1 ? fmt::format("\"{}-{{{{.Task.Slot}}}}\"", service.name)

@@ -79,7 +79,8 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
-    const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
+    const int homes = service.max_per_node == 1 ? service.count() : 1;
+    const bool stays = room != nullptr && room->known ? room->nodes <= homes && !room->may_grow : is_pinned(service);
     if (service.mode == "replicated" && !stays && !states_no_data_stays(in, service))
       check_service(in, i, places, own, findings);
   }

@@ -32,7 +32,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
            .message = fmt::format("services.{} runs {}, and each task requests certificates by {}: the certificate "
                                   "authority then reaches another task, which does not know the answer",
                                   in.service.name,
-                                  global ? "on every node" : fmt::format("{} times", in.service.replicas.value_or(1)),
+                                  global ? "on each node that it may use"
+                                         : fmt::format("{} times", in.service.replicas.value_or(1)),
                                   challenge),
            .where = in.service.where,
            .help = "use --certificatesresolvers.NAME.acme.dnschallenge.provider=…, or one replica that gets "

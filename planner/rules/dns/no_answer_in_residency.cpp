@@ -17,7 +17,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   for (const geodns::OnlyAnswer& only : facts.dns_weaknesses->only) {
     const std::string clients = text::folded(only.countries, kCountriesNamed);
     text::Finding finding{.where = facts.cluster.residency->where,
-                          .help = fmt::format("a load balancer in a second region of {}", kept)};
+                          .help = fmt::format("add a load balancer and a `location` to a second region of {}", kept)};
     if (only.region) {
       finding.severity = text::Severity::warning;
       finding.place = topology.places[*only.region].id;
@@ -28,6 +28,7 @@ std::vector<text::Finding> check(const Facts& facts) {
           "clients in {} get no answer: residency.users keeps them in {}, where no region has "
           "a load balancer and a location",
           clients, kept);
+      finding.help = fmt::format("give a region of {} both a load balancer and a `location`", kept);
     }
     findings.push_back(std::move(finding));
   }

@@ -84,7 +84,7 @@ std::vector<text::Finding> check_moving_tag(const ServiceInFile& in, const std::
                                   service.name, text::shortened(*service.image), tag->client->speaks, engine_of(by),
                                   by.oldest, tag->client->effect),
            .where = service.image.where,
-           .help = fmt::format("check that this is {} or later, and write the release in the tag", tag->mended)}};
+           .help = fmt::format("check that this is {}, and write the release in the tag", tag->mended)}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -100,7 +100,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (by.holds == docker::Holds::no) return {};
   const std::string cure = client == nullptr        ? "remove DOCKER_API_VERSION: then the two agree on a version"
                            : client->mended.empty() ? "use another program, or a maintained fork of it"
-                                                    : fmt::format("use {} or later", client->mended);
+                                                    : fmt::format("use {}", client->mended);
   return {{.severity = by.holds == docker::Holds::yes ? text::Severity::error : text::Severity::warning,
            .message = fmt::format("services.{}: {} speaks version 1.{} of Docker's API, and {} 1.{} or later: {}",
                                   service.name, text::shortened(*service.image), speaks, engine_of(by), by.oldest,

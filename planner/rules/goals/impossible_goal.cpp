@@ -9,13 +9,8 @@ namespace planner::rules::impossible_goal {
 namespace {
 
 std::string too_few_places(const quorum::Impossible& why) {
-  return fmt::format(
-      "to survive {} at once, {} {}s are needed, and there {} {}: losing {} of them can always take half of the "
-      "managers or more",
-      text::counted(why.lost, why.level), why.needed_domains, why.level, why.domains == 1 ? "is" : "are", why.domains,
-      why.domains == 1 ? "all"
-      : why.lost > 3   ? std::to_string(why.lost)
-                       : text::number_word(why.lost));
+  return fmt::format("to survive the loss of {}, the managers must be in at least {}, but the layout has only {}",
+                     text::counted(why.lost, why.level), text::counted(why.needed_domains, why.level), why.domains);
 }
 
 std::string too_few_managers(const quorum::Impossible& why) {
@@ -24,7 +19,7 @@ std::string too_few_managers(const quorum::Impossible& why) {
   if (why.nodes > 0) losses.push_back(text::counted(why.nodes, "node"));
   const std::string where = why.domains > 0 ? fmt::format(" over {}", text::counted(why.domains, why.level)) : "";
   return fmt::format(
-      "to survive {} at once, at least {} managers are needed, spread evenly{}, but max_managers allows {}",
+      "to survive the loss of {} at once, at least {} managers are needed, spread evenly{}, but max_managers allows {}",
       text::enumerate(losses), why.needed_managers, where, why.allowed_managers);
 }
 

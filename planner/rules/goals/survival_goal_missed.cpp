@@ -28,7 +28,7 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
             .where = goal.where,
             .place = part.id,
             .help = "constrain each member to one node by its host name or a label of the spec"};
-  std::string fix = missed.lost.size() == 1 ? data_quorum_fix(facts, part, missed.lost.front()) : "";
+  std::string fix = part_fix_words(facts, part);
   if (fix.empty())
     fix = fmt::format(
         "no such loss may take more than {} of the {} of {}: add members, spread them over more places, or lower the "

@@ -107,7 +107,7 @@ std::vector<text::Finding> missing_findings(const live::Dump& dump, const live::
     if (may_run(service, node) && !tasks.nodes.contains(node.id)) names.push_back(live::name_of(node));
   if (names.empty()) return {};
   return {{.severity = text::Severity::warning,
-           .message = fmt::format("{} runs on every node, but not on {}: there it {}is starting, or keeps failing",
+           .message = fmt::format("{} is global, but does not run on {}: there it {}is starting, or keeps failing",
                                   service.name, text::enumerate(names), ends(service) ? "has ended, " : ""),
            .where = service.where,
            .place = service.name,

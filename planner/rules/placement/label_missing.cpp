@@ -40,9 +40,10 @@ std::string known_words(const std::vector<LabelledPool>& pools, std::string_view
   const std::set<std::string>& candidates = key_known ? named.values : named.keys;
   const std::vector<std::string_view> views(candidates.begin(), candidates.end());
   const std::string_view near = text::nearest(key_known ? value : key, views);
-  return fmt::format("{}{}: {}", near.empty() ? "" : fmt::format("did you mean {}? ", near),
-                     key_known ? fmt::format("values of {} here", key) : "labels here",
-                     text::enumerate({candidates.begin(), candidates.end()}));
+  if (candidates.empty()) return "remove it, for no node has any label";
+  return fmt::format("write one of the {} that the nodes have: {}{}", key_known ? "values" : "labels",
+                     text::enumerate({candidates.begin(), candidates.end()}),
+                     near.empty() ? "" : fmt::format("; the nearest is {}", near));
 }
 
 void check_constraint(const model::Topology& topology, const model::Text& entry, const model::Service& service,
@@ -57,10 +58,11 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
       pools, [&](const LabelledPool& pool) { return docker::holds(constraint, docker::label_of(pool.labels, key)); });
   if (found) return;
   const std::string cure =
-      topology.as_labelled ? fmt::format("docker node update --label-add {} NODE; ",
+      topology.as_labelled ? fmt::format("run docker node update --label-add {} NODE, or ",
                                          text::shell_word(fmt::format("{}={}", key, constraint.value)))
       : is_ours(key)       ? ""
-                     : fmt::format("labels = {{ {} = \"{}\" }} on a place, pool or node; ", key, constraint.value);
+                     : fmt::format("add labels = {{ {} = \"{}\" }} to a place, pool or node, or ", key,
+                                   constraint.value);
   findings.push_back(unless_set(
       entry.is_assumed(),
       {.message = fmt::format(
@@ -69,6 +71,16 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
        .where = where,
        .place = service.name,
        .help = cure + known_words(pools, key, constraint.value)}));
+}
+
+std::string spread_fix(const std::vector<LabelledPool>& pools, std::string_view key) {
+  const std::set<std::string> values = known(pools, key).values;
+  if (values.empty()) return "give every node the label, or " + known_words(pools, key, "");
+  return fmt::format(
+      "give every node the label, managers and drained nodes too; its values are {}. A spread does not prefer labelled "
+      "nodes: to keep the tasks off the others, give the nodes that may run them one common label, and add a "
+      "constraint on it",
+      text::enumerate({values.begin(), values.end()}));
 }
 
 void check_spread(const model::Topology& topology, const model::Text& entry, const model::Service& service,
@@ -100,7 +112,7 @@ void check_spread(const model::Topology& topology, const model::Text& entry, con
        .where = where,
        .place = service.name,
        .help =
-           fmt::format("give every node the label, managers and drained nodes too; {}", known_words(pools, key, ""))}));
+           spread_fix(pools, key)}));
 }
 
 /// `on` with one role becomes a constraint on the role's label, which exists exactly if the Swarm has such a node.

@@ -34,7 +34,7 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
   if (zones == levels.end() || !zones->most_crowded) return {};
   const auto is_member = [&](const capacity::Bottleneck& bottleneck) {
     const auto service = std::ranges::find(judged.stack.services, bottleneck.services.front(), &model::Service::name);
-    return !judged.of_spec && bottleneck.kind == capacity::Shortage::Kind::alone &&
+    return bottleneck.kind == capacity::Shortage::Kind::alone &&
            may_be_member(*service, judged.layout);
   };
   std::vector<text::Finding> findings;

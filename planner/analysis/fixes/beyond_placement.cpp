@@ -1,0 +1,144 @@
+// Says why a part stays weak after all changes that help, and what it would take. None of this can be tried.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/distribution/advice_words.hpp"
+#include "planner/analysis/distribution/quorum_advice.hpp"
+#include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using application::Cause;
+using application::Kind;
+
+constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kReplicated{{
+    {"PostgreSQL", "with Patroni, as in the recipe \"PostgreSQL on three zones\" in docs/recipes.md"},
+    {"MySQL", "with group replication, as in docs/data-quorums.md"},
+    {"MariaDB", "with Galera, as in docs/data-quorums.md"},
+    {"MongoDB", "as a replica set, as in docs/data-quorums.md"},
+    {"Redis", "with Sentinel, as in docs/data-quorums.md"},
+}};
+
+std::string on_data(const Asked& asked, Fix& fix) {
+  const application::Part& part = asked.part;
+  const stackfile::Reach reach = part.data.reach;
+  const char* level = reach == stackfile::Reach::zone ? "zone" : reach == stackfile::Reach::region ? "region" : "node";
+  if (part.members > 1 || !asked.service)
+    return fmt::format(
+        "each task of {} keeps its own data on its {}. Run tasks in more places and copy the data to them, or keep it "
+        "in storage that all nodes reach",
+        part.id, level);
+  const std::string why =
+      fmt::format("it has one copy of its data, {} one {}", reach == stackfile::Reach::node ? "on" : "in", level);
+  const std::string_view served = stackfile::database_served(asked.cluster().services[*asked.service]);
+  const auto known = std::ranges::find(kReplicated, served, &std::pair<std::string_view, std::string_view>::first);
+  fix.only_copy = !part.store && fix.words.empty();
+  if (!part.store)
+    return why + ". Keep the data in storage that all nodes reach, or keep backups and accept the outage";
+  return fmt::format("{}. Replicate it {}, or keep backups and accept the outage", why,
+                     known == kReplicated.end() ? "with one of the systems in docs/data-quorums.md" : known->second);
+}
+
+std::string on_members(const Asked& asked) {
+  const application::Part& part = asked.part;
+  if (!part.needs_all.empty())
+    return fmt::format(
+        "it needs all its members, because {}. Give each of at least three members the same vote, and keep three "
+        "copies of the data, of which a write needs two",
+        part.needs_all);
+  if (part.members <= part.needs)
+    return fmt::format("it needs all its members. Run it with {} members, each on a node of its own",
+                       text::number_word(std::max(3, part.needs + 1)));
+  const std::optional<distribution::QuorumAdvice> found =
+      distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, part,
+                                     distribution::room_of_quorum(asked.cluster(), asked.now.application, part));
+  if (!found || !found->advice.obstacle) return "";
+  const distribution::Advised advised{asked.topology(), found->advice, part.id};
+  if (found->advice.obstacle->kind == distribution::Obstacle::Kind::everything &&
+      std::ranges::includes(asked.now.verdict.whole, found->advice.best.fatal))
+    return "";
+  return distribution::obstacle_words(advised);
+}
+
+/// Why no placement helps; empty if that is not certain.
+std::string reason_of(const Asked& asked, Fix& fix) {
+  const application::Part& part = asked.part;
+  const std::string name = application::part_name(part);
+  if (asked.cause == Cause::server)
+    return "it stops with the server of its storage. Use storage that does not depend on one node";
+  if (part.kind == Kind::database || part.kind == Kind::storage)
+    return fmt::format("it is outside the Swarm. Replicate it to more places, and name them in `regions` of [{}]",
+                       part.id);
+  if (part.is_member())
+    return fmt::format(
+        "the clients of {} know no other member of its cluster. Give them all members, or a proxy that follows them. "
+        "If they find the others by themselves, declare what they use with `uses`",
+        name);
+  if (part.kind == Kind::quorum) return on_members(asked);
+  if (part.kind != Kind::service || part.is_hosts()) return "";
+  if (asked.cause == Cause::data || part.data.may_stay_behind()) return on_data(asked, fix);
+  if (part.tie == application::Tie::sealed)
+    return fmt::format("a new task of {} is sealed. Give it a seal block, so that it unseals itself, or run standbys",
+                       name);
+  return "";
+}
+
+/// What swarmplan cannot decide or cannot see; empty if there is nothing.
+std::string open_question(const Asked& asked) {
+  const application::Part& part = asked.part;
+  const model::Cluster& cluster = asked.cluster();
+  if (part.kind == Kind::quorum && part.up < part.members && cluster.live)
+    return fmt::format(
+        "first start the members of {0} that are down. If that is not possible, remove them from {0} "
+        "before you add others",
+        part.id);
+  if (part.kind == Kind::quorum && cluster.topology.labels_unknown && part.members > part.needs &&
+      part.needs_all.empty())
+    return fmt::format(
+        "the list of nodes shows neither labels nor tasks, so it is not known where the members of {} are. "
+        "They must be constrained to {} nodes in different places. Ask again with `swarmplan snapshot`, which shows "
+        "that",
+        part.id, text::number_word(part.members));
+  if (asked.service && part.tie == application::Tie::no_restart && !keeps_running(asked))
+    return fmt::format(
+        "it is not known whether {0} runs once. If it does, a restart would repeat it: {1}. If it is meant to "
+        "keep running, remove its restart condition none",
+        part.id,
+        cluster.live && !cluster.as_written                      ? "give it the label swarmplan.optional=true"
+        : file_of(cluster, cluster.services[*asked.service]) > 0 ? "set mode: replicated-job"
+                                                                 : "set optional = true");
+  return "";
+}
+
+std::string what_it_needs(const Asked& asked) {
+  const model::Topology& topology = asked.topology();
+  const std::vector<model::NodeIndex> nodes = nodes_of(asked);
+  const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
+  if (asked.cause == Cause::room)
+    return "the nodes that are left may be full: add more nodes, or lower the reservations";
+  if (asked.cause == Cause::partition) return "it needs more links between its places and the managers";
+  if (asked.service && !nodes.empty() && std::ranges::all_of(nodes, is_manager))
+    return "it runs only on managers, so it needs managers in more places that are not drained";
+  return "it needs more machines that may run it, in other failure domains";
+}
+
+}  // namespace
+
+void say_what_is_left(const Asked& asked, Fix& fix) {
+  fix.rest = open_question(asked);
+  if (!fix.rest.empty()) return;
+  const std::string name = application::part_name(asked.part), further = fix.words.empty() ? "" : " any further";
+  if (const std::string reason = reason_of(asked, fix); !reason.empty())
+    fix.rest = fmt::format("placement cannot help {}{}: {}", name, further, reason);
+  else
+    fix.rest = fmt::format("no placement that swarmplan tried helps {}{} without harm to another part: {}", name,
+                           further, what_it_needs(asked));
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,118 @@
+#include "planner/analysis/fixes/edit.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/model/edit_topology.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/stackfile/spread_labels.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using NodesByName = std::map<std::string_view, model::NodeIndex>;
+
+template <class T>
+void append(std::vector<T>& to, const std::vector<T>& more) {
+  to.insert(to.end(), more.begin(), more.end());
+}
+
+/// As compose/read_compose: a compose file that names nodes is not held to the workers.
+void follow_compose_file(const model::Cluster& cluster, model::Service& service) {
+  if (service.on_written || service.is_global() || cluster.live || cluster.control != model::Control::centralized)
+    return;
+  const auto names = [](const model::Text& each) { return each.where.file > 0 && stackfile::names_nodes(*each); };
+  if (std::ranges::any_of(service.constraints, names))
+    service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
+  else
+    service.on = {model::count_roles(cluster.topology).worker > 0 ? model::Role::worker : model::Role::manager};
+}
+
+void change_service(model::Cluster& cluster, std::size_t index, const ServiceEdit& edit) {
+  model::Service& service = cluster.services[index];
+  text::SourceRange where;
+  where.file = file_of(cluster, service);
+  for (const model::Text& dropped : edit.dropped)
+    std::erase_if(service.constraints, [&](const model::Text& each) { return *each == *dropped; });
+  for (const std::string& added : edit.added) service.constraints.emplace_back(added, where);
+  if (where.file > 0) follow_compose_file(cluster, service);
+  if (!edit.spread.empty()) {
+    service.preferences = {model::spread_over(edit.spread, where)};
+    service.spread_written = true;
+  }
+  if (edit.one_per_node) service.max_per_node = 1;
+  if (edit.restarts) {
+    if (service.restart_condition() == "none") service.restart->condition = "any";
+    service.restart->max_attempts = 0;
+  }
+  if (edit.job) cluster.roles[index].optional = model::Optional::declared;
+}
+
+void add_labels(model::Topology& topology, const std::vector<NodeLabel>& labels, const NodesByName& nodes) {
+  if (labels.empty() || topology.labels_unknown) return;
+  std::set<model::NodeIndex> labelled;
+  for (const NodeLabel& label : labels)
+    for (const std::string& name : label.nodes) labelled.insert(nodes.at(name));
+  model::separate_nodes(topology, labelled);
+  for (const NodeLabel& label : labels)
+    for (const std::string& name : label.nodes)
+      model::set_label(topology.pools[topology.nodes[nodes.at(name)].pool].labels, label.key, label.value);
+}
+
+model::OutsideMember member_named(const model::Topology& topology, const std::string& name, const NodesByName& nodes) {
+  if (const auto node = nodes.find(name); node != nodes.end()) return {std::nullopt, node->second};
+  const auto place = std::ranges::find(topology.places, name, &model::Place::id);
+  return {model::PlaceIndex(place - topology.places.begin()), std::nullopt};
+}
+
+}  // namespace
+
+void merge(Edit& edit, const Edit& more) {
+  for (const auto& [index, other] : more.services) {
+    ServiceEdit& own = edit.services[index];
+    for (const model::Text& dropped : other.dropped)
+      if (std::erase(own.added, *dropped) == 0) own.dropped.push_back(dropped);
+    append(own.added, other.added);
+    if (!other.spread.empty()) own.spread = other.spread;
+    if (other.runs_on) own.runs_on = other.runs_on;
+    own.one_per_node = own.one_per_node || other.one_per_node;
+    own.restarts = own.restarts || other.restarts;
+    own.job = own.job || other.job;
+  }
+  append(edit.nodes, more.nodes);
+  append(edit.labels, more.labels);
+  append(edit.links, more.links);
+  for (const auto& [quorum, members] : more.members) edit.members[quorum] = members;
+}
+
+model::Cluster edited(model::Cluster cluster, const Edit& edit) {
+  const bool planned = !cluster.live && !cluster.as_written;
+  if (planned) stackfile::remove_spread_labels(cluster);
+  for (const NewNode& node : edit.nodes) model::insert_node(cluster, node.name, node.pool, node.domains);
+  NodesByName nodes;
+  for (const model::NodeIndex node : cluster.topology.nodes.indices())
+    nodes.emplace(cluster.topology.nodes[node].id, node);
+  add_labels(cluster.topology, edit.labels, nodes);
+  for (const auto& [index, change] : edit.services) {
+    change_service(cluster, index, change);
+    if (!change.runs_on || !cluster.live || cluster.live->tasks.empty()) continue;
+    std::erase_if(cluster.live->tasks, [own = index](const model::RunningTask& task) { return task.service == own; });
+    for (const std::string& name : *change.runs_on) cluster.live->tasks.push_back({index, nodes.at(name)});
+  }
+  for (const auto& [from, to] : edit.links) cluster.links.push_back({from, to, {}, {}, {}, {}});
+  for (const auto& [quorum, names] : edit.members) {
+    cluster.quorums[quorum].members.clear();
+    for (const std::string& name : names)
+      cluster.quorums[quorum].members.push_back(member_named(cluster.topology, name, nodes));
+  }
+  if (planned) stackfile::add_spread_labels(cluster);
+  return cluster;
+}
+
+int file_of(const model::Cluster& cluster, const model::Service& service) {
+  const yaml::YamlValue* services = cluster.compose_source.root.get("services");
+  const yaml::YamlField* field = services == nullptr ? nullptr : services->find(service.name);
+  return field == nullptr ? 0 : field->where.file;
+}
+
+}  // namespace planner::fixes

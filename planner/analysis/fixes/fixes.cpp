@@ -1,0 +1,237 @@
+// Question: which change makes a weak part survive, and harms no other?
+// Idea: proposals are tried from the smallest on, on a copy of the cluster, and the judge is asked again. One is kept
+// if some loss no longer stops its part, and nothing gets worse. So every kept change shrinks one finite set, and
+// advice that is followed never leads back to an earlier state. A first pass keeps only what leaves nothing weak in the
+// part.
+//
+// Example: web is held to w1 by the label front=true. Labelling w2 would help, but db asks for the same label and could
+// then start without its data. That is rejected, and removing the constraint of web is kept.
+//
+// Cost: one verdict for each trial. The services with the same proposal share a trial, which is halved only if it does
+// harm. Large inputs get fewer trials. Source: own.
+#include "planner/analysis/fixes/fixes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <span>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using application::Cause;
+
+constexpr std::size_t kSizeOfAllTrials = 200'000;  // nodes, and services as kSizeOfService nodes
+constexpr std::size_t kSizeOfService = 20;
+constexpr std::size_t kFewestTrials = 2, kMostTrials = 300;
+constexpr std::size_t kMostPartsInTrial = 100;
+
+struct Recipe {
+  std::vector<Proposal> proposals;  // all must apply
+  bool one_at_a_time = false;       // it changes the layout, which may help the next part too
+};
+
+const std::vector<Recipe>& recipes() {
+  static const std::vector<Recipe> kRecipes{
+      {{let_restart}},
+      {{pin_members}, true},
+      {{move_outside_members}, true},
+      {{label_more_nodes}, true},
+      {{drop_place_constraints}},
+      {{drop_label_constraints}},
+      {{drop_place_constraints, let_restart}},
+      {{drop_label_constraints, let_restart}},
+      {{keep_apart}},
+      {{spread_over_zones}},
+      {{keep_near_data}},
+      {{add_links}, true},
+      {{add_node_elsewhere}, true},
+      {{add_node_elsewhere, let_restart}, true},
+      {{drop_label_constraints, add_node_elsewhere}, true},
+      {{add_node_beside}, true},
+      {{add_node_to_each_zone}, true},
+  };
+  return kRecipes;
+}
+
+/// A judged cluster with the look-ups that proposals need.
+class Base {
+ public:
+  explicit Base(const Judged& judged)
+      : judged_(judged), standing_(standing_of(judged)), nodes_(stackfile::swarm_nodes(judged.cluster.topology)) {
+    for (const application::Part& part : judged.application.parts) parts_.emplace(id_of(part), &part);
+    for (std::size_t i = 0; i < judged.cluster.services.size(); ++i)
+      services_.emplace(judged.cluster.services[i].name, i);
+    for (const application::Weakness& weak : judged.verdict.weaknesses)
+      if (weak.hit.outcome.stops()) causes_.emplace(weak.hit.part, weak.hit.outcome.cause);
+    for (const auto* goals : {&judged.verdict.missed_survival, &judged.verdict.missed_application})
+      for (const application::MissedGoal& missed : *goals) causes_.emplace(missed.hit.part, missed.hit.outcome.cause);
+  }
+
+  const Judged& judged() const { return judged_; }
+  const Standing& standing() const { return standing_; }
+
+  const std::set<std::string>& losses_of(const PartId& id) const {
+    static const std::set<std::string> kNone;
+    const auto found = standing_.parts.find(id);
+    return found == standing_.parts.end() ? kNone : found->second.own;
+  }
+
+  Asked ask(const PartId& id) const {
+    const application::Part& part = *parts_.at(id);
+    const auto service = services_.find(part.id);
+    const auto cause = causes_.find(&part);
+    const bool is_service = part.kind == application::Kind::service && !part.stands_for_all;
+    return {judged_, part, nodes_,
+            is_service && service != services_.end() ? std::optional(service->second) : std::nullopt,
+            cause == causes_.end() ? Cause::too_few : cause->second};
+  }
+
+ private:
+  Judged judged_;
+  Standing standing_;
+  stackfile::SwarmNodes nodes_;
+  std::map<PartId, const application::Part*> parts_;
+  std::map<std::string_view, std::size_t> services_;
+  std::map<const application::Part*, Cause> causes_;
+};
+
+class FixSearch {
+ public:
+  FixSearch(const Judged& judged, MakeUpNodes make_up_nodes) : first_(judged), make_up_nodes_(make_up_nodes) {
+    const std::size_t size = judged.cluster.topology.nodes.size() + kSizeOfService * judged.stack.services.size();
+    trials_ = std::clamp(kSizeOfAllTrials / (size + 1), kFewestTrials, kMostTrials);
+    for (const auto& [id, part] : first_.standing().parts)
+      if (!part.own.empty()) fixes_[id] = {};
+  }
+
+  Fixes run() {
+    try_all(true);
+    while (try_all(false)) {
+    }
+    for (auto& [id, fix] : fixes_) finish(id, fix);
+    return std::move(fixes_);
+  }
+
+ private:
+  using Proposed = std::pair<PartId, Fix>;
+
+  const Base& base() const { return latest_ ? *latest_ : first_; }
+
+  /// Returns true if something was kept.
+  bool try_all(bool whole) {
+    const std::size_t kept = kept_;
+    for (const Recipe& recipe : recipes()) {
+      std::vector<Proposed> batch;
+      for (const auto& [id, known] : fixes_) {
+        if (base().losses_of(id).empty() || (!whole && futile_.contains({&recipe, id}))) continue;
+        if (trials_ == 0 || batch.size() == kMostPartsInTrial) {
+          untried_.insert(id);
+          continue;
+        }
+        untried_.erase(id);
+        Fix fix;
+        const auto applies = [&, asked = base().ask(id)](Proposal each) { return each(asked, fix); };
+        if (!std::ranges::all_of(recipe.proposals, applies)) {
+          futile_.emplace(&recipe, id);
+          continue;
+        }
+        batch.emplace_back(id, std::move(fix));
+        if (recipe.one_at_a_time) try_batch(recipe, std::exchange(batch, {}), whole);
+      }
+      try_batch(recipe, std::move(batch), whole);
+    }
+    return kept_ > kept;
+  }
+
+  void try_batch(const Recipe& recipe, std::vector<Proposed> batch, bool whole) {
+    if (trials_ == 0)
+      for (const auto& [id, fix] : batch) untried_.insert(id);
+    if (batch.empty() || trials_ == 0) return;
+    --trials_;
+    Edit all;
+    for (const auto& [id, fix] : batch) merge(all, fix.edit);
+    model::Cluster changed = edited(base().judged().cluster, all);
+    if (!changed.has_layout()) make_up_nodes_(changed);
+    auto trial = std::make_unique<Trial>(std::move(changed));
+    auto after = std::make_unique<Base>(trial->judged());
+    if (!what_gets_worse(base().standing(), after->standing()).empty()) {
+      if (batch.size() == 1) futile_.emplace(&recipe, batch.front().first);
+      if (batch.size() == 1) return;
+      const auto middle = batch.begin() + std::ssize(batch) / 2;
+      try_batch(recipe, {batch.begin(), middle}, whole);
+      return try_batch(recipe, {middle, batch.end()}, whole);
+    }
+    const auto fails = [&](const Proposed& each) {
+      const std::size_t left = after->losses_of(each.first).size();
+      if (left >= base().losses_of(each.first).size()) futile_.emplace(&recipe, each.first);
+      return left >= (whole ? 1 : base().losses_of(each.first).size());
+    };
+    if (std::erase_if(batch, fails) > 0) return try_batch(recipe, std::move(batch), whole);
+    for (const auto& [id, fix] : batch) {
+      merge(fixes_[id].edit, fix.edit);
+      fixes_[id].words = then(fixes_[id].words, fix.words);
+    }
+    // Other proposals for these parts may help now, and after a change of the layout those for all parts.
+    std::erase_if(futile_, [&](const auto& each) {
+      return recipe.one_at_a_time || std::ranges::count(batch, each.second, &Proposed::first) > 0;
+    });
+    latest_ = std::move(after);
+    trial_ = std::move(trial);
+    ++kept_;
+  }
+
+  void finish(const PartId& id, Fix& fix) const {
+    std::vector<std::string> gained;
+    std::ranges::set_difference(first_.losses_of(id), base().losses_of(id), std::back_inserter(gained));
+    const std::string name = application::part_name(first_.ask(id).part);
+    const bool job = std::ranges::any_of(fix.edit.services, [](const auto& each) { return each.second.job; });
+    if (fix.words.empty() && !gained.empty()) fix.words = "make the changes that the other parts need";
+    if (!gained.empty() && !job) {
+      const bool needs_managers = base().standing().parts.at(id).stops != base().losses_of(id);
+      fix.gain = fmt::format("{} survives the loss of {}{}", name, text::join(gained, " or "),
+                             needs_managers && id.first != application::Kind::entry ? ", if the managers do" : "");
+    }
+    if (base().losses_of(id).empty()) return;
+    say_what_is_left(base().ask(id), fix);
+    if (untried_.contains(id) && !fix.only_copy)
+      fix.rest = fmt::format("the input is too large to try every change for {}. Make the others, and ask again", name);
+  }
+
+  Base first_;
+  MakeUpNodes make_up_nodes_;
+  std::unique_ptr<Trial> trial_;  // with all changes that were kept
+  std::unique_ptr<Base> latest_;  // of `trial_`
+  Fixes fixes_;
+  std::set<std::pair<const Recipe*, PartId>> futile_;
+  std::set<PartId> untried_;
+  std::size_t trials_ = 0, kept_ = 0;
+};
+
+}  // namespace
+
+std::string then(const std::string& first, const std::string& second) {
+  if (first.empty() || second.empty()) return first + second;
+  return first + ". " + text::upper(second.substr(0, 1)) + second.substr(1);
+}
+
+std::string Fix::advice() const { return then(gain.empty() ? words : words + ". With that, " + gain, rest); }
+
+Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
+  const auto is_at_risk = [](const application::Part& part) {
+    return part.kind == application::Kind::quorum && (!part.fatal.empty() || !part.fatal_nodes.empty());
+  };
+  const application::Verdict& verdict = judged.verdict;
+  if (verdict.weaknesses.empty() && verdict.missed_survival.empty() && verdict.missed_application.empty() &&
+      std::ranges::none_of(judged.application.parts, is_at_risk))
+    return {};
+  return FixSearch(judged, make_up_nodes).run();
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,34 @@
+#pragma once
+// What to change for each weak part of the application. Reports, findings and `suggest` all take their advice from
+// here.
+#include <map>
+#include <string>
+
+#include "planner/analysis/fixes/edit.hpp"
+#include "planner/analysis/fixes/standing.hpp"
+
+namespace planner::fixes {
+
+/// Its texts start in lower case, have no full stop at their end, and may be empty.
+struct Fix {
+  Edit edit = {};          // tried, together with those of the other parts
+  std::string words = {};  // the edit, and what to know before making it
+  std::string gain = {};   // "etcd survives the loss of one node or one zone"
+  std::string rest = {};   // why the part stays weak even so, and what it would take
+  bool only_copy = false;  // `rest` is that of any service whose data is on one node
+
+  /// All three texts.
+  std::string advice() const;
+};
+
+using Fixes = std::map<PartId, Fix>;
+using MakeUpNodes = void (*)(model::Cluster& cluster);
+
+/// Has each part that a single loss or the loss in a goal stops, unless the managers or a proxy are the cause.
+/// `make_up_nodes` is needed without a layout, where the nodes follow from the services.
+Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes = nullptr);
+
+/// Joins two texts of that form, of which either may be empty.
+std::string then(const std::string& first, const std::string& second);
+
+}  // namespace planner::fixes

@@ -1,0 +1,264 @@
+// Proposals that put the members of a data quorum where distribution/quorum_advice wants them.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+
+#include "planner/analysis/distribution/manager_advice.hpp"
+#include "planner/analysis/distribution/quorum_advice.hpp"
+#include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/model/edit_topology.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using distribution::QuorumAdvice;
+using distribution::QuorumRoom;
+
+/// A service whose tasks are members.
+struct MemberService {
+  std::size_t index = 0;
+  const application::Part* part = nullptr;
+  std::vector<std::string> now = {};  // the nodes of its tasks, if they are known
+  std::vector<std::string> nodes = {};
+};
+
+bool can_be_placed(const Asked& asked) {
+  const application::Part& part = asked.part;
+  return part.kind == application::Kind::quorum && part.members > part.needs && !part.suspected &&
+         (part.up == part.members || !asked.cluster().live);
+}
+
+std::optional<QuorumAdvice> advise_in(const Asked& asked, const QuorumRoom& room) {
+  std::optional<QuorumAdvice> found =
+      distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, asked.part, room);
+  const bool fits =
+      found && (!found->advice.obstacle || found->advice.obstacle->kind != distribution::Obstacle::Kind::few_nodes);
+  return fits ? found : std::nullopt;
+}
+
+/// Of three rooms the smallest in which the result is best: the nodes that the members may use today, all that they
+/// could use, and those with new nodes.
+std::optional<QuorumAdvice> best_seats(const Asked& asked, const QuorumRoom& usable) {
+  const model::Topology& topology = asked.topology();
+  QuorumRoom today{usable.members, {}}, grown{usable.members, usable.pools, true};
+  for (const model::NodeIndex node : nodes_of(asked))
+    if (usable.pools.contains(topology.nodes[node].pool)) today.pools.insert(topology.nodes[node].pool);
+  for (const model::PoolIndex pool : topology.pools.indices())
+    if (topology.pools[pool].in_swarm && !asked.cluster().residency) grown.pools.insert(pool);
+  const auto rank = [](const QuorumAdvice& each) {
+    return std::pair(each.advice.best.missed_goals.size(), each.advice.best.fatal.size());
+  };
+  std::optional<QuorumAdvice> best;
+  for (const QuorumRoom* room : std::initializer_list<const QuorumRoom*>{&today, &usable, &grown}) {
+    if (room->grows && (usable.pools.empty() || !asked.cluster().has_layout())) break;
+    if (best && rank(*best) <= std::pair(std::size_t{0}, asked.now.verdict.whole.size())) break;
+    std::optional<QuorumAdvice> found = advise_in(asked, *room);
+    if (found && (!best || rank(*found) < rank(*best))) best = std::move(found);
+  }
+  return best;
+}
+
+/// In each seat the nodes with a member come first, then idle workers, then new ones.
+std::vector<std::string> choose_nodes(const Asked& asked, const QuorumRoom& room, const QuorumAdvice& seats,
+                                      Edit& edit) {
+  const model::Topology& topology = asked.topology();
+  const std::set<model::NodeIndex> in_use = distribution::nodes_in_use(asked.now.application);
+  const std::vector<model::NodeIndex> eligible = nodes_of(asked);
+  const auto holds = [&](model::NodeIndex node) {
+    return std::ranges::count(room.members, application::SpotIndex(node.value())) > 0;
+  };
+  std::vector<std::string> names;
+  for (std::size_t seat = 0; seat < seats.seating.places.size(); ++seat) {
+    const auto count = at(seats.advice.best.counts[seat]);
+    std::vector<model::NodeIndex> nodes =
+        count > 0 ? seats.seating.places[seat].nodes : std::vector<model::NodeIndex>();
+    std::erase_if(nodes, [&](auto node) { return !holds(node) && !room.pools.contains(topology.nodes[node].pool); });
+    std::ranges::stable_sort(nodes, {}, [&](model::NodeIndex node) {
+      return std::tuple(!holds(node), !std::ranges::binary_search(eligible, node),
+                        model::role_of(topology, node) != model::Role::worker, in_use.contains(node));
+    });
+    for (std::size_t i = 0; i < count; ++i)
+      names.push_back(i < nodes.size() ? topology.nodes[nodes[i]].id
+                                       : add_node(asked, seats.seating.places[seat].place,
+                                                  topology.pools[*room.pools.rbegin()], nullptr, edit));
+  }
+  return names;
+}
+
+/// Empty if the placement of one of them cannot be changed.
+std::vector<MemberService> member_services(const Asked& asked) {
+  const application::Application& all = asked.now.application;
+  const std::vector<model::Service>& services = asked.cluster().services;
+  std::vector<MemberService> members;
+  for (const application::Part& part : all.parts) {
+    if (!part.is_member() || part.quorum != asked.part.quorum) continue;
+    const auto service = std::ranges::find(services, part.id, &model::Service::name);
+    if (service->per_zone || service->strict_zone || service->listed) return {};
+    MemberService& member = members.emplace_back(MemberService{at(service - services.begin()), &part});
+    if (part.checked() && application::is_determined(all, part))
+      for (const application::SpotIndex spot : application::member_spots(all, part))
+        if (const auto node = all.spots[spot].node) member.now.push_back(asked.topology().nodes[*node].id);
+  }
+  return members;
+}
+
+/// Members stay where they are, as far as their nodes are among the chosen ones.
+void hand_out(std::vector<std::string> free, std::vector<MemberService>& members) {
+  for (MemberService& member : members)
+    for (const std::string& node : member.now)
+      if (std::erase(free, node) > 0) member.nodes.push_back(node);
+  auto next = free.begin();
+  for (MemberService& member : members)
+    while (std::ssize(member.nodes) < member.part->members && next != free.end()) member.nodes.push_back(*next++);
+}
+
+/// The name of the service, unless a node has that label or a service asks for it.
+std::string free_label(const Asked& asked, const model::Service& service) {
+  std::set<std::string> taken{"role", "group", "region", "zone", "rack"};
+  for (const model::Pool& pool : asked.topology().pools)
+    for (const auto& [key, value] : pool.labels) taken.insert(key);
+  for (const model::Service& other : asked.cluster().services)
+    for (const docker::Constraint& each : docker::read_placement(other.constraints).constraints)
+      if (each.key.starts_with("node.labels.")) taken.insert(each.key.substr(each.key.find('.', 5) + 1));
+  std::string key = service.name;
+  std::ranges::replace_if(
+      key, [](char letter) { return !text::is_ascii_alnum(letter) && letter != '_'; }, '-');
+  return model::next_name(taken.contains(key) ? key + "-member" : key, taken);
+}
+
+/// True for a constraint on a label that all these nodes meet. Without a layout, the user chooses such nodes.
+bool can_stay(const Asked& asked, const model::Text& text, const std::vector<std::string>& names) {
+  const model::Topology& topology = asked.topology();
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
+  if (!constraint || !constraint->key.starts_with("node.labels.") || topology.labels_unknown) return false;
+  return !asked.cluster().has_layout() || std::ranges::all_of(names, [&](const std::string& name) {
+    const auto node = std::ranges::find(topology.nodes, name, &model::Node::id);
+    return node != topology.nodes.end() &&
+           docker::holds(*constraint, docker::label_of(model::labels_of_pool(topology, node->pool, asked.nodes.levels),
+                                                       constraint->key.substr(constraint->key.find('.', 5) + 1)));
+  });
+}
+
+/// Returns false if the service is held to these nodes already.
+bool pin(const Asked& asked, const MemberService& member, Edit& edit) {
+  const model::Service& service = asked.cluster().services[member.index];
+  const bool picked = std::ranges::any_of(service.constraints, stackfile::picks_nodes);
+  const bool apart = service.is_global() || member.part->members == 1 || service.max_per_node == 1;
+  if (picked && apart && std::ranges::is_permutation(member.now, member.nodes) && !member.part->leaves_data)
+    return false;
+  ServiceEdit& change = edit.services[member.index];
+  for (const model::Text& each : service.constraints)
+    if (stackfile::picks_nodes(each) && !can_stay(asked, each, member.nodes)) change.dropped.push_back(each);
+  change.one_per_node = !apart;
+  change.runs_on = member.nodes;
+  // The judge could not see a label, and so not the zone.
+  if (asked.topology().labels_unknown && member.nodes.size() == 1) {
+    change.added = {"node.hostname == " + member.nodes.front()};
+    return true;
+  }
+  edit.labels.push_back({free_label(asked, service), "true", member.nodes});
+  change.added = {fmt::format("node.labels.{} == true", edit.labels.back().key)};
+  return true;
+}
+
+std::string data_words(const Asked& asked, const std::vector<MemberService>& members) {
+  std::vector<std::string> moves;
+  bool unknown = false;
+  for (const MemberService& member : members) {
+    std::vector<std::string> left = member.now, reached;
+    for (const std::string& node : member.nodes)
+      if (const auto stays = std::ranges::find(left, node); stays != left.end())
+        left.erase(stays);
+      else
+        reached.push_back(node);
+    unknown = unknown || member.now.empty() || !asked.cluster().has_layout();
+    if (!left.empty() && asked.cluster().has_layout())
+      moves.push_back(
+          fmt::format("{} from {} to {}", member.part->id, text::enumerate(left), text::enumerate(reached)));
+  }
+  const std::string how =
+      fmt::format("a member that moves starts without its data: replace one member at a time, with the commands of {}",
+                  asked.part.id);
+  if (!moves.empty()) return then("this moves " + text::enumerate(moves), how);
+  return unknown ? then(fmt::format("if {} already runs, prefer the nodes that have its data", asked.part.id), how)
+                 : "";
+}
+
+}  // namespace
+
+bool pin_members(const Asked& asked, Fix& fix) {
+  const model::Cluster& cluster = asked.cluster();
+  if (!can_be_placed(asked) || !cluster.quorums[*asked.part.quorum].members.empty() ||
+      cluster.control != model::Control::centralized)
+    return false;
+  std::vector<MemberService> members = member_services(asked);
+  const auto may_be_pinned = [&](const MemberService& each) {
+    return cluster.topology.labels_unknown && each.now.empty() &&
+           std::ranges::any_of(cluster.services[each.index].constraints, stackfile::picks_nodes);
+  };
+  if (members.empty() || std::ranges::any_of(members, may_be_pinned)) return false;
+  const QuorumRoom room = distribution::room_of_quorum(cluster, asked.now.application, asked.part);
+  const std::optional<QuorumAdvice> seats = best_seats(asked, room);
+  if (!seats) return false;
+  hand_out(choose_nodes(asked, room, *seats, fix.edit), members);
+  std::vector<std::string> held;
+  for (const MemberService& member : members)
+    if (pin(asked, member, fix.edit))
+      held.push_back(fmt::format("{} to {}", member.part->id, text::enumerate(member.nodes)));
+  if (held.empty()) return false;
+  const std::string words =
+      cluster.has_layout()
+          ? fmt::format("keep the members of {} apart: constrain {}", asked.part.id,
+                        text::join(held, members.size() == at(asked.part.members) ? " and " : ", and "))
+          : fmt::format("give each member of {} a node of its own", asked.part.id);
+  std::set<std::string> dropped;
+  for (const auto& [index, change] : fix.edit.services)
+    for (const model::Text& each : change.dropped) dropped.insert(*each);
+  fix.words = then(new_nodes_words(cluster.topology, fix.edit), words);
+  if (!dropped.empty())
+    fix.words = then(fix.words, fmt::format("this replaces the constraint{} {}", dropped.size() == 1 ? "" : "s",
+                                            text::enumerate({dropped.begin(), dropped.end()})));
+  fix.words = then(fix.words, data_words(asked, members));
+  return true;
+}
+
+bool move_outside_members(const Asked& asked, Fix& fix) {
+  const model::Topology& topology = asked.topology();
+  if (!can_be_placed(asked)) return false;
+  const model::DataQuorum& quorum = asked.cluster().quorums[*asked.part.quorum];
+  if (!quorum.services.empty()) return false;
+  const QuorumRoom room = distribution::room_of_quorum(asked.cluster(), asked.now.application, asked.part);
+  const std::optional<QuorumAdvice> seats = advise_in(asked, room);
+  if (!seats) return false;
+  const bool on_nodes = std::ranges::all_of(quorum.members, [](const auto& each) { return each.node.has_value(); });
+  distribution::Counts open = seats->advice.best.counts;
+  std::vector<std::string>&names = fix.edit.members[*asked.part.quorum], left, reached;
+  for (const application::SpotIndex index : room.members) {
+    const application::Spot& spot = asked.now.application.spots[index];
+    const std::string& name = spot.node ? topology.nodes[*spot.node].id : topology.places[spot.place].id;
+    int& free = open[at(spot.node ? seats->seating.seat_of[*spot.node] : seats->seating.seat_outside.at(spot.place))];
+    const bool stays = free > 0 && !(spot.node && std::ranges::count(names, name) > 0);
+    (stays ? names : left).push_back(name);
+    free -= stays ? 1 : 0;
+  }
+  for (std::size_t seat = 0; seat < open.size(); ++seat)
+    for (const distribution::SeatPlace& place = seats->seating.places[seat]; open[seat]-- > 0;) {
+      const auto node = std::ranges::find_if(
+          place.nodes, [&](model::NodeIndex each) { return std::ranges::count(names, topology.nodes[each].id) == 0; });
+      names.push_back(on_nodes && node != place.nodes.end() ? topology.nodes[*node].id
+                                                            : topology.places[place.place].id);
+      reached.push_back(names.back());
+    }
+  const int moved = static_cast<int>(reached.size());
+  fix.words = fmt::format("move {} of {}{} to {}, with the commands of {}. A member that moves starts without its data",
+                          moved == 1 ? "one member" : text::counted(moved, "member"), quorum.id,
+                          left.empty() ? "" : " from " + text::enumerate(left), text::enumerate(reached), quorum.id);
+  return moved > 0;
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,205 @@
+// Proposals that change where Swarm may run the tasks of a service, or whether it replaces them.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/docker/node_match.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::fixes {
+namespace {
+
+constexpr std::string_view kLabelPrefix = "node.labels.";
+
+/// Null unless the part is a service of a Swarm that no quorum stands for.
+const model::Service* own_service(const Asked& asked) {
+  if (!asked.service || asked.part.is_member() || asked.cluster().control != model::Control::centralized)
+    return nullptr;
+  return &asked.cluster().services[*asked.service];
+}
+
+/// Null also if a task on another node may lack its data.
+const model::Service* movable_service(const Asked& asked) {
+  const bool bound = asked.part.data.reach > stackfile::Reach::all || asked.part.tie == application::Tie::sealed;
+  return bound || asked.part.suspected ? nullptr : own_service(asked);
+}
+
+/// The node label that gives the level; empty if there is none.
+std::string label_of_level(const Asked& asked, const std::string& level) {
+  const model::Cluster& cluster = asked.cluster();
+  if (cluster.topology.labels_unknown || std::ranges::count(cluster.topology.levels, level) == 0) return "";
+  if (!cluster.live) return level;
+  const auto& placed_by = cluster.live->placed_by;
+  const auto found = std::ranges::find(placed_by, level, &std::pair<std::string, std::string>::first);
+  return found != placed_by.end() && docker::is_label_key(std::string(kLabelPrefix) + found->second) ? found->second
+                                                                                                     : "";
+}
+
+/// True if it names one node or one place.
+bool names_a_place(const Asked& asked, const model::Text& text) {
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
+  if (!constraint || !stackfile::picks_nodes(text)) return false;
+  if (!constraint->key.starts_with(kLabelPrefix)) return constraint->equal;
+  return std::ranges::any_of(asked.topology().levels, [&](const std::string& level) {
+    return constraint->key.substr(kLabelPrefix.size()) == label_of_level(asked, level);
+  });
+}
+
+/// What the judge cannot see on the other nodes.
+std::string before_it_moves(const model::Service& service) {
+  std::vector<std::string> paths;
+  for (const model::Mount& mount : service.volumes)
+    if (mount.type == "bind" && !mount.source->ends_with(".sock")) paths.push_back(*mount.source);
+  std::string words = paths.empty() ? "" : fmt::format("those nodes need {} too", text::enumerate(paths));
+  if (std::ranges::any_of(service.ports, &model::PortMapping::is_host))
+    words = then(words, "it publishes a port in host mode, so clients must follow it to its node");
+  return words;
+}
+
+bool drop(const Asked& asked, Fix& fix, bool only_places) {
+  const model::Service* service = movable_service(asked);
+  if (service == nullptr || (service->is_global() && asked.tasks_seen())) return false;
+  std::vector<model::Text> dropped;
+  for (const model::Text& each : service->constraints)
+    if (only_places ? names_a_place(asked, each) : stackfile::picks_nodes(each)) dropped.push_back(each);
+  if (dropped.empty()) return false;
+  fix.words = then(fix.words, fmt::format("remove the constraint{} {} of {}, if it can run on other nodes",
+                                          dropped.size() == 1 ? "" : "s", text::enumerate(model::values_of(dropped)),
+                                          service->name));
+  if (!std::ranges::all_of(dropped, [&](const model::Text& each) { return names_a_place(asked, each); }) &&
+      (asked.topology().labels_unknown || !asked.cluster().has_layout()))
+    fix.words = then(fix.words, "or make sure that several nodes meet it, which this input does not show");
+  fix.words = then(fix.words, before_it_moves(*service));
+  fix.edit.services[*asked.service].dropped = std::move(dropped);
+  return true;
+}
+
+std::string if_it_has_data(const std::string& name) {
+  return fmt::format("if {} already runs, a task that has to move starts without its data: copy that first", name);
+}
+
+}  // namespace
+
+bool keeps_running(const Asked& asked) {
+  const model::Service& service = asked.cluster().services[*asked.service];
+  const model::ServiceRole& role = asked.cluster().roles[*asked.service];
+  return role.optional != model::Optional::job && (role.published || role.proxy || role.store || service.healthcheck);
+}
+
+bool let_restart(const Asked& asked, Fix& fix) {
+  const model::Service* service = own_service(asked);
+  if (service == nullptr || !service->restart || asked.cluster().roles.empty()) return false;
+  const bool never = service->restart_condition() == "none";
+  if (!never && service->restart->max_attempts.value_or(0) == 0) return false;
+  ServiceEdit& edit = fix.edit.services[*asked.service];
+  edit.job = asked.cluster().roles[*asked.service].optional == model::Optional::job;
+  edit.restarts = !edit.job && (!never || keeps_running(asked));
+  if (edit.job)
+    fix.words = then(fix.words, fmt::format("declare that {} runs once, so that the application does not depend on it. "
+                                            "Leave its restart policy as it is, because a restart would repeat it",
+                                            service->name));
+  else if (edit.restarts)
+    fix.words = then(fix.words, fmt::format("let Swarm replace the tasks of {}: {}", service->name,
+                                            never ? "set its restart condition to any"
+                                                  : "set max_attempts to 0, which is no limit"));
+  return edit.job || edit.restarts;
+}
+
+bool label_more_nodes(const Asked& asked, Fix& fix) {
+  const model::Service* service = movable_service(asked);
+  const model::Topology& topology = asked.topology();
+  if (service == nullptr || topology.labels_unknown || !asked.cluster().has_layout()) return false;
+  model::Service free{.on = service->on, .arch = service->arch};
+  std::vector<NodeLabel> labels;
+  for (const model::Text& each : service->constraints) {
+    const std::optional<docker::Constraint> wanted = each ? docker::parse_constraint(*each) : std::nullopt;
+    if (wanted && wanted->equal && wanted->key.starts_with(kLabelPrefix) && stackfile::picks_nodes(each) &&
+        !names_a_place(asked, each))
+      labels.push_back({wanted->key.substr(kLabelPrefix.size()), wanted->value, {}});
+    else
+      free.constraints.push_back(each);
+  }
+  if (labels.size() != 1) return false;
+  std::vector<model::NodeIndex> others;
+  for (const model::PoolIndex index : stackfile::eligible_pools(topology, free, asked.nodes))
+    if (const model::Pool& pool = topology.pools[index]; pool.node_count > 0 && !pool.down &&
+                                                         pool.role != model::Role::loadbalancer &&
+                                                         docker::label_of(pool.labels, labels[0].key).empty())
+      others.push_back(pool.first_node);
+  std::ranges::stable_partition(others,
+                                [&](auto node) { return model::role_of(topology, node) == model::Role::worker; });
+  const std::vector<model::NodeIndex> present = nodes_of(asked);
+  for (const model::NodeIndex node : furthest_from(asked, present, others))
+    labels[0].nodes.push_back(topology.nodes[node].id);
+  if (labels[0].nodes.empty()) return false;
+  if (service->is_global()) {
+    std::vector<std::string>& runs_on = fix.edit.services[*asked.service].runs_on.emplace(labels[0].nodes);
+    for (const model::NodeIndex node : present) runs_on.push_back(topology.nodes[node].id);
+  }
+  fix.words = then(fmt::format("give the label {}={} to {} too, if {} can run there", labels[0].key, labels[0].value,
+                               text::enumerate(labels[0].nodes), service->name),
+                   before_it_moves(*service));
+  fix.edit.labels = std::move(labels);
+  return true;
+}
+
+bool drop_place_constraints(const Asked& asked, Fix& fix) { return drop(asked, fix, true); }
+bool drop_label_constraints(const Asked& asked, Fix& fix) { return drop(asked, fix, false); }
+
+bool keep_apart(const Asked& asked, Fix& fix) {
+  const model::Cluster& cluster = asked.cluster();
+  if (asked.tasks_seen() || cluster.control != model::Control::centralized) return false;
+  const bool quorum = asked.part.kind == application::Kind::quorum;
+  if (!quorum && own_service(asked) == nullptr) return false;
+  std::vector<std::string> names;
+  for (std::size_t i = quorum ? 0 : *asked.service; i < (quorum ? cluster.services.size() : *asked.service + 1); ++i) {
+    const model::Service& service = cluster.services[i];
+    if (quorum && std::ranges::count(cluster.quorums[*asked.part.quorum].services, service.name) == 0) continue;
+    if (service.is_global() || service.count() < 2 || service.max_per_node == 1) continue;
+    fix.edit.services[i].one_per_node = true;
+    names.push_back(service.name);
+  }
+  if (names.empty()) return false;
+  fix.words = fmt::format("run at most one task of {} on each node", text::enumerate(names));
+  if (quorum || asked.part.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(asked.part.id));
+  return true;
+}
+
+bool spread_over_zones(const Asked& asked, Fix& fix) {
+  const model::Service* service = own_service(asked);
+  const std::string label = label_of_level(asked, "zone");
+  if (service == nullptr || label.empty() || asked.tasks_seen() || service->count() < 2 || service->is_global() ||
+      !service->preferences.empty())
+    return false;
+  fix.edit.services[*asked.service].spread = label;
+  fix.words = fmt::format("spread the tasks of {} over the label {}", service->name, label);
+  if (asked.part.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(service->name));
+  return true;
+}
+
+bool keep_near_data(const Asked& asked, Fix& fix) {
+  const model::Service* service = own_service(asked);
+  const stackfile::Reach reach = asked.part.data.reach;
+  if (service == nullptr || service->count() != 1 || service->is_global() || asked.part.tie != application::Tie::data ||
+      (reach != stackfile::Reach::zone && reach != stackfile::Reach::region))
+    return false;
+  const std::string level = reach == stackfile::Reach::zone ? "zone" : "region", label = label_of_level(asked, level);
+  const model::Topology& topology = asked.topology();
+  std::map<std::string, int> nodes_with;
+  for (const model::NodeIndex node : asked.tasks_seen() ? asked.part.fatal_nodes : nodes_of(asked))
+    ++nodes_with[std::string(
+        docker::label_of(model::labels_of_pool(topology, topology.nodes[node].pool, asked.nodes.levels), label))];
+  if (nodes_with.empty()) return false;
+  const std::string value =
+      std::ranges::max_element(nodes_with, {}, [](const auto& each) { return each.second; })->first;
+  if (!docker::is_label_value(value)) return false;
+  fix.edit.services[*asked.service].added = {fmt::format("{}{} == {}", kLabelPrefix, label, value)};
+  fix.words = fmt::format("constrain {} to the {} of its data, so that Swarm restarts it there", service->name, level);
+  if (!asked.tasks_seen())
+    fix.words = then(fix.words, fmt::format("if the data is not in {}, name its {} instead", value, level));
+  return true;
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,86 @@
+#include "planner/analysis/fixes/standing.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/residency/judge_residency.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using application::Kind;
+
+void note(const application::Hit& hit, const std::string& loss, Standing& standing) {
+  const auto found = standing.parts.find(id_of(*hit.part));
+  if (found == standing.parts.end() || hit.outcome.promised()) return;
+  (hit.outcome.stops() ? found->second.stops : found->second.unknown).insert(loss);
+  if (hit.outcome.stops() && hit.outcome.cause != application::Cause::no_managers && hit.outcome.through == nullptr)
+    found->second.own.insert(loss);
+}
+
+std::string losses_of(const model::SurvivalGoal& goal) {
+  std::vector<std::string> words;
+  for (const auto& [level, count] : goal.losses)
+    words.push_back(count == 1 ? "one " + level : text::number_word(count) + " " + text::plural(level));
+  return text::enumerate(words);
+}
+
+void add_worse(const PartId& id, const PartStanding& before, const PartStanding& after,
+               std::vector<std::string>& clauses) {
+  const bool named = id.first == Kind::service || id.first == Kind::quorum;
+  const std::string name = named ? id.second : "the " + id.second;
+  if (after.missing > before.missing || (before.checked && !after.checked))
+    return clauses.push_back(fmt::format("not all tasks of {} find a node", name));
+  for (const std::string& loss : after.stops)
+    if (!before.stops.contains(loss)) clauses.push_back(fmt::format("the loss of {} can stop {}", loss, name));
+  for (const std::string& loss : after.unknown)
+    if (!before.stops.contains(loss) && !before.unknown.contains(loss))
+      clauses.push_back(fmt::format("it is not known whether {} survives the loss of {}", name, loss));
+  if (after.leaves_data && !before.leaves_data)
+    clauses.push_back(fmt::format("Swarm may start {} on a node that lacks its data", name));
+}
+
+}  // namespace
+
+Trial::Trial(model::Cluster changed)
+    : cluster(std::move(changed)),
+      stack(stackfile::make_stack(cluster)),
+      application(failure::find_application(cluster, stack)),
+      verdict(application::find_verdict(cluster, application)) {}
+
+Standing standing_of(const Judged& judged) {
+  const auto& [cluster, stack, application, verdict] = judged;
+  Standing standing{{}, residency::judge_residency(cluster, stack).size()};
+  for (const application::Part& part : application.parts) {
+    if (part.kind == Kind::swarm || (part.is_member() && !part.required)) continue;
+    PartStanding& own = standing.parts[id_of(part)];
+    own = {{}, {}, {}, part.members - part.up, part.checked(), part.leaves_data};
+    if (!part.fatal_nodes.empty()) own.stops.insert("one node");
+    for (const model::DomainIndex domain : part.fatal)
+      if (!std::ranges::binary_search(verdict.whole, domain))
+        own.stops.insert("one " + cluster.topology.domains[domain].level);
+    if (part.kind == Kind::quorum && part.needs > 1 && part.up >= part.needs) own.own = own.stops;
+  }
+  for (const application::Weakness& weak : verdict.weaknesses) note(weak.hit, "one " + weak.level, standing);
+  for (const application::LevelLosses& level : verdict.levels)
+    for (const auto& [domain, hits] : level.domains)
+      for (const application::Hit& hit : hits) note(hit, "one " + level.level, standing);
+  for (const application::MissedGoal& missed : verdict.missed_survival)
+    note(missed.hit, losses_of(cluster.goals.survive[missed.goal]), standing);
+  for (const application::MissedGoal& missed : verdict.missed_application)
+    note(missed.hit, losses_of(cluster.goals.application[missed.goal]), standing);
+  return standing;
+}
+
+std::vector<std::string> what_gets_worse(const Standing& before, const Standing& after) {
+  std::vector<std::string> clauses;
+  for (const auto& [id, now] : after.parts)
+    if (const auto was = before.parts.find(id); was != before.parts.end()) add_worse(id, was->second, now, clauses);
+  if (after.crossings > before.crossings) clauses.emplace_back("data may leave the places that [residency] allows");
+  return clauses;
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,217 @@
+#include "planner/commands/pipeline/change_spec.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <tuple>
+
+#include "planner/base/model/edit_topology.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/import_swarm.hpp"
+#include "planner/input/layout/edit_managers.hpp"
+#include "planner/input/live/live_cluster.hpp"
+#include "planner/output/report/outlook.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+constexpr double kLatencyWorthSaying = 1.05;
+
+/// What a machine keeps when its role changes. Its labels come from the same tables as its hardware.
+auto machine_of(const model::Topology& topology, model::NodeIndex index) {
+  const model::Node& node = topology.nodes[index];
+  const model::Pool& pool = topology.pools[node.pool];
+  return std::tie(node.address, node.public_address, topology.places[pool.place].id, pool.cpus, pool.memory, pool.arch,
+                  pool.os, pool.generic, pool.engine);
+}
+
+/// The table of the new zone and, if the spec has links and the region is new, one from it to each region.
+std::string new_site_tables(const model::Cluster& cluster, const std::string& zone, int managers) {
+  std::string tables = fmt::format("\n[{}]\nmanagers = {}\n", zone, managers);
+  if (cluster.links.empty() ||
+      std::ranges::count(cluster.topology.places, zone.substr(0, zone.rfind('.')), &model::Place::id) > 0)
+    return tables;
+  std::vector<std::string> regions;
+  for (const model::Place& place : cluster.topology.places)
+    if (place.level == model::Level::region && !place.edge) regions.push_back(toml_text::TomlLanguage::quote(place.id));
+  return tables + fmt::format("\n[[links]]\nfrom = \"{}\"\nto = [{}]\n", zone.substr(0, zone.rfind('.')),
+                              fmt::join(regions, ", "));
+}
+
+/// The id of each domain whose loss stops the managers.
+std::set<std::string> fatal_ids(const rules::Facts& facts) {
+  std::set<std::string> ids;
+  if (!facts.quorum) return ids;
+  for (const quorum::DomainQuorum& domain : facts.quorum->domains)
+    if (domain.side < facts.quorum->majority) ids.insert(facts.cluster.topology.domains[domain.domain].id);
+  return ids;
+}
+
+void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::Suggestion& suggestion) {
+  const std::vector<std::string> clauses =
+      fixes::what_gets_worse(fixes::standing_of(before), fixes::standing_of(after));
+  suggestion.worse.insert(suggestion.worse.end(), clauses.begin(), clauses.end());
+  suggestion.harm = clauses.size();
+}
+
+class SpecChange {
+ public:
+  SpecChange(const report::Report& before, const model::InputFiles& inputs, report::Suggestion& suggestion)
+      : before_(before), facts_(before.facts), inputs_(inputs), suggestion_(suggestion) {}
+
+  std::string apply(std::string_view spec, const distribution::Arrangement& target, bool name_new) {
+    suggestion_.not_editable.clear();
+    layout::EditedSpec edited = facts_.dump ? layout::EditedSpec{import_with_roles(), ""}
+                                            : layout::edit_managers(spec, edits_for(spec, name_new));
+    if (!edited.obstacle.empty()) return refuse(std::move(edited.obstacle));
+    if (!suggestion_.new_site.empty()) {
+      const bool crlf = spec.find("\r\n") != std::string_view::npos;
+      const std::string start = edited.text.ends_with('\n') ? "" : "\n";
+      for (const char letter : start + new_site_tables(facts_.cluster, suggestion_.new_site, target.counts.back()))
+        edited.text += letter == '\n' && crlf ? std::string("\r\n") : std::string(1, letter);
+    }
+    const Assessed after =
+        assess(edited.text, facts_.file, facts_.dump ? model::InputFiles() : inputs_, {.chance = false, .within = {}});
+    if (!after.report) return refuse("after the change, " + after.errors.front().message);
+    if (!has_layout(after.report->facts, target))
+      return refuse("its failure domains name managers in a way that a changed role or count would alter");
+    if (facts_.dump) return std::move(edited.text);
+    if (const std::string name = compare_machines(after.report->facts.cluster.topology); !name.empty())
+      return refuse(fmt::format("after the change, {} would stand for another machine", name));
+    keep_new_findings(after.report->findings);
+    compare_figures(after.report->facts);
+    return std::move(edited.text);
+  }
+
+ private:
+  layout::ManagerEdits edits_for(std::string_view spec, bool name_new) const {
+    const model::Topology& topology = facts_.cluster.topology;
+    const distribution::RoleChanges& roles = suggestion_.roles;
+    std::map<model::PlaceIndex, layout::PlaceManagers> places;
+    for (const model::NodeIndex node : roles.remove) places[model::place_of(topology, node)];
+    for (const distribution::AddedManagers& added : roles.add) places[added.place];
+    const std::set<std::string> named = layout::named_hosts(spec);
+    for (const model::NodeIndex node : model::managers_of(topology))
+      if (const auto place = places.find(model::place_of(topology, node));
+          place != places.end() && !named.contains(topology.nodes[node].id))
+        place->second.today.push_back({topology.nodes[node].id, !std::ranges::binary_search(roles.remove, node)});
+    std::set<std::string> taken;
+    for (const model::Node& node : topology.nodes) taken.insert(node.id);
+    for (const distribution::AddedManagers& added : roles.add) {
+      layout::PlaceManagers& place = places[added.place];
+      std::string like = place.today.empty() ? topology.places[added.place].id + "-manager-1" : place.today.back().name;
+      if (place.today.empty()) std::ranges::replace(like, '.', '-');
+      place.added.push_back({{}, added.domains});
+      for (int i = 0; i < added.count; ++i)
+        place.added.back().names.push_back(*taken.insert(model::next_name(like, taken)).first);
+    }
+    layout::ManagerEdits edits{
+        report::hosts_of(topology, roles.promote), report::hosts_of(topology, roles.demote), {}, name_new};
+    for (auto& [index, place] : places) {
+      place.place = topology.places[index].id;
+      edits.places.push_back(std::move(place));
+    }
+    return edits;
+  }
+
+  /// Finds the new machines. Returns a name that is lost or stands for another machine; empty if there is none.
+  std::string compare_machines(const model::Topology& after) {
+    const model::Topology& before = facts_.cluster.topology;
+    std::map<std::string_view, model::NodeIndex> nodes;
+    for (const model::NodeIndex node : after.nodes.indices()) nodes.emplace(after.nodes[node].id, node);
+    for (const model::NodeIndex node : before.nodes.indices()) {
+      const auto found = nodes.find(before.nodes[node].id);
+      if (std::ranges::binary_search(suggestion_.roles.remove, node) != (found == nodes.end()) ||
+          (found != nodes.end() && machine_of(before, node) != machine_of(after, found->second)))
+        return before.nodes[node].id;
+      if (found != nodes.end()) nodes.erase(found);
+    }
+    for (const auto& [name, node] : nodes) suggestion_.added.emplace_back(name);
+    return "";
+  }
+
+  void compare_figures(const rules::Facts& after) {
+    const std::optional<links::Latency>&was = facts_.latency.latency, &is = after.latency.latency;
+    if (was && is && is->worst_ms > was->worst_ms * kLatencyWorthSaying)
+      suggestion_.worse.push_back(fmt::format("with the slowest leader a change takes {}, where it takes {} today",
+                                              text::milliseconds(is->worst_ms), text::milliseconds(was->worst_ms)));
+    add_harm(facts_.judged(), after.judged(), suggestion_);
+  }
+
+  /// The running Swarm as a spec, as if the roles had been changed already.
+  std::string import_with_roles() const {
+    live::Dump dump = *facts_.dump;
+    const std::vector<std::string> names = live::node_names(dump);
+    for (const bool promoted : {true, false})
+      for (const model::NodeIndex node : promoted ? suggestion_.roles.promote : suggestion_.roles.demote) {
+        const auto name = std::ranges::find(names, facts_.cluster.topology.nodes[node].id);
+        live::DumpedNode& changed = dump.nodes[static_cast<std::size_t>(name - names.begin())];
+        changed.role = promoted ? "manager" : "worker";
+        changed.manager.reset();
+        if (promoted) changed.manager.emplace().reachability = "reachable";
+      }
+    model::Cluster cluster = live::make_cluster(dump, live::find_places(dump, inputs_.places));
+    cluster.shared = facts_.cluster.shared;
+    return imported_spec(dump, std::move(cluster));
+  }
+
+  std::string refuse(std::string why) {
+    suggestion_.not_editable = std::move(why);
+    return "";
+  }
+
+  /// An imported spec may have other names for the places, so only the number of its managers is compared.
+  bool has_layout(const rules::Facts& after, const distribution::Arrangement& target) const {
+    if (!after.quorum || after.quorum->managers != target.size.members) return false;
+    std::set<std::string> predicted;
+    for (const model::DomainIndex domain : target.fatal) predicted.insert(facts_.cluster.topology.domains[domain].id);
+    return facts_.dump || std::ranges::includes(predicted, fatal_ids(after));
+  }
+
+  void keep_new_findings(const std::vector<text::Finding>& findings) {
+    std::set<std::string_view> known{"quorum-lost-with-domain"};  // the table shows these
+    for (const text::Finding& finding : before_.findings) known.insert(finding.rule);
+    for (const text::Finding& finding : findings)
+      if (finding.severity != text::Severity::info && !known.contains(finding.rule))
+        suggestion_.new_findings.push_back(finding);
+  }
+
+  const report::Report& before_;
+  const rules::Facts& facts_;
+  const model::InputFiles& inputs_;
+  report::Suggestion& suggestion_;
+};
+
+}  // namespace
+
+std::string change_spec(std::string_view spec, const report::Report& before, const model::InputFiles& inputs,
+                        const distribution::Arrangement& target, report::Suggestion& suggestion) {
+  if (!before.facts.dump && target.changes == 0 && target.seat_changes == 0) return std::string(spec);
+  SpecChange change(before, inputs, suggestion);
+  std::string changed = change.apply(spec, target, false);
+  // Counting may give a new manager the name of a machine that the spec names.
+  return changed.empty() && !suggestion.roles.add.empty() ? change.apply(spec, target, true) : changed;
+}
+
+void compare_services(report::Suggestion& suggestion) {
+  model::Cluster cluster = suggestion.facts.cluster;
+  if (std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
+  cluster.live->tasks.clear();
+  const fixes::Trial before(cluster);
+  const distribution::RoleChanges& roles = suggestion.roles;
+  std::set<model::NodeIndex> changed(roles.promote.begin(), roles.promote.end());
+  changed.insert(roles.demote.begin(), roles.demote.end());
+  model::separate_nodes(cluster.topology, changed);
+  for (const model::NodeIndex node : changed) {
+    model::Role& role = cluster.topology.pools[cluster.topology.nodes[node].pool].role;
+    role = role == model::Role::manager ? model::Role::worker : model::Role::manager;
+  }
+  const fixes::Trial after(std::move(cluster));
+  add_harm(before.judged(), after.judged(), suggestion);
+}
+
+}  // namespace planner::pipeline
