@@ -58,7 +58,8 @@ def program_of(managers, domains):
             worse.append(f"w{depth}")
             rows += [" + ".join(f"x{number[zone]}" for zone in zones) + f" - m{depth} - e{depth}_{i} <= 0"
                      for i, zones in enumerate(level)]
-            rows.append(" + ".join(f"e{depth}_{i}" for i in range(len(level))) + f" + {kept} m{depth} - t - 7 w{depth} <= 0")
+            beyond = " + ".join(f"e{depth}_{i}" for i in range(len(level)))
+            rows.append(f"{beyond} + {kept} m{depth} - t - 7 w{depth} <= 0")
     costs += [f"1000 {name}" for name in worse]
     least = max(1, min(3, (sum(managers.values()) - 1) // 2))
     return "\n".join(["Minimize", " + ".join(costs), "Subject To", *rows, "Bounds", f"{least} <= t <= 3", "General",

@@ -43,12 +43,13 @@ def random_services(choose, nodes):
             {"volumes": ["data:/data"]} if volume else {})
 
     policy = choose.choice([{}, {}, {"condition": "none"}, {"condition": "any", "max_attempts": 1}])
-    kinds = [{"api": service("shop/api:1", choose.randint(1, 3), deploy={"resources": {"reservations": {"cpus": "1"}}})},
+    reserving = {"resources": {"reservations": {"cpus": "1"}}}
+    kinds = [{"api": service("shop/api:1", choose.randint(1, 3), deploy=reserving)},
              {"db": service("postgres:16", volume=True)},
              {"etcd": service("etcd:v3.5.9", 3, True, environment=ETCD)},
              {f"etcd{number}": service("etcd:v3.5.9", 1, True, environment=ETCD) for number in (1, 2, 3)},
-             {f"pg{number}": service("spilo-16:3.3", 1, True, environment={"SCOPE": "pg", "PATRONI_NAME": f"pg{number}"})
-              for number in (1, 2)},
+             {f"pg{number}": service("spilo-16:3.3", 1, True, environment={"SCOPE": "pg", "PATRONI_NAME": number})
+              for number in "12"},
              {"migrate": service("shop/web:1", deploy={"restart_policy": {"condition": "none"}})},
              {"report": service("shop/report:1", deploy={"restart_policy": {"condition": "none"}})}]
     services = {"web": service("shop/web:1", choose.randint(1, 2), ports=["80:80"],
@@ -97,7 +98,8 @@ def dump_of(nodes, services):
                 "ContainerSpec": {
                     "Image": service["image"], "Env": [f"{k}={v}" for k, v in service.get("environment", {}).items()],
                     "Mounts": [{"Type": "volume", "Source": "data", "Target": "/data"}] * ("volumes" in service)},
-                "RestartPolicy": {"Condition": policy.get("condition", "any"), "MaxAttempts": policy.get("max_attempts", 0)},
+                "RestartPolicy": {"Condition": policy.get("condition", "any"),
+                                  "MaxAttempts": policy.get("max_attempts", 0)},
                 "Placement": {"Constraints": deploy["placement"]["constraints"],
                               "MaxReplicas": deploy["placement"].get("max_replicas_per_node", 0)}}}})
     return objects

@@ -53,4 +53,5 @@ def run_seeds(one_run, wanted):
         jobs = [(one_run, seed) for seed in range(first, first + int(sys.argv[2]))]
         counts = sum(pool.imap(in_own_folder, jobs), collections.Counter())
     print(", ".join(f"{name}: {count}" for name, count in sorted(counts.items())))
-    sys.exit(1 if counts["failed"] or any(counts[name] < share * counts["runs"] for name, share in wanted.items()) else 0)
+    too_simple = any(counts[name] < share * counts["runs"] for name, share in wanted.items())
+    sys.exit(1 if counts["failed"] or too_simple else 0)

@@ -105,6 +105,9 @@ TEST_CASE("suggest changes only what it must, in each notation") {
        "b.managers = { count = 1, address = [\"10.1.0.4\"] }\nc.managers = [{ count = 1 }]\n",
        "[eu]\na.managers = { count = 2, address = [\"10.1.0.1\", \"10.1.0.2\"] }\n"
        "b.managers = [{ count = 1, address = [\"10.1.0.4\"] }, { count = 1 }]\nc.managers = [{ count = 1 }]\n"},
+      {"[eu.a]\nmanagers = 3\n[eu.b.managers]\ncount = 1\nlabels.disk = 'ssd'\n[eu.c]\nmanagers = 1",
+       "[eu.a]\nmanagers = 2\n[[eu.b.managers]]\ncount = 1\nlabels.disk = 'ssd'\n[eu.c]\nmanagers = 1\n\n"
+       "[[eu.b.managers]]\ncount = 1\n"},
       {"[dc.a.racks]\nr1.managers = [{ count = 1 }, { count = 2, cpus = 4 }]\nr2.workers = 1\nr3.workers = 1\n",
        "[dc.a.racks]\nr1.managers = [{ count = 1 }, { count = 0, cpus = 4 }]\nr2.managers = 1\nr2.workers = 1\n"
        "r3.managers = 1\nr3.workers = 1\n"},

@@ -117,6 +117,47 @@ TEST_CASE("a job that a service uses is declared as one, and never restarted") {
   CHECK(lines_of(fix_of(stack, "migrate")) == "services:\n  migrate:\n    deploy:\n      mode: replicated-job\n");
 }
 
+TEST_CASE("a task that may run once is not restarted, whatever its policy") {
+  for (const std::string rest : {"healthcheck: {disable: true}, deploy: {restart_policy: {condition: none}}",
+                                 "deploy: {restart_policy: {condition: on-failure, max_attempts: 1}}"}) {
+    const TemporaryFolder folder;
+    const std::string stack = folder.write("s.yml", "services:\n  billing: {image: 'web:1', " + rest + "}\n");
+    const json report = json::parse(run({"report", "-", stack, "--format", "json"}, kZones).out);
+    CHECK(report["application"]["fixes"].at(0)["changes"].empty());
+    CHECK(says(report["application"]["fixes"].at(0), "whether billing runs once"));
+  }
+}
+
+TEST_CASE("a spec without workers is not told to add one, which would drain its managers") {
+  const std::string spec =
+      "[eu]\na.managers = 2\nb.managers = 1\nc.managers = 2\n[services.api]\nimage = 'api:1'\n"
+      "replicas = 5\nreserve.cpus = 2\n[defaults.managers]\ncpus = 2\n[quorums.q]\n"
+      "services = ['q']\n[services.q]\nimage = 'q:1'\nreplicas = 7\n";
+  CHECK(lines_of(fix_of(spec, "q")).find("worker") == std::string::npos);
+}
+
+TEST_CASE("members that may use different roles get advice without lines") {
+  std::string spec = kZones + "[defaults.managers]\navailability = 'active'\n[quorums.q]\nservices = ['x', 'y', 'z']\n";
+  for (const std::string name : {"x", "y", "z"})
+    spec += fmt::format("[services.{}]\nimage = 'q:1'\nreplicas = 1\n{}\n", name,
+                        name == "z" ? "on = 'manager'" : "where = 'node.hostname == eu-a-worker-1'");
+  CHECK(says(fix_of(spec, "q"), "no placement that swarmplan tried"));
+}
+
+TEST_CASE("the lines keep a stack file deployable, and a proxy on the managers") {
+  const std::string etcd =
+      "version: '3.4'\nx-shared: &shared {replicas: 3}\nservices:\n"
+      "  web: {image: 'web:1', deploy: *shared}\n  etcd: {image: 'etcd:v3.5.9', deploy: *shared}\n";
+  const json fix = fix_of(etcd, "etcd");
+  CHECK(lines_of(fix).find("version: \"3.8\"\n") != std::string::npos);
+  CHECK(fix["changes"].back()["where"].get<std::string>().find("YAML anchor") != std::string::npos);
+  const std::string proxy =
+      "services:\n  proxy:\n    image: traefik:v3.6.1\n    ports: ['80:80']\n"
+      "    volumes: ['/var/run/docker.sock:/var/run/docker.sock']\n"
+      "    deploy: {placement: {constraints: [node.hostname == m1]}}\n";
+  CHECK(lines_of(fix_of(proxy, "proxy")).ends_with("constraints:\n          - \"node.role == manager\"\n"));
+}
+
 TEST_CASE("[cluster.labels] refuses what is not a label for nodes") {
   for (const char* line : {"etcd = ['eu-a-worker-1']", "'etcd=1' = ['eu.a']", "'etcd=1' = ['nobody']",
                            "'zone=x' = ['eu-a-worker-1']", "'a b=1' = ['eu-a-worker-1']"})

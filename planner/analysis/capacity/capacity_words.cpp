@@ -123,7 +123,7 @@ std::string bottlenecks_words(const CapacityAfter& after) {
       if (std::ranges::count(after.bottlenecks.front().services, name) + std::ranges::count(others, name) == 0)
         others.push_back(name);
   if (!others.empty())
-    text += fmt::format(". There is also too little room for {}", text::enumerate(others));
+    text += fmt::format(". Tasks of {} also find no node", text::enumerate(others));
   return text;
 }
 

@@ -125,7 +125,7 @@ class Search {
     const auto start = [](const Score& score) {
       return std::tie(score.missed, score.fatal, score.worse, score.changes, score.members);
     };
-    if (partial_.left() == 0 || (best_ && start(bound) == start(best_->score)))
+    if (problem_.even && (partial_.left() == 0 || (best_ && start(bound) == start(best_->score))))
       bound.spread = partial_.best_spread(position);
     return !best_ || bound < best_->score || (bound == best_->score && may_win_by_name(position));
   }

@@ -61,6 +61,7 @@ struct Problem {
   std::optional<double> commit_goal_ms = {};      // needs `ms`
   std::function<int(const Counts&)> missed{};     // all goals that it misses, where the search cannot see some of them
   std::int64_t missed_steps = 0;                  // what one call of `missed` costs
+  bool even = true;                               // false: Score::spread decides nothing, which makes the search faster
 };
 
 constexpr int kMostMembers = 63;

@@ -46,7 +46,8 @@ struct Chooser {
     if (promoted < count) changes.add.push_back({place.place, count - promoted, own_domains(seat, place.place)});
   }
 
-  /// Managers that are down always go. Of the others the last ones go first, then the leader, then those with data.
+  /// Managers that are down always go. Of the others the last ones go first; those with labels, the leader and those
+  /// with data go last.
   void remove(const SeatPlace& place, int count) {
     std::vector<model::NodeIndex> managers;
     for (auto node = place.nodes.rbegin(); node != place.nodes.rend(); ++node) {
@@ -54,7 +55,8 @@ struct Chooser {
       (pool_of(*node).down ? changes.demote : managers).push_back(*node);
     }
     std::ranges::stable_sort(managers, {}, [&](model::NodeIndex node) {
-      return std::pair(hints.busy.contains(node), cluster.topology.nodes[node].id == hints.leader);
+      return std::tuple(hints.busy.contains(node), cluster.topology.nodes[node].id == hints.leader,
+                        named(node) ? 0 : pool_of(node).labels.size());
     });
     managers.resize(at(std::max(0, count)));
     for (const model::NodeIndex node : managers) (named(node) ? changes.demote : changes.remove).push_back(node);

@@ -11,6 +11,8 @@
 namespace planner::distribution {
 namespace {
 
+constexpr int kMostSpreadEvenly = 9;
+
 Size size_of_quorum(const model::DataQuorum& stated, const application::Part& part) {
   if (part.members > part.needs) return {part.members, part.needs};
   const int needs = std::max({2, stated.needs.value_or(0), stated.at_least.value_or(0)});
@@ -95,6 +97,7 @@ std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, cons
   if (size.members > kMostMembers) return std::nullopt;
   Seating seating = quorum_seating(cluster, application, room, !stated.services.empty());
   seating.problem.sizes = {size};
+  seating.problem.even = size.members <= kMostSpreadEvenly;
   if (part.assumed) seating.problem.goals.clear();
   for (const model::SurvivalGoal& goal :
        part.required ? cluster.goals.application : std::vector<model::SurvivalGoal>()) {

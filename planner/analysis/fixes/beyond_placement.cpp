@@ -29,11 +29,7 @@ std::string on_data(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   const stackfile::Reach reach = part.data.reach;
   const char* level = reach == stackfile::Reach::zone ? "zone" : reach == stackfile::Reach::region ? "region" : "node";
-  if (part.members > 1 || !asked.service)
-    return fmt::format(
-        "each task of {} keeps its own data on its {}. Run tasks in more places and copy the data to them, or keep it "
-        "in storage that all nodes reach",
-        part.id, level);
+  if (part.members > 1 || !asked.service) return "";
   const std::string why =
       fmt::format("it has one copy of its data, {} one {}", reach == stackfile::Reach::node ? "on" : "in", level);
   const std::string_view served = stackfile::database_served(asked.cluster().services[*asked.service]);
@@ -55,15 +51,21 @@ std::string on_members(const Asked& asked) {
   if (part.members <= part.needs)
     return fmt::format("it needs all its members. Run it with {} members, each on a node of its own",
                        text::number_word(std::max(3, part.needs + 1)));
+  const distribution::QuorumRoom room = distribution::room_of_quorum(asked.cluster(), asked.now.application, part);
+  if (room.pools.empty()) return "";
   const std::optional<distribution::QuorumAdvice> found =
-      distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, part,
-                                     distribution::room_of_quorum(asked.cluster(), asked.now.application, part));
-  if (!found || !found->advice.obstacle) return "";
+      distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, part, room);
+  if (!found || !found->advice.obstacle || found->advice.obstacle->kind == distribution::Obstacle::Kind::few_nodes)
+    return "";
   const distribution::Advised advised{asked.topology(), found->advice, part.id};
   if (found->advice.obstacle->kind == distribution::Obstacle::Kind::everything &&
       std::ranges::includes(asked.now.verdict.whole, found->advice.best.fatal))
     return "";
-  return distribution::obstacle_words(advised);
+  const bool even = part.members % 2 == 0 && part.needs == part.members / 2 + 1;
+  return then(distribution::obstacle_words(advised),
+              even ? fmt::format("its {} members tolerate no more failures than {} would, so run an odd number",
+                                 part.members, part.members - 1)
+                   : "");
 }
 
 /// Why no placement helps; empty if that is not certain.
@@ -102,13 +104,14 @@ std::string open_question(const Asked& asked) {
       part.needs_all.empty())
     return fmt::format(
         "the list of nodes shows neither labels nor tasks, so it is not known where the members of {} are. "
-        "They must be constrained to {} nodes in different places. Ask again with `swarmplan snapshot`, which shows "
-        "that",
+        "They need {} nodes, spread over the zones. Ask again with `swarmplan snapshot`, which shows where they are",
         part.id, text::number_word(part.members));
-  if (asked.service && part.tie == application::Tie::no_restart && !keeps_running(asked))
+  if (asked.service && !keeps_running(asked) &&
+      (part.tie == application::Tie::no_restart ||
+       (asked.cause == Cause::attempts && cluster.services[*asked.service].restart_condition() == "on-failure")))
     return fmt::format(
         "it is not known whether {0} runs once. If it does, a restart would repeat it: {1}. If it is meant to "
-        "keep running, remove its restart condition none",
+        "keep running, remove its restart policy",
         part.id,
         cluster.live && !cluster.as_written                      ? "give it the label swarmplan.optional=true"
         : file_of(cluster, cluster.services[*asked.service]) > 0 ? "set mode: replicated-job"
@@ -121,7 +124,10 @@ std::string what_it_needs(const Asked& asked) {
   const std::vector<model::NodeIndex> nodes = nodes_of(asked);
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
   if (asked.cause == Cause::room)
-    return "the nodes that are left may be full: add more nodes, or lower the reservations";
+    return "the nodes that are left may be full, so add more nodes, or lower the reservations";
+  if (asked.service && asked.part.data.may_stay_behind())
+    return "each of its tasks keeps its own data, so constrain them to nodes in different places. If they are a "
+           "cluster, declare it with the label swarmplan.quorum";
   if (asked.cause == Cause::partition) return "it needs more links between its places and the managers";
   if (asked.service && !nodes.empty() && std::ranges::all_of(nodes, is_manager))
     return "it runs only on managers, so it needs managers in more places that are not drained";

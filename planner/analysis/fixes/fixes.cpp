@@ -193,6 +193,12 @@ class FixSearch {
     const std::string name = application::part_name(first_.ask(id).part);
     const bool job = std::ranges::any_of(fix.edit.services, [](const auto& each) { return each.second.job; });
     if (fix.words.empty() && !gained.empty()) fix.words = "make the changes that the other parts need";
+    const std::size_t stopped = gained.size();
+    if (!job)
+      std::erase_if(gained, [&](const auto& loss) { return base().standing().parts.at(id).unknown.contains(loss); });
+    if (gained.size() < stopped)
+      fix.rest =
+          fmt::format("even so it is not known whether {} survives; the next report says what would settle that", name);
     if (!gained.empty() && !job) {
       const bool needs_managers = base().standing().parts.at(id).stops != base().losses_of(id);
       fix.gain = fmt::format("{} survives the loss of {}{}", name, text::join(gained, " or "),

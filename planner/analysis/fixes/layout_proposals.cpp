@@ -26,7 +26,7 @@ const model::Pool* pool_to_copy(const Asked& asked) {
     return nullptr;
   for (const model::NodeIndex node : nodes_of(asked))
     if (const model::Pool& pool = asked.topology().pools[asked.topology().nodes[node].pool];
-        pool.role != model::Role::manager || asked.service)
+        pool.role != model::Role::manager || (asked.service && asked.can_add_workers()))
       return &pool;
   return nullptr;
 }

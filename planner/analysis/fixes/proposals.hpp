@@ -18,6 +18,10 @@ struct Asked {
 
   const model::Cluster& cluster() const { return now.cluster; }
   const model::Topology& topology() const { return now.cluster.topology; }
+  /// The first worker of a spec would drain its managers, and take over their services.
+  bool can_add_workers() const {
+    return cluster().has_layout() && (cluster().live || model::count_roles(topology()).worker > 0);
+  }
   /// The input shows the tasks, so it is known where the data is.
   bool tasks_seen() const { return now.cluster.live && !now.cluster.live->tasks.empty(); }
 };

@@ -55,7 +55,7 @@ std::optional<QuorumAdvice> best_seats(const Asked& asked, const QuorumRoom& usa
   };
   std::optional<QuorumAdvice> best;
   for (const QuorumRoom* room : std::initializer_list<const QuorumRoom*>{&today, &usable, &grown}) {
-    if (room->grows && (usable.pools.empty() || !asked.cluster().has_layout())) break;
+    if (room->grows && !asked.can_add_workers()) break;
     if (best && rank(*best) <= std::pair(std::size_t{0}, asked.now.verdict.whole.size())) break;
     std::optional<QuorumAdvice> found = advise_in(asked, *room);
     if (found && (!best || rank(*found) < rank(*best))) best = std::move(found);
@@ -145,7 +145,7 @@ bool can_stay(const Asked& asked, const model::Text& text, const std::vector<std
 }
 
 /// Returns false if the service is held to these nodes already.
-bool pin(const Asked& asked, const MemberService& member, Edit& edit) {
+bool pin(const Asked& asked, const MemberService& member, bool by_name, Edit& edit) {
   const model::Service& service = asked.cluster().services[member.index];
   const bool picked = std::ranges::any_of(service.constraints, stackfile::picks_nodes);
   const bool apart = service.is_global() || member.part->members == 1 || service.max_per_node == 1;
@@ -156,14 +156,20 @@ bool pin(const Asked& asked, const MemberService& member, Edit& edit) {
     if (stackfile::picks_nodes(each) && !can_stay(asked, each, member.nodes)) change.dropped.push_back(each);
   change.one_per_node = !apart;
   change.runs_on = member.nodes;
-  // The judge could not see a label, and so not the zone.
-  if (asked.topology().labels_unknown && member.nodes.size() == 1) {
+  if (by_name) {
     change.added = {"node.hostname == " + member.nodes.front()};
     return true;
   }
   edit.labels.push_back({free_label(asked, service), "true", member.nodes});
   change.added = {fmt::format("node.labels.{} == true", edit.labels.back().key)};
   return true;
+}
+
+std::string how_members_move(const Asked& asked) {
+  const std::string& system = asked.cluster().quorums[*asked.part.quorum].system;
+  return fmt::format(
+      "a member that moves starts without its data: replace one member at a time, with the commands of {}",
+      system.empty() ? "its system" : system);
 }
 
 std::string data_words(const Asked& asked, const std::vector<MemberService>& members) {
@@ -176,17 +182,16 @@ std::string data_words(const Asked& asked, const std::vector<MemberService>& mem
         left.erase(stays);
       else
         reached.push_back(node);
-    unknown = unknown || member.now.empty() || !asked.cluster().has_layout();
-    if (!left.empty() && asked.cluster().has_layout())
-      moves.push_back(
-          fmt::format("{} from {} to {}", member.part->id, text::enumerate(left), text::enumerate(reached)));
+    unknown = unknown || (member.now.empty() && member.part->data.may_stay_behind());
+    if (left.empty()) continue;
+    moves.push_back(!asked.cluster().has_layout() ? member.part->id + " to another node"
+                                                  : fmt::format("{} from {} to {}", member.part->id,
+                                                                text::enumerate(left), text::enumerate(reached)));
   }
-  const std::string how =
-      fmt::format("a member that moves starts without its data: replace one member at a time, with the commands of {}",
-                  asked.part.id);
-  if (!moves.empty()) return then("this moves " + text::enumerate(moves), how);
-  return unknown ? then(fmt::format("if {} already runs, prefer the nodes that have its data", asked.part.id), how)
-                 : "";
+  const std::string first =
+      then(moves.empty() ? "" : "this moves " + text::enumerate(moves),
+           unknown ? fmt::format("if {} already runs, prefer the nodes that have its data", asked.part.id) : "");
+  return first.empty() ? "" : then(first, how_members_move(asked));
 }
 
 }  // namespace
@@ -203,14 +208,19 @@ bool pin_members(const Asked& asked, Fix& fix) {
   };
   if (members.empty() || std::ranges::any_of(members, may_be_pinned)) return false;
   const QuorumRoom room = distribution::room_of_quorum(cluster, asked.now.application, asked.part);
-  const std::optional<QuorumAdvice> seats = best_seats(asked, room);
+  const std::optional<QuorumAdvice> seats = room.pools.empty() ? std::nullopt : best_seats(asked, room);
   if (!seats) return false;
   hand_out(choose_nodes(asked, room, *seats, fix.edit), members);
-  std::vector<std::string> held;
+  // Without labels in the input, only host names let the judge see the zones.
+  const bool by_name =
+      cluster.topology.labels_unknown && members.size() == at(asked.part.members) && !asked.now.verdict.levels.empty();
+  std::vector<std::string> held, staying;
   for (const MemberService& member : members)
-    if (pin(asked, member, fix.edit))
+    if (pin(asked, member, by_name, fix.edit))
       held.push_back(fmt::format("{} to {}", member.part->id, text::enumerate(member.nodes)));
-  if (held.empty()) return false;
+    else
+      staying.push_back(member.part->id);
+  if (held.empty() || (!fix.edit.nodes.empty() && !asked.can_add_workers())) return false;
   const std::string words =
       cluster.has_layout()
           ? fmt::format("keep the members of {} apart: constrain {}", asked.part.id,
@@ -220,6 +230,9 @@ bool pin_members(const Asked& asked, Fix& fix) {
   for (const auto& [index, change] : fix.edit.services)
     for (const model::Text& each : change.dropped) dropped.insert(*each);
   fix.words = then(new_nodes_words(cluster.topology, fix.edit), words);
+  if (!staying.empty() && !cluster.has_layout())
+    fix.words = then(fix.words,
+                     fmt::format("leave {} as it is, and choose other nodes for the rest", text::enumerate(staying)));
   if (!dropped.empty())
     fix.words = then(fix.words, fmt::format("this replaces the constraint{} {}", dropped.size() == 1 ? "" : "s",
                                             text::enumerate({dropped.begin(), dropped.end()})));
@@ -255,9 +268,10 @@ bool move_outside_members(const Asked& asked, Fix& fix) {
       reached.push_back(names.back());
     }
   const int moved = static_cast<int>(reached.size());
-  fix.words = fmt::format("move {} of {}{} to {}, with the commands of {}. A member that moves starts without its data",
-                          moved == 1 ? "one member" : text::counted(moved, "member"), quorum.id,
-                          left.empty() ? "" : " from " + text::enumerate(left), text::enumerate(reached), quorum.id);
+  fix.words =
+      then(fmt::format("move {} of {}{} to {}", moved == 1 ? "one member" : text::counted(moved, "member"), quorum.id,
+                       left.empty() ? "" : " from " + text::enumerate(left), text::enumerate(reached)),
+           how_members_move(asked));
   return moved > 0;
 }
 

@@ -58,16 +58,47 @@ std::string before_it_moves(const model::Service& service) {
   return words;
 }
 
+/// It has Docker's socket, and may ask a manager through it today.
+bool may_need_manager(const Asked& asked, const model::Service& service) {
+  const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
+  const auto is_manager = [&](auto node) { return model::role_of(asked.topology(), node) == model::Role::manager; };
+  return std::ranges::any_of(service.volumes, is_socket) &&
+         (!asked.cluster().has_layout() || asked.topology().labels_unknown ||
+          std::ranges::all_of(nodes_of(asked), is_manager));
+}
+
+/// True if a service that keeps data or runs on each node would follow the label too.
+bool moves_others(const Asked& asked, const std::string& key) {
+  const stackfile::DataPlaces places(asked.now.stack);
+  const auto asks = [&](const docker::Constraint& each) { return each.key == std::string(kLabelPrefix) + key; };
+  return std::ranges::any_of(asked.now.stack.services, [&](const model::Service& other) {
+    return other.declared_name() != asked.part.id &&
+           std::ranges::any_of(docker::read_placement(other.constraints).constraints, asks) &&
+           (other.is_global() || places.of(other).may_stay_behind());
+  });
+}
+
 bool drop(const Asked& asked, Fix& fix, bool only_places) {
   const model::Service* service = movable_service(asked);
   if (service == nullptr || (service->is_global() && asked.tasks_seen())) return false;
   std::vector<model::Text> dropped;
-  for (const model::Text& each : service->constraints)
-    if (only_places ? names_a_place(asked, each) : stackfile::picks_nodes(each)) dropped.push_back(each);
+  std::vector<std::string> written;
+  for (const model::Text& each : service->constraints) {
+    if (!names_a_place(asked, each) && (only_places || !stackfile::picks_nodes(each) || each->find("!=") != each->npos))
+      continue;
+    dropped.push_back(each);
+    written.push_back(each.has_variable() ? each.written : *each);
+  }
   if (dropped.empty()) return false;
-  fix.words = then(fix.words, fmt::format("remove the constraint{} {} of {}, if it can run on other nodes",
-                                          dropped.size() == 1 ? "" : "s", text::enumerate(model::values_of(dropped)),
-                                          service->name));
+  fix.words = then(fix.words, fmt::format("remove the constraint{} {} of {}{}, if it can run on other nodes",
+                                          dropped.size() == 1 ? "" : "s", text::enumerate(written), service->name,
+                                          asked.cluster().compose.size() > 1 ? " from every file" : ""));
+  const auto names_role = [](const model::Text& each) { return each->find("node.role") != each->npos; };
+  if (may_need_manager(asked, *service) && service->on != std::vector{model::Role::manager} &&
+      std::ranges::none_of(service->constraints, names_role)) {
+    fix.edit.services[*asked.service].added = {"node.role == manager"};
+    fix.words = then(fix.words, "keep it on the managers, because it uses Docker's socket");
+  }
   if (!std::ranges::all_of(dropped, [&](const model::Text& each) { return names_a_place(asked, each); }) &&
       (asked.topology().labels_unknown || !asked.cluster().has_layout()))
     fix.words = then(fix.words, "or make sure that several nodes meet it, which this input does not show");
@@ -85,7 +116,9 @@ std::string if_it_has_data(const std::string& name) {
 bool keeps_running(const Asked& asked) {
   const model::Service& service = asked.cluster().services[*asked.service];
   const model::ServiceRole& role = asked.cluster().roles[*asked.service];
-  return role.optional != model::Optional::job && (role.published || role.proxy || role.store || service.healthcheck);
+  const bool checked =
+      service.healthcheck && !service.healthcheck->test.empty() && service.healthcheck->test[0] != "NONE";
+  return role.optional != model::Optional::job && (role.published || role.proxy || role.store || checked);
 }
 
 bool let_restart(const Asked& asked, Fix& fix) {
@@ -95,7 +128,7 @@ bool let_restart(const Asked& asked, Fix& fix) {
   if (!never && service->restart->max_attempts.value_or(0) == 0) return false;
   ServiceEdit& edit = fix.edit.services[*asked.service];
   edit.job = asked.cluster().roles[*asked.service].optional == model::Optional::job;
-  edit.restarts = !edit.job && (!never || keeps_running(asked));
+  edit.restarts = !edit.job && ((!never && service->restart_condition() != "on-failure") || keeps_running(asked));
   if (edit.job)
     fix.words = then(fix.words, fmt::format("declare that {} runs once, so that the application does not depend on it. "
                                             "Leave its restart policy as it is, because a restart would repeat it",
@@ -121,7 +154,8 @@ bool label_more_nodes(const Asked& asked, Fix& fix) {
     else
       free.constraints.push_back(each);
   }
-  if (labels.size() != 1) return false;
+  if (labels.size() != 1 || moves_others(asked, labels[0].key)) return false;
+  if (may_need_manager(asked, *service)) free.constraints.emplace_back("node.role == manager");
   std::vector<model::NodeIndex> others;
   for (const model::PoolIndex index : stackfile::eligible_pools(topology, free, asked.nodes))
     if (const model::Pool& pool = topology.pools[index]; pool.node_count > 0 && !pool.down &&

@@ -34,6 +34,7 @@ struct ComposeSource {
       files;  // names for messages: the spec, then the compose files. SourceRange::file is an index
   std::vector<std::vector<text::Allowance>> allowances;  // of each of these files; none of the spec
   yaml::YamlValue root;
+  std::optional<int> format{};  // the lowest `version` of the files: 8 for "3.8"
   std::vector<LeftOutService> left_out{};
   /// What each service host gets a copy of: the path relative to the spec, and the path next to compose.yml.
   std::vector<std::pair<std::string, std::string>> copied{};

@@ -55,7 +55,7 @@ void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::S
   const std::vector<std::string> clauses =
       fixes::what_gets_worse(fixes::standing_of(before), fixes::standing_of(after));
   suggestion.worse.insert(suggestion.worse.end(), clauses.begin(), clauses.end());
-  suggestion.harm = clauses.size();
+  suggestion.harm += clauses.size();
 }
 
 class SpecChange {
@@ -82,8 +82,8 @@ class SpecChange {
     if (facts_.dump) return std::move(edited.text);
     if (const std::string name = compare_machines(after.report->facts.cluster.topology); !name.empty())
       return refuse(fmt::format("after the change, {} would stand for another machine", name));
-    keep_new_findings(after.report->findings);
     compare_figures(after.report->facts);
+    add_new_findings(after.report->findings);
     return std::move(edited.text);
   }
 
@@ -172,12 +172,14 @@ class SpecChange {
     return facts_.dump || std::ranges::includes(predicted, fatal_ids(after));
   }
 
-  void keep_new_findings(const std::vector<text::Finding>& findings) {
-    std::set<std::string_view> known{"quorum-lost-with-domain"};  // the table shows these
+  void add_new_findings(const std::vector<text::Finding>& findings) {
+    std::set<std::string_view> known{"quorum-lost-with-domain", "application-lost-with-domain"};  // said already
     for (const text::Finding& finding : before_.findings) known.insert(finding.rule);
     for (const text::Finding& finding : findings)
-      if (finding.severity != text::Severity::info && !known.contains(finding.rule))
-        suggestion_.new_findings.push_back(finding);
+      if (finding.severity != text::Severity::info && known.insert(finding.rule).second) {
+        suggestion_.worse.push_back(fmt::format("lint reports {}: {}", finding.rule, finding.message));
+        ++suggestion_.harm;
+      }
   }
 
   const report::Report& before_;

@@ -100,8 +100,6 @@ std::vector<std::string> notes_of(const report::Suggestion& suggestion) {
   for (std::string sentence : report::machine_sentences(suggestion))
     notes.push_back(text::lower_case(sentence.substr(0, 1)) + sentence.substr(1, sentence.size() - 2));
   for (const std::string& clause : suggestion.worse) notes.push_back("this gets worse: " + clause);
-  for (const text::Finding& finding : suggestion.new_findings)
-    notes.push_back(fmt::format("in the changed spec, {} ({})", finding.message, finding.rule));
   return notes;
 }
 

@@ -41,7 +41,9 @@ const yaml::YamlValue* widest(const yaml::YamlValue& value) {
 void drop_version(Conversion& conversion, yaml::YamlValue& root) {
   const std::optional<yaml::YamlValue> version = yaml::take(root, "version");
   if (!version || version->is_null()) return;
-  if (!docker::parse_format_version(version->text))
+  if (const std::optional<int> format = docker::parse_format_version(version->text))
+    conversion.source.format = std::min(*format, conversion.source.format.value_or(*format));
+  else
     conversion.left_out(
         *version, "version",
         fmt::format("docker stack deploy reads only 3.0 to 3.{}, not \"{}\"; the stack gets the version "

@@ -18,6 +18,14 @@ namespace {
 
 using toml_text::Entry;
 using KeyPath = toml_text::Path;
+using Tables = std::vector<std::vector<std::string>>;  // of pools, each as its keys with their values
+
+std::string inline_tables(const Tables& tables, const std::string& between = ", ") {
+  std::string text;
+  for (const std::vector<std::string>& keys : tables)
+    text += fmt::format("{}{{ {} }}", text.empty() ? "" : between, fmt::join(keys, ", "));
+  return text;
+}
 
 KeyPath path_with(KeyPath path, std::string name) {
   path.push_back(std::move(name));
@@ -81,12 +89,13 @@ class ManagerEditor {
     const auto first_gone = std::ranges::find(change.today, false, &CountedManager::stays);
     const bool shifts = std::any_of(first_gone, change.today.end(), [](const auto& each) { return each.stays; });
     const bool named = name_new || first_gone != change.today.end();
-    std::vector<std::string> tables;
+    Tables tables;
     for (const NewManagers& added : change.added)
       if (named || change.added.size() > 1 || !grow(pools, added)) add_tables(added, named, tables);
     for (const CountedManager& manager : change.today)
       if (!manager.stays) forget(manager.name);
-    if (shifts || (first_gone != change.today.end() && !tables.empty())) return write_out(pools, change.today, tables);
+    if (shifts || (first_gone != change.today.end() && !tables.empty()))
+      return write_out(place, pools, change.today, tables);
     std::span<const CountedManager> rest = change.today;
     for (const KeyPath& pool : first_gone == change.today.end() ? std::vector<KeyPath>() : pools) {
       if (count_of(pool) < 0) return false;
@@ -208,62 +217,92 @@ class ManagerEditor {
     return true;
   }
 
-  static void add_tables(const NewManagers& added, bool named, std::vector<std::string>& tables) {
+  static void add_tables(const NewManagers& added, bool named, Tables& tables) {
     std::vector<std::string> ids;
     for (const std::string& id : added.domains) ids.push_back(toml_text::TomlLanguage::quote(id));
-    const std::string domains = ids.empty() ? "" : fmt::format(", domains = [{}]", fmt::join(ids, ", "));
-    if (!named) return tables.push_back(fmt::format("{{ count = {}{} }}", added.names.size(), domains));
-    for (const std::string& name : added.names)
-      tables.push_back(fmt::format("{{ count = 1, hostname = \"{}\"{} }}", name, domains));
+    const auto add = [&](std::vector<std::string> keys) {
+      if (!ids.empty()) keys.push_back(fmt::format("domains = [{}]", fmt::join(ids, ", ")));
+      tables.push_back(std::move(keys));
+    };
+    if (!named) return add({fmt::format("count = {}", added.names.size())});
+    for (const std::string& name : added.names) add({"count = 1", fmt::format("hostname = \"{}\"", name)});
   }
 
   /// One machine of a pool as a pool of its own, with its name.
-  std::string table_of(const KeyPath& pool, int number, const std::string& name) const {
-    std::string table = fmt::format("{{ count = 1, hostname = \"{}\"", name);
+  std::vector<std::string> table_of(const KeyPath& pool, int number, const std::string& name) const {
+    std::vector<std::string> keys{"count = 1", fmt::format("hostname = \"{}\"", name)};
     for (const Entry* entry : below(pool)) {
-      if (entry->form == Entry::Form::item || entry->path.size() != pool.size() + entry->parts.size()) continue;
       const std::string& key = entry->path[pool.size()];
-      if (key == "count" || key == "hostname") continue;
+      if (entry->form == Entry::Form::item || entry->form == Entry::Form::header || key == "count" ||
+          key == "hostname" ||
+          (entry->form == Entry::Form::in_braces && entry->path.size() != pool.size() + entry->parts.size()))
+        continue;
       const Entry* own =
           key == "address" || key == "public" ? find(path_with(entry->path, fmt::format("#{}", number))) : nullptr;
-      table += own != nullptr ? fmt::format(", {} = [{}]", key, value_of(*own))
-                              : fmt::format(", {}", spec_.substr(entry->start, entry->value.end - entry->start));
+      std::vector<std::string> names;
+      for (const std::string& each : std::span(entry->path).subspan(pool.size()))
+        names.push_back(toml_text::toml_key(each).text());
+      keys.push_back(fmt::format("{} = {}", fmt::join(names, "."),
+                                 own != nullptr ? fmt::format("[{}]", value_of(*own)) : std::string(value_of(*entry))));
     }
-    return table + " }";
+    return keys;
   }
 
   /// From the first pool that loses a machine on, each machine that stays gets a pool with its name.
-  bool write_out(const std::vector<KeyPath>& pools, std::span<const CountedManager> managers,
-                 const std::vector<std::string>& added) {
+  bool write_out(const KeyPath& place, const std::vector<KeyPath>& pools, std::span<const CountedManager> managers,
+                 const Tables& added) {
     bool begun = false;
+    Tables appended;
     for (const KeyPath& pool : pools) {
       const Entry* entry = find(pool);
-      if (entry == nullptr || entry->form == Entry::Form::header || count_of(pool) < 0) return false;
-      std::vector<std::string> tables;
+      if (entry == nullptr || count_of(pool) < 0) return false;
+      const bool header = entry->form == Entry::Form::header;
+      Tables tables;
+      int moved = 0;  // of a table with a header: it keeps the machines before the first that goes
       for (int number = 0; number < count_of(pool); ++number, managers = managers.subspan(1)) {
         begun = begun || !managers.front().stays;
-        if (managers.front().stays) tables.push_back(table_of(pool, number, managers.front().name));
+        moved += begun ? 1 : 0;
+        if (managers.front().stays && (begun || !header))
+          tables.push_back(table_of(pool, number, managers.front().name));
       }
       if (!begun) continue;
       if (&pool == &pools.back()) tables.insert(tables.end(), added.begin(), added.end());
-      if (tables.empty()) tables.emplace_back("{ count = 0 }");
+      if (header) {
+        if (moved > 0) shrink(pool, moved);
+        appended.insert(appended.end(), tables.begin(), tables.end());
+        continue;
+      }
+      if (tables.empty()) tables.push_back({"count = 0"});
       const bool item = entry->form == Entry::Form::item;
       const bool own_line = item && spec_[entry->start - indent_of(*entry).size() - 1] == '\n';
-      const std::string text = fmt::to_string(
-          fmt::join(tables, own_line ? fmt::format(",{}{}", newline_, indent_of(*entry)) : std::string(", ")));
+      const std::string text =
+          inline_tables(tables, own_line ? fmt::format(",{}{}", newline_, indent_of(*entry)) : ", ");
       replace(entry->value, item ? text : "[" + text + "]");
     }
+    if (!appended.empty()) append_pools(place, *find(pools.front()), appended);
     return true;
   }
 
-  bool write_pools(const KeyPath& place, const std::vector<KeyPath>& pools, const std::vector<std::string>& added) {
+  /// After pools with headers, further ones may stand at the end of the text.
+  void append_pools(const KeyPath& place, const Entry& first, const Tables& tables) {
+    if (!value_of(first).starts_with("[[")) replace(first.value, fmt::format("[{}]", value_of(first)));
+    std::string text = spec_.ends_with('\n') ? "" : std::string(newline_);
+    for (const std::vector<std::string>& keys : tables)
+      text += fmt::format("{0}[[{1}.managers]]{0}{2}{0}", newline_, fmt::join(place, "."), fmt::join(keys, newline_));
+    insert(spec_.size(), std::move(text));
+  }
+
+  bool write_pools(const KeyPath& place, const std::vector<KeyPath>& pools, const Tables& added) {
     const Entry* managers = find(path_with(place, "managers"));
-    const std::string tables = fmt::to_string(fmt::join(added, ", "));
-    if (managers == nullptr ? !pools.empty() : managers->form == Entry::Form::header) return false;
-    if (managers == nullptr) {
-      constexpr std::size_t kBeforeCount = std::string_view("{ count = ").size();
-      const bool number = tables.find(',') == std::string::npos;
-      write_key(place, number ? tables.substr(kBeforeCount, tables.size() - kBeforeCount - 2) : "[" + tables + "]");
+    const Entry* first = pools.empty() ? nullptr : find(pools.front());
+    const std::string tables = inline_tables(added);
+    if (!pools.empty() && first == nullptr) return false;
+    if (first != nullptr && first->form == Entry::Form::header) {
+      append_pools(place, *first, added);
+    } else if (managers == nullptr) {
+      const std::string& count = added.front().front();
+      const bool number = added.size() == 1 && added.front().size() == 1;
+      write_key(place, number ? count.substr(count.rfind(' ') + 1) : "[" + tables + "]");
     } else if (value_of(*managers).front() != '[') {
       insert(managers->value.begin, is_number(managers) ? "[{ count = " : "[");
       insert(managers->value.end, fmt::format("{}, {}]", is_number(managers) ? " }" : "", tables));
@@ -306,8 +345,7 @@ EditedSpec edit_managers(std::string_view spec, const ManagerEdits& edits) {
       if (!editor.set_role(host, role)) return {"", fmt::format("the role of {} is not written in it", host)};
   for (const PlaceManagers& change : edits.places)
     if (!editor.change_place(change, edits.name_new))
-      return {"", fmt::format("the managers of {} are not written as a number or as inline tables with a count",
-                              change.place)};
+      return {"", fmt::format("the managers of {} are written with dotted keys; write them as a table", change.place)};
   return {editor.finish(), ""};
 }
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/input/live/spec_nodes.hpp"
@@ -59,14 +60,45 @@ class FixPrinter {
     for (auto& [file, lines] : files_) {
       const std::string& name = file == 0 ? facts_.file : cluster_.compose_source.files[at(file)];
       if (file > 0) lines.insert(lines.begin(), "services:");
-      all_.push_back(
-          {fmt::format("In {}, add or change these keys:", name), name, file == 0 ? "toml" : "yaml", std::move(lines)});
+      if (file > 0 && needs_newer_format()) lines.insert(lines.begin(), "version: \"3.8\"");
+      all_.push_back({fmt::format("{}In {}, add or change these keys:", file > 0 ? anchor_words() : "", name), name,
+                      file == 0 ? "toml" : "yaml", std::move(lines)});
     }
     return std::move(all_);
   }
 
  private:
   bool has_spec() const { return cluster_.has_layout() && !cluster_.live; }
+
+  /// Older versions lack max_replicas_per_node or preferences. A plan writes the version that its stack needs.
+  bool needs_newer_format() const {
+    constexpr int kFormat = 8;
+    return cluster_.as_written && cluster_.compose_source.format.value_or(kFormat) < kFormat &&
+           std::ranges::any_of(edit_.services, [](const auto& each) {
+             return each.second.one_per_node || !each.second.spread.empty();
+           });
+  }
+
+  /// An alias has the position of its anchor.
+  std::string anchor_words() const {
+    const yaml::YamlValue* services = cluster_.compose_source.root.get("services");
+    std::vector<std::string> names;
+    for (const auto& [index, change] : edit_.services) {
+      const std::string& name = cluster_.services[index].name;
+      const auto shares = [&, restarts = change.restarts](const yaml::YamlField& other) {
+        const auto same = [&](std::initializer_list<std::string_view> keys) {
+          const yaml::YamlValue *own = below(services->get(name), keys), *its = below(&other.value, keys);
+          return own != nullptr && its != nullptr && own->where == its->where;
+        };
+        return other.key != name && (same({"deploy"}) || same({"deploy", restarts ? "restart_policy" : "placement"}));
+      };
+      if (std::ranges::any_of(services->entries, shares)) names.push_back(name);
+    }
+    if (names.empty()) return "";
+    return fmt::format(
+        "Other services share the deploy settings of {} through a YAML anchor, so first make a copy of them for {}. ",
+        text::enumerate(names), names.size() == 1 ? "it" : "each");
+  }
 
   std::string commands_lead() const {
     if (!cluster_.has_layout()) return "On a manager, run this with a different node of yours in each line:";

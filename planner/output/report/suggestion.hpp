@@ -5,7 +5,6 @@
 #include <vector>
 
 #include "planner/analysis/distribution/machines.hpp"
-#include "planner/base/text/finding.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/report/story.hpp"
 
@@ -17,10 +16,9 @@ struct Suggestion {
   std::string new_site = {};             // the zone that the user named for it; empty: the present sites are written
   bool written = false;                  // the spec has been changed in place
   std::string not_editable = {};         // why the spec cannot be changed, as a clause; empty if it can
-  std::vector<text::Finding> new_findings = {};  // that only the changed spec has
-  std::vector<std::string> added = {};  // host names of the machines that the changed spec has, and this one has not
-  std::vector<std::string> worse = {};  // clauses on what the layout that is written survives less well
-  std::size_t harm = 0;                 // of `worse`, those on the application
+  std::vector<std::string> added = {};   // host names of the machines that the changed spec has, and this one has not
+  std::vector<std::string> worse = {};   // clauses on what the layout that is written survives less well
+  std::size_t harm = 0;                  // of `worse`, those on the application, and new findings
 };
 
 /// Sentences on the machines that must be added, and on those that can go.

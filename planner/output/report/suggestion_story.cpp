@@ -17,7 +17,6 @@ using distribution::Advised;
 using distribution::Arrangement;
 
 constexpr std::size_t kFatalInCell = 6;
-constexpr std::size_t kNewFindingsAtMost = 5;
 
 Paragraph advice_sentence(std::string words) {
   words.replace(0, 1, text::upper(words.substr(0, 1)));
@@ -153,17 +152,6 @@ std::vector<Section> worse_sections(const Suggestion& suggestion) {
   return sections;
 }
 
-Section new_findings_section(const Suggestion& suggestion) {
-  if (suggestion.new_findings.empty()) return {};
-  Section section{"What the changed spec still needs", {}};
-  for (const text::Finding& finding : suggestion.new_findings)
-    if (section.blocks.size() < kNewFindingsAtMost)
-      section.blocks.emplace_back(Paragraph{fmt::format("{} ({}).", finding.message, finding.rule), "", "-", 0});
-  if (suggestion.new_findings.size() > kNewFindingsAtMost)
-    section.blocks.emplace_back(plain("swarmplan lint lists the other findings."));
-  return section;
-}
-
 Section quorum_advice_section(const rules::Facts& facts, const application::Part& part) {
   Section section{fmt::format("Members of {}", part.id), {}};
   const auto found = facts.advice.quorums.find(static_cast<std::size_t>(&part - facts.application.parts.data()));
@@ -246,7 +234,6 @@ Story suggestion_story(const Suggestion& suggestion) {
     for (Section& section : managers_advice_sections(suggestion)) story.sections.push_back(std::move(section));
     story.sections.push_back(machines_section(suggestion));
     for (Section& section : worse_sections(suggestion)) story.sections.push_back(std::move(section));
-    story.sections.push_back(new_findings_section(suggestion));
   } else {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});
   }

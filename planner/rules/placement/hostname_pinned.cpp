@@ -25,6 +25,8 @@ text::Finding finding_of(const model::Service& service, const model::Text& entry
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   if (in.room != nullptr && in.room->known && in.room->nodes == 0) return {};  // stack-unplaceable reports it
+  // With a list of nodes, which shows no labels, a report advises host names.
+  if (in.layout.topology.labels_unknown && may_be_member(in.service, in.layout)) return {};
   std::vector<text::Finding> findings;
   for (const model::Text& entry : in.service.constraints)
     if (names_one_node(entry)) findings.push_back(finding_of(in.service, entry));
