@@ -162,8 +162,8 @@ bool label_more_nodes(const Asked& asked, Fix& fix) {
                                                          pool.role != model::Role::loadbalancer &&
                                                          docker::label_of(pool.labels, labels[0].key).empty())
       others.push_back(pool.first_node);
-  std::ranges::stable_partition(others,
-                                [&](auto node) { return model::role_of(topology, node) == model::Role::worker; });
+  std::stable_partition(others.begin(), others.end(),
+                        [&](auto node) { return model::role_of(topology, node) == model::Role::worker; });
   const std::vector<model::NodeIndex> present = nodes_of(asked);
   for (const model::NodeIndex node : furthest_from(asked, present, others))
     labels[0].nodes.push_back(topology.nodes[node].id);

@@ -97,7 +97,7 @@ std::vector<std::string> notes_of(const report::Suggestion& suggestion) {
                                 facts.advice.managers->obstacle
                                     ? distribution::obstacle_words({facts.cluster.topology, *facts.advice.managers})
                                     : "they are not enough for the goals"));
-  for (std::string sentence : report::machine_sentences(suggestion))
+  for (const std::string& sentence : report::machine_sentences(suggestion))
     notes.push_back(text::lower_case(sentence.substr(0, 1)) + sentence.substr(1, sentence.size() - 2));
   for (const std::string& clause : suggestion.worse) notes.push_back("this gets worse: " + clause);
   return notes;
