@@ -11,11 +11,12 @@ from observe import copy_of, new_facts, observe  # noqa: E402
 
 CORRECTED = [line for line in Path(__file__).with_name("corrected.txt").read_text(encoding="utf-8").splitlines()
              if line and not line.startswith("#")]
+NEW_CODES = dict(line.rsplit(": exit ", 1) for line in CORRECTED if " $ " in line)
 
 
 def is_corrected(subject, word):
     """Returns whether this promise was a wrong result, which corrected.txt lists."""
-    return any(re.fullmatch(pattern, f"{subject} {word}") for pattern in CORRECTED)
+    return any(re.fullmatch(pattern, f"{subject} {word}") for pattern in CORRECTED if " $ " not in pattern)
 
 
 def read_promises(path):
@@ -50,6 +51,8 @@ def main():
     for promises in sorted(Path(__file__).parent.glob("releases/*/promises.txt")):
         with copy_of(promises.parent) as folder:
             for line, promised in read_promises(promises):
+                if code := NEW_CODES.get(f"{promises.parent.name} $ {line}"):
+                    promised["exit"] = {code}
                 broken = broken_promises(binary, line, promised, folder)
                 for sentence in broken:
                     print(f"{promises.parent.name}: swarmplan {line}: {sentence}")
