@@ -45,15 +45,15 @@ add_test(NAME output_failures COMMAND output_failures)
 
 add_test(NAME malformed_rule_pages COMMAND ${CMAKE_SOURCE_DIR}/tests/rules/malformed_pages ${CMAKE_COMMAND})
 
-# add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [SLOW] [COST number])
+# add_oracle_test(NAME name COMMAND word… [ENGINE | NEWER | CLIENT] [SLOW part] [COST number])
 # A test that asks something which is not ours, and may be absent: then it is skipped, loudly, and in CI it fails
 # (tests/oracle). ENGINE: it starts Docker engines or other servers; NEWER: the newer engine, in NEWER_ENGINE; CLIENT: it asks
 # docker's client. COST: the higher, the earlier it starts.
 # Labels choose the tier: none for `./dev test`; engine (ENGINE, NEWER, CLIENT) for `./dev test engines`; slow (SLOW) for
-# `./dev test full` alone. The newer engine is one for all presets, for it may have to be downloaded.
+# the part of `./dev test full` that it names. The newer engine is one for all presets, for it may have to be downloaded.
 set(NEWER_ENGINE ${CMAKE_SOURCE_DIR}/build/newer_engine)
 function(add_oracle_test)
-  cmake_parse_arguments(PARSE_ARGV 0 ORACLE "ENGINE;NEWER;CLIENT;SLOW" "NAME;COST" "COMMAND")
+  cmake_parse_arguments(PARSE_ARGV 0 ORACLE "ENGINE;NEWER;CLIENT" "NAME;SLOW;COST" "COMMAND")
   set(words ${CMAKE_SOURCE_DIR}/tests/oracle)
   if(ORACLE_CLIENT)
     list(APPEND words --client ${NEWER_ENGINE})
@@ -63,8 +63,10 @@ function(add_oracle_test)
   if(ORACLE_ENGINE OR ORACLE_NEWER OR ORACLE_CLIENT)
     set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS engine TIMEOUT 7200)
   endif()
-  if(ORACLE_SLOW)
-    set_property(TEST ${ORACLE_NAME} APPEND PROPERTY LABELS slow)
+  if(ORACLE_SLOW MATCHES "^(tools|deploy|recovery|drills)$")
+    set_property(TEST ${ORACLE_NAME} APPEND PROPERTY LABELS slow ${ORACLE_SLOW})
+  elseif(ORACLE_SLOW OR ORACLE_KEYWORDS_MISSING_VALUES)
+    message(FATAL_ERROR "No part of ./dev test full would run ${ORACLE_NAME}.")
   endif()
   if(ORACLE_NEWER OR ORACLE_CLIENT)
     set_tests_properties(${ORACLE_NAME} PROPERTIES FIXTURES_REQUIRED newer_engine)
@@ -85,7 +87,7 @@ add_oracle_test(NAME bootstrap_on_engines ENGINE
   COMMAND ${SWARM}/bootstrap_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/bootstrap.toml)
 set(MACHINES ${CMAKE_SOURCE_DIR}/tests/machines)
 add_oracle_test(NAME cloud_init_offline ENGINE COMMAND ${MACHINES}/cloud_init_offline $<TARGET_FILE:swarmplan>)
-add_oracle_test(NAME example_on_opentofu SLOW COMMAND ${MACHINES}/example_on_opentofu $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME example_on_opentofu SLOW tools COMMAND ${MACHINES}/example_on_opentofu $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME migrate_on_newer_engines NEWER COST 2000
   COMMAND ${SWARM}/migrate_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 add_oracle_test(NAME wireguard_in_namespaces NEWER COMMAND ${CMAKE_SOURCE_DIR}/tests/network/wireguard_in_namespaces
@@ -98,29 +100,29 @@ add_oracle_test(NAME scripts_on_model COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/test
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas)
 set(RANDOM_SCRIPTS ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/random_scripts.py $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME random_scripts COMMAND ${RANDOM_SCRIPTS} 30)
-add_oracle_test(NAME many_random_scripts SLOW COMMAND ${RANDOM_SCRIPTS} 1000)
+add_oracle_test(NAME many_random_scripts SLOW tools COMMAND ${RANDOM_SCRIPTS} 1000)
 set(STACK_ON_ENGINE ${SWARM}/stack_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-add_oracle_test(NAME stack_on_engine ENGINE SLOW COMMAND ${STACK_ON_ENGINE})
+add_oracle_test(NAME stack_on_engine ENGINE SLOW deploy COMMAND ${STACK_ON_ENGINE})
 add_oracle_test(NAME stack_on_newer_engine NEWER COMMAND ${STACK_ON_ENGINE} ${NEWER_ENGINE})
 set(APPWRITE_ON_ENGINE ${SWARM}/appwrite_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples/appwrite)
-add_oracle_test(NAME appwrite_on_engine ENGINE SLOW COMMAND ${APPWRITE_ON_ENGINE})
+add_oracle_test(NAME appwrite_on_engine ENGINE SLOW deploy COMMAND ${APPWRITE_ON_ENGINE})
 add_oracle_test(NAME appwrite_on_newer_engine NEWER COMMAND ${APPWRITE_ON_ENGINE} ${NEWER_ENGINE})
 add_oracle_test(NAME appwrite_on_hosts NEWER COMMAND ${SWARM}/appwrite_on_hosts $<TARGET_FILE:swarmplan>
   ${CMAKE_SOURCE_DIR}/examples/appwrite ${NEWER_ENGINE})
 set(CONVERSION_ON_ENGINE ${SWARM}/conversion_on_engine $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME conversion_on_engine ENGINE COMMAND ${CONVERSION_ON_ENGINE})
 add_oracle_test(NAME conversion_on_newer_engine NEWER COMMAND ${CONVERSION_ON_ENGINE} ${NEWER_ENGINE})
-add_oracle_test(NAME restart_attempts_on_engine ENGINE SLOW COMMAND ${SWARM}/restart_attempts_on_engine)
+add_oracle_test(NAME restart_attempts_on_engine ENGINE SLOW deploy COMMAND ${SWARM}/restart_attempts_on_engine)
 add_oracle_test(NAME restart_attempts_on_newer_engine NEWER COMMAND ${SWARM}/restart_attempts_on_engine ${NEWER_ENGINE})
-add_oracle_test(NAME deploy_on_engine ENGINE SLOW COMMAND ${SWARM}/deploy_on_engine)
-add_oracle_test(NAME deploy_on_newer_engine NEWER SLOW COMMAND ${SWARM}/deploy_on_engine ${NEWER_ENGINE})
+add_oracle_test(NAME deploy_on_engine ENGINE SLOW deploy COMMAND ${SWARM}/deploy_on_engine)
+add_oracle_test(NAME deploy_on_newer_engine NEWER SLOW deploy COMMAND ${SWARM}/deploy_on_engine ${NEWER_ENGINE})
 add_oracle_test(NAME deploy_differs_on_newer_engine NEWER COMMAND ${SWARM}/deploy_on_engine ${NEWER_ENGINE} differing)
 add_oracle_test(NAME deploy_differs_on_engine ENGINE COMMAND ${SWARM}/deploy_on_engine system differing)
 add_oracle_test(NAME simulate_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/simulate_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/simulate.toml)
 # Requests to a real application while each zone fails.
 add_oracle_test(NAME application_on_engines ENGINE COST 1000 COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan>)
-add_oracle_test(NAME application_on_newer_engines NEWER SLOW COST 1000
+add_oracle_test(NAME application_on_newer_engines NEWER SLOW drills COST 1000
   COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
@@ -134,7 +136,7 @@ add_oracle_test(NAME snapshot_on_stable_engines ENGINE COST 2000
   COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan> ${STABLE_ENGINE})
 set_tests_properties(stable_engine PROPERTIES FIXTURES_SETUP stable_engine)
 set_tests_properties(snapshot_on_stable_engines PROPERTIES FIXTURES_REQUIRED stable_engine)
-add_oracle_test(NAME trouble_on_engines ENGINE SLOW COMMAND ${SWARM}/trouble_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME trouble_on_engines ENGINE SLOW drills COMMAND ${SWARM}/trouble_on_engines $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME trouble_on_newer_engines NEWER
   COMMAND ${SWARM}/trouble_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 add_oracle_test(NAME live_on_engine ENGINE COMMAND ${SWARM}/live_on_engine $<TARGET_FILE:swarmplan>)
@@ -154,20 +156,20 @@ target_link_libraries(wrong_prediction PRIVATE cli own_warnings)
 add_oracle_test(NAME rehearse_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/rehearse_on_engines $<TARGET_FILE:swarmplan> $<TARGET_FILE:wrong_prediction>)
 
-add_oracle_test(NAME rehearse_autolocked ENGINE SLOW COMMAND $<TARGET_FILE:swarmplan> rehearse ${SWARM}/rehearse_locked.toml)
+add_oracle_test(NAME rehearse_autolocked ENGINE SLOW recovery COMMAND $<TARGET_FILE:swarmplan> rehearse ${SWARM}/rehearse_locked.toml)
 
 # The runbook's steps after a permanent loss, on locked managers and with expired certificates; random layouts. Two of these
 # scripts continue from stored results, so a test begins without them.
 set(ANEW ${CMAKE_SOURCE_DIR}/tests/without_results)
-add_oracle_test(NAME recovery_on_engines ENGINE SLOW COST 3000
+add_oracle_test(NAME recovery_on_engines ENGINE SLOW recovery COST 3000
   COMMAND env RUNS=1 ${ANEW} recovery ${SWARM}/recovery_on_engines recovery/results /)
-add_oracle_test(NAME recovery_on_newer_engines NEWER SLOW COST 3000
+add_oracle_test(NAME recovery_on_newer_engines NEWER SLOW recovery COST 3000
   COMMAND env RUNS=1 ${ANEW} newer_recovery ${SWARM}/recovery_on_engines newer_recovery/results ${NEWER_ENGINE})
 foreach(trouble autolock promoted expired restored aged)
-  add_oracle_test(NAME ${trouble}_on_newer_engines NEWER SLOW
+  add_oracle_test(NAME ${trouble}_on_newer_engines NEWER SLOW recovery
     COMMAND ${SWARM}/locked_on_engines ${CMAKE_SOURCE_DIR}/tests/golden/three-zones/RUNBOOK.md ${trouble} ${NEWER_ENGINE})
 endforeach()
-add_oracle_test(NAME rehearse_random ENGINE SLOW COST 3000
+add_oracle_test(NAME rehearse_random ENGINE SLOW drills COST 3000
   COMMAND ${ANEW} rehearsed ${PYTHON} ${SWARM}/rehearse_random.py $<TARGET_FILE:swarmplan> rehearsed 4 1)
 
 # For tests/distance/measure.py.
@@ -200,10 +202,10 @@ add_oracle_test(NAME dns_provider_files COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/te
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/providers.toml)
 # The same files, and the workflow of docs/ci.md, before their makers' own programs, which are installed once for all presets.
 foreach(tool octodns cfn-lint)
-  add_oracle_test(NAME dns_files_on_${tool} SLOW COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/geodns/makers_accept.py
+  add_oracle_test(NAME dns_files_on_${tool} SLOW tools COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/geodns/makers_accept.py
     $<TARGET_FILE:swarmplan> ${tool} ${CMAKE_SOURCE_DIR}/build/validators)
 endforeach()
-add_oracle_test(NAME workflow_on_actionlint SLOW
+add_oracle_test(NAME workflow_on_actionlint SLOW tools
   COMMAND ${CMAKE_SOURCE_DIR}/tests/release/workflow_on_actionlint ${CMAKE_SOURCE_DIR}/build/validators/actionlint)
 
 # report.json against its schema.
@@ -218,7 +220,7 @@ add_oracle_test(NAME appwrite_redis_in_namespaces ENGINE
 # The HTML report against simulate: its script under Node.js, and the whole page in Chromium.
 add_oracle_test(NAME page_under_node
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_under_node.py $<TARGET_FILE:swarmplan>)
-add_oracle_test(NAME page_in_browser SLOW
+add_oracle_test(NAME page_in_browser SLOW tools
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_in_browser.py $<TARGET_FILE:swarmplan>)
 add_planner_program(print_yaml tests/deployment/print_yaml.cpp)
 add_oracle_test(NAME yaml_readers
@@ -235,9 +237,9 @@ add_planner_program(foretell EXCLUDE_FROM_ALL tests/placement/foretell.cpp)
 # tests/swarm/scheduler_on_engines build/release/foretell system 100 7
 set(SCHEDULER_ON_ENGINES ${SWARM}/scheduler_on_engines $<TARGET_FILE:foretell>)
 add_oracle_test(NAME scheduler_on_engines_random ENGINE COST 1000 COMMAND ${SCHEDULER_ON_ENGINES} system 5 1)
-add_oracle_test(NAME scheduler_on_newer_engines_random NEWER SLOW COST 1000
+add_oracle_test(NAME scheduler_on_newer_engines_random NEWER SLOW drills COST 1000
   COMMAND ${SCHEDULER_ON_ENGINES} ${NEWER_ENGINE} 8 2)
-add_oracle_test(NAME scheduler_on_engines ENGINE SLOW COMMAND ${SCHEDULER_ON_ENGINES})
+add_oracle_test(NAME scheduler_on_engines ENGINE SLOW drills COMMAND ${SCHEDULER_ON_ENGINES})
 add_oracle_test(NAME scheduler_on_newer_engines NEWER COMMAND ${SCHEDULER_ON_ENGINES} ${NEWER_ENGINE})
 
 # What lint calls refused before docker's own client.
@@ -246,7 +248,7 @@ add_oracle_test(NAME lint_against_client CLIENT
 add_oracle_test(NAME lint_fixes_against_client CLIENT
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/stackfile/fixes_against_client.py $<TARGET_FILE:swarmplan> 100)
 # The formats of code hosts; the schema is downloaded once for all presets.
-add_oracle_test(NAME lint_published_schemas SLOW
+add_oracle_test(NAME lint_published_schemas SLOW tools
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/findings/lint_published_schemas_test.py $<TARGET_FILE:swarmplan>
   ${CMAKE_SOURCE_DIR}/examples ${CMAKE_SOURCE_DIR}/build/published_schemas)
 
@@ -269,7 +271,7 @@ if(SWARMPLAN_FUZZ)
   target_compile_options(cli PRIVATE -fsanitize=fuzzer-no-link)
   file(GLOB FUZZER_FILES CONFIGURE_DEPENDS tests/fuzz/*.cpp)
   list(FILTER FUZZER_FILES EXCLUDE REGEX "_test[.]cpp$")
-  add_executable(fuzzer ${FUZZER_FILES} tests/compose/compose_case.cpp tests/layout.cpp tests/live/dumps.cpp
+  add_executable(fuzzer ${FUZZER_FILES} tests/cli/outcome.cpp tests/compose/compose_case.cpp tests/layout.cpp tests/live/dumps.cpp
     tests/quorum/brute_force.cpp tests/repository.cpp tests/yaml/yaml_at.cpp)
   target_compile_definitions(fuzzer PRIVATE DOCTEST_CONFIG_DISABLE)
   target_link_options(fuzzer PRIVATE -fsanitize=fuzzer)
@@ -291,9 +293,9 @@ add_oracle_test(NAME completion_in_shells
 
 # The packages of a release, made of the program as it is shipped, and CI that uses them.
 if(SWARMPLAN_STATIC)
-  add_oracle_test(NAME packages SLOW COMMAND ${CMAKE_SOURCE_DIR}/tests/release/packages ${CMAKE_BINARY_DIR})
+  add_oracle_test(NAME packages SLOW tools COMMAND ${CMAKE_SOURCE_DIR}/tests/release/packages ${CMAKE_BINARY_DIR})
   add_test(NAME memory_limits COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/cli/memory_limits.py $<TARGET_FILE:swarmplan>)
-  set_tests_properties(memory_limits PROPERTIES LABELS slow)
+  set_tests_properties(memory_limits PROPERTIES LABELS "slow;tools")
   add_oracle_test(NAME images_on_engine ENGINE
     COMMAND ${CMAKE_SOURCE_DIR}/tests/release/images_on_engine $<TARGET_FILE:swarmplan>)
 endif()
@@ -305,7 +307,7 @@ foreach(part capacity cuts dns edges loss partitions placement)
   add_planner_program(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)
 endforeach()
 add_test(NAME bench COMMAND ${CMAKE_SOURCE_DIR}/tests/bench/run $<TARGET_FILE:swarmplan> --smoke)
-set_tests_properties(bench PROPERTIES LABELS slow)
+set_tests_properties(bench PROPERTIES LABELS "slow;tools")
 add_oracle_test(NAME simulate_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/report/simulate_schema_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas/simulate.schema.json ${CMAKE_SOURCE_DIR}/tests/golden/simulate)
 add_oracle_test(NAME spec_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/layout/schema_test.py $<TARGET_FILE:swarmplan>)

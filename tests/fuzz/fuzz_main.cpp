@@ -6,6 +6,9 @@
 #include <string>
 
 #include "tests/fuzz/fuzzers.hpp"
+#include "tests/updating.hpp"
+
+bool updating_goldens() { return false; }
 
 namespace {
 

@@ -1,5 +1,6 @@
 #include "tests/fuzz/fuzzers.hpp"
 
+#include "tests/fuzz/command_properties.hpp"
 #include "tests/fuzz/compose_text_properties.hpp"
 #include "tests/fuzz/made_compose.hpp"
 #include "tests/fuzz/made_folder.hpp"
@@ -29,6 +30,10 @@ constexpr Fuzzer kFuzzers[] = {
     {"compose", "*.yml", same_bytes, broken_compose_property},
     {"fixes", "*.yml", same_bytes, broken_by_fixes},
     {"dump", "*/live/*.json", same_bytes, broken_dump},
+    {"pieces", "*/live/*.json", same_bytes, broken_by_pieces},
+    {"tables", "*/printed/*.txt", same_bytes, broken_by_tables},
+    {"judged-stack", "*.yml", same_bytes, broken_by_judged_stack},
+    {"saved", "*/fuzz/examples/*", same_bytes, broken_by_saved_bytes},
     {"places", "*.csv", same_bytes, broken_by_places},
     {"env", "*.env", same_bytes, broken_by_env_file},
     {"lint-files", "*.lint", same_bytes, broken_by_lint_files},
