@@ -23,14 +23,16 @@ constexpr std::string_view kAbout =
 
 constexpr std::string_view kInputs =
     "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
-    "has printed. Without an argument, plan, report and lint read cluster.toml.";
+    "has printed. So does a stack file: swarmplan report stack.yml. Without an argument, plan, report and lint read "
+    "cluster.toml.";
 
 constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},
     {ExitCode::check_failed,
-     "a finding at or above --fail-on; simulate: quorum lost, goal broken, or a part of the application that may stop; "
-     "rehearse: a prediction was wrong; migrate: a step had to be left out"},
-    {ExitCode::bad_input, "wrong arguments, or a spec that is missing or invalid"},
+     "a finding at or above --fail-on; simulate: the managers or a data quorum lose their quorum, another part of the "
+     "application may stop, or a goal is broken; rehearse: a prediction was wrong; migrate: a step had to be left out; "
+     "drift: there is a difference; dns: no load balancer is left; --check and lint --diff: a file would change"},
+    {ExitCode::bad_input, "wrong arguments, or a file that is missing or invalid"},
     {ExitCode::machine, "a problem of the machine: a file cannot be written, no root, no Docker"},
 };
 

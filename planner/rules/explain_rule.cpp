@@ -47,8 +47,13 @@ std::string examples(std::string_view title, std::span<const text::SourceFile> f
 }
 
 std::string explain_form_error(const FormError& error, std::size_t width) {
-  return fmt::format("{} (error of form)\n\n{}\nFix:\n{}\n{}", error.name, wrapped(error.summary, "  ", width),
-                     wrapped(error.fix, "  ", width),
+  std::string text = wrapped(error.summary, "  ", width);
+  for (std::string_view rest = error.details; !rest.empty();) {
+    const std::size_t end = std::min(rest.find('\n'), rest.size());
+    text += "\n" + wrapped(rest.substr(0, end), "  ", width);
+    rest.remove_prefix(std::min(end + 1, rest.size()));
+  }
+  return fmt::format("{} (error of form)\n\n{}\nFix:\n{}\n{}", error.name, text, wrapped(error.fix, "  ", width),
                      wrapped("swarmplan does not judge a file with an error of form: the exit code is 2, nothing is "
                              "written, and no allow comment silences the error.",
                              "", width));
@@ -168,6 +173,8 @@ std::string rules_page() {
   page += kPageForms;
   for (const FormError& error : form_errors())
     page += fmt::format("| `{}` | {} | {} |\n", error.name, error.summary, error.fix);
+  for (const FormError& error : form_errors())
+    if (!error.details.empty()) page += fmt::format("\n### {}\n\n{}\n", error.name, paragraphs(error.details));
   return page;
 }
 

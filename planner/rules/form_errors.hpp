@@ -9,6 +9,7 @@ struct FormError {
   std::string_view name;  // as printed after the message: "unknown-key"
   std::string_view summary;
   std::string_view fix;
+  std::string_view details = {};  // a paragraph on each line
 };
 
 /// In the order of docs/rules.md.

@@ -192,6 +192,7 @@ TEST_CASE("what is not known is never said to survive") {
   CHECK(in_region.after("database", "eu-a-worker-1").state == State::works);
   CHECK_FALSE(
       Judged(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"far-1\"]\n").part("database").checked());
+  CHECK(Judged(kZones + "[database]\nregions = [\"eu\"]\n").part("database").not_checked == "[database] has no engine");
 }
 
 TEST_CASE("a decentralized plan has parts too") {

@@ -30,7 +30,7 @@ TEST_CASE("a service that does not fit now is reported once, and not again for e
   CHECK(findings[0].where.line == 10);
   CHECK(findings[0].message ==
         "13 replicas of api need nodes with 2 CPUs free, but "
-        "fra.a, fra.b and fra.c have room for only 12, the rest stays pending");
+        "fra.a, fra.b and fra.c have room for only 12; the rest stays pending");
   CHECK(findings[0].help == "1 more node like fra-a-worker-1 would be enough, or reserve less or run fewer replicas");
 }
 
@@ -65,7 +65,7 @@ TEST_CASE("a port conflict is not reported as a lack of size, nor a global servi
   REQUIRE(rules_of(both) == Rules{"replicas-do-not-fit"});
   CHECK(both[0].message ==
         "api and web together need port 443/tcp on 12 nodes, but "
-        "fra.a, fra.b and fra.c have room for only 6, the rest stays pending");
+        "fra.a, fra.b and fra.c have room for only 6; the rest stays pending");
   CHECK(both[0].help == "give one of them another port, or put them on different nodes with constraints");
   const std::vector<text::Finding> large = reported(sized, "global = true\nreserve = { cpus = 5 }");
   REQUIRE(rules_of(large) == Rules{"replicas-do-not-fit"});
@@ -79,7 +79,7 @@ TEST_CASE("a service that does not fit after a loss is a warning, and an error i
   REQUIRE(rules_of(risk) == Rules{"replicas-do-not-fit-after-loss"});
   CHECK(risk[0].severity == text::Severity::warning);
   CHECK(risk[0].message ==
-        "after the loss of fra.a (and of 2 more of 3 zones) 12 replicas of api need nodes with 2 CPUs free, but "
+        "after the loss of fra.a (or of 2 of the other zones) 12 replicas of api need nodes with 2 CPUs free, but "
         "fra.b and "
         "fra.c have room for only 8");
   const std::vector<text::Finding> promised = reported(sized, service, goal);

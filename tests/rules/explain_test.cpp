@@ -55,6 +55,11 @@ TEST_CASE("errors of form are explained too, unknown names are not") {
   CHECK(rules::nearest_rule("something else") == "");
 }
 
+TEST_CASE("the limits stand in the explanation of too-large, and not in the list") {
+  CHECK(rules::explain("too-large").value().find("\n\n  A dump: 96 MiB") != std::string::npos);
+  CHECK(rules::list_rules().find("96 MiB") == std::string::npos);
+}
+
 TEST_CASE("the list has one line for each rule") {
   const std::string list = rules::list_rules();
   for (const rules::Rule* rule : rules::all_rules())

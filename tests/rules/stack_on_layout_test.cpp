@@ -53,7 +53,7 @@ std::string constrained(const std::string& list, const std::string& more = "") {
 TEST_CASE("more replicas than fit, by CPU, memory and generic resources: reported at the line of replicas") {
   CHECK(reported(three_zones(), reserving("13", "cpus: '2'")) ==
         Lines{"6 error replicas-do-not-fit: 13 replicas of api need nodes with 2 CPUs free, but fra.a, fra.b and fra.c "
-              "have room for only 12, the rest stays pending"});
+              "have room for only 12; the rest stays pending"});
   CHECK(reported(three_zones(), reserving("13", "cpus: 4/2"))[0].find("with 2 CPUs free") != std::string::npos);
   CHECK(reported(three_zones(), reserving("7", "memory: 5G"))[0].find(
             "with 5 GiB free, but fra.a, fra.b and fra.c have room for only 6") != std::string::npos);
@@ -78,7 +78,8 @@ TEST_CASE("replicas that do not fit after the loss of a zone: a warning, or the 
   const std::string stack = reserving("12", "cpus: '2'");
   CHECK(
       reported(three_zones(), stack) ==
-      Lines{"6 warning replicas-do-not-fit-after-loss: after the loss of fra.a (and of 2 more of 3 zones) 12 replicas "
+      Lines{"6 warning replicas-do-not-fit-after-loss: after the loss of fra.a (or of 2 of the other zones) "
+            "12 replicas "
             "of api need nodes with 2 CPUs free, but fra.b and fra.c have room for only 8"});
   CHECK(reported(three_zones("[goals]\ncapacity = { zone = 1 }\n"), stack) ==
         Lines{"6 error capacity-goal-missed: the goal of room for every task after the loss of 1 zone is missed: "
@@ -90,7 +91,7 @@ TEST_CASE("replicas that do not fit after the loss of a zone: a warning, or the 
 TEST_CASE("max_replicas_per_node and host ports limit too, and two services may compete for the same room") {
   CHECK(reported(three_zones(), api("      replicas: 7\n      placement: {max_replicas_per_node: 1}\n")) ==
         Lines{"6 error replicas-do-not-fit: 7 replicas of api need a node each, but fra.a, fra.b and fra.c "
-              "have room for only 6, the rest stays pending"});
+              "have room for only 6; the rest stays pending"});
   const std::string port = "    ports: [{target: 80, published: 80, mode: host}]\n";
   CHECK(reported(three_zones(), api("      replicas: 7\n", port))[0].find("port 80/tcp free") != std::string::npos);
   const std::string other =

@@ -138,6 +138,8 @@ Part entry_part(const model::Cluster& cluster, Application& application) {
 
 Part database_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("database", Kind::database);
+  if (!cluster.database && cluster.written.database)
+    return unchecked(std::move(part), Gap::absent, "[database] has no engine");
   if (!cluster.database)
     return unchecked(std::move(part), Gap::absent,
                      cluster.live ? "a dump shows no database outside the Swarm" : "the spec has no [database]");
@@ -171,6 +173,8 @@ Part database_part(const model::Cluster& cluster, Application& application) {
 
 Part storage_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("storage", Kind::storage);
+  if (!cluster.storage && cluster.written.storage)
+    return unchecked(std::move(part), Gap::absent, "[storage] has no driver");
   if (!cluster.storage)
     return unchecked(std::move(part), Gap::absent,
                      cluster.live ? "a dump shows no storage outside the Swarm" : "the spec has no [storage]");

@@ -123,7 +123,7 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
     case Kind::service: return why_a_service_stops(hit);
     case Kind::entry: return "no load balancer is left for the clients";
     default:
-      return part.members == 1 ? "it is only there"
+      return part.members == 1 ? "it has no copy in another region"
                                : left_and_needed(hit.outcome.left, part.members, part.needs, "regions");
   }
 }

@@ -45,7 +45,8 @@ std::string alone(const Bottleneck& bottleneck) {
   const std::string tasks = bottleneck.wanted == 1 ? fmt::format("1 replica of {}", name)
                                                    : fmt::format("{} replicas of {}", bottleneck.wanted, name);
   const char* verb = bottleneck.wanted == 1 ? "s" : "";
-  if (bottleneck.may_use == 0) return fmt::format("{} find{} no node that may run it", tasks, verb);
+  if (bottleneck.may_use == 0)
+    return fmt::format("{} find{} no node that may run {}", tasks, verb, bottleneck.wanted == 1 ? "it" : "them");
   return fmt::format("{} need{} {}, but {}", tasks, verb, wanted_nodes(bottleneck),
                      holders(bottleneck, std::to_string(bottleneck.held)));
 }

@@ -173,7 +173,13 @@ void compare_grants(Comparison& in, const std::string& what, std::vector<model::
 void compare_environment(Comparison& in) { compare_values(in, "environment", in.planned.env, in.service.env, "--env"); }
 
 void compare_labels(Comparison& in) {
-  compare_values(in, "label", as_labels(in.planned.labels), in.service.labels, "--label");
+  // Our own labels change nothing that runs, and import declares them for services that lack them.
+  std::vector<model::Pair> planned = as_labels(in.planned.labels);
+  std::erase_if(planned, [&](const model::Pair& label) {
+    return (label.name == model::kDataLabel || label.name == model::kOptionalLabel) &&
+           in.service.label(*label.name).empty();
+  });
+  compare_values(in, "label", planned, in.service.labels, "--label");
   compare_values(in, "container label", as_labels(stackfile::read_pairs(in.planned.other_keys.get("labels"))),
                  stackfile::read_pairs(in.service.other_keys.get("labels")), "--container-label");
 }

@@ -92,6 +92,12 @@ void count_goals(StopSearch& plan, const links::StateBefore& now, std::vector<st
     else
       missed.push_back(name_of(goal));
   }
+  for (const model::SurvivalGoal& goal : plan.cluster.goals.application) {  // the managers are one of its parts
+    if (plan.goal_holds(goal, now))
+      plan.counted.push_back(&goal);
+    else
+      missed.push_back(application_goal_name(goal) + " for the managers");
+  }
 }
 
 /// Counts managers as stopped that may be in a stopped place.
@@ -200,7 +206,11 @@ StopJudged judge_stop(const model::Cluster& cluster, const Failure& failure, Ser
   StopJudged judged;
   judged.quorum = plan.quorum_holds(plan.before);
   for (const model::SurvivalGoal* goal : plan.counted)
-    if (!plan.goal_holds(*goal, plan.before)) judged.goals.push_back(name_of(*goal));
+    if (!plan.goal_holds(*goal, plan.before)) {
+      const bool of_application =
+          std::ranges::any_of(cluster.goals.application, [&](const auto& each) { return &each == goal; });
+      judged.goals.push_back(of_application ? application_goal_name(*goal) : name_of(*goal));
+    }
   if (needs != nullptr) judged.needs = needs->broken(failure);
   std::erase_if(judged.needs.goals,
                 [&](const std::string& goal) { return std::ranges::find(judged.goals, goal) != judged.goals.end(); });

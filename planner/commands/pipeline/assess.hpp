@@ -3,6 +3,8 @@
 //   1 read_cluster     spec → cluster: syntax, types, names, references
 //     read_dump        or dump of a running Swarm → cluster
 //   2 open_services    compose files or placeholders → the cluster's services, and the labels that spread them
+//     open_stacks      or stack files as they are written → the same, on made-up nodes if there is no layout
+//     add_quorums_and_roles   services → the replicated stores among them, and who needs whom
 //   3 judge_quorum     what the managers survive, their latency, the probability of a loss
 //   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
 //   5 make_stack       services → what is deployed

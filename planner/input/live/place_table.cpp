@@ -267,7 +267,7 @@ struct TableReader {
 bool names_places(std::string_view table) { return find_head(table).has_value(); }
 
 std::vector<std::string> notes_on_places(std::string_view table) {
-  constexpr std::size_t kMostNotes = 10;
+  constexpr std::size_t kMostPlaceNotes = 10;
   const std::optional<TableHead> head = find_head(table);
   if (!head) return {};
   std::vector<std::string> notes;
@@ -280,7 +280,7 @@ std::vector<std::string> notes_on_places(std::string_view table) {
   tables::Records rows = head->rows;
   std::string why_not;
   for (std::vector<std::string> cells;
-       notes.size() < kMostNotes && !(cells = take_cells(rows, *head, why_not)).empty();)
+       notes.size() < kMostPlaceNotes && !(cells = take_cells(rows, *head, why_not)).empty();)
     for (std::size_t level = 0; why_not.empty() && level < kPlaceLevels.size(); ++level) {
       if (!head->of[level]) continue;
       const std::string& cell = cells[*head->of[level]];

@@ -38,7 +38,7 @@ Json rule_json(const std::string& name) {
     add(rule->page.summary, rule->page.why, rule->page.fix);
     json["defaultConfiguration"] = {{"level", level_of(rule->severity)}};
   } else if (const rules::FormError* error = rules::find_form_error(name)) {
-    add(error->summary, error->summary, error->fix);
+    add(error->summary, error->details.empty() ? error->summary : error->details, error->fix);
   }
   return json;
 }

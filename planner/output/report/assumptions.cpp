@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
@@ -60,6 +61,8 @@ void add_unchecked_topics(const Report& report, Unchecked& list) {
       list.why["this is checked only for a Swarm"].push_back(name);
     else if (each.topic == Topic::capacity && each.given && services)
       list.why["that needs the size of every node and services that reserve CPUs or memory"].push_back(name);
+    else if (each.topic == Topic::links && each.given && links::has_tunnels(report.facts.cluster))
+      list.why["with WireGuard only `simulate --cut` tries them"].emplace_back("cuts of links");
     else if (each.topic == Topic::links && each.given)
       list.absent.emplace_back("links between the managers");
     else if (each.given && each.topic != Topic::capacity)

@@ -85,7 +85,8 @@ void add_edge_goals(const rules::Facts& facts, std::vector<GoalResult>& results)
                        judged.proved});
   }
   if (const std::optional<edges::EdgeRttJudged>& rtt = facts.edges.rtt; rtt && rtt->edge)
-    results.push_back({fmt::format("at most {} from an edge to its home", text::milliseconds(rtt->allowed_ms)),
+    results.push_back({fmt::format("at most {} from an edge to its home while all places are up",
+                                   text::milliseconds(rtt->allowed_ms)),
                        rtt->met() ? ""
                                   : fmt::format("From {} it is {}", topology.places[*rtt->edge].id,
                                                 text::milliseconds(rtt->found_ms)),

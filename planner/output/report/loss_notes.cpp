@@ -16,6 +16,10 @@ constexpr std::size_t kServicesNamed = 4;
 /// "After the loss of one zone, no further manager may fail."
 std::string spare_note(const Outlook& outlook) {
   const quorum::Quorum& quorum = outlook.quorum;
+  const auto is_manager = [&](model::NodeIndex node) {
+    return model::role_of(outlook.cluster.topology, node) == model::Role::manager;
+  };
+  if (outlook.cluster.live && std::ranges::any_of(outlook.cluster.live->unplaced, is_manager)) return "";
   for (const std::string_view name : {"group", "region", "zone", "rack"}) {
     const quorum::LevelQuorum* level = quorum::find_level(quorum, name);
     if (level == nullptr || level->domains < 2 || level->survives == 0 || !level->spare) continue;

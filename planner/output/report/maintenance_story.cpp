@@ -38,12 +38,16 @@ std::string_view action_of(const failure::FailureQuestion& asked) {
   return asked.fail.empty() ? "drained" : "stopped or drained";
 }
 
+bool counts_only_managers(const Simulated& simulated) {
+  return !simulated.maintenance->with_services && stopped_parts(simulated).empty();
+}
+
 /// "at most 15 of 22 nodes may be stopped together"
 std::string answer_of(const Simulated& simulated) {
   const failure::Maintenance& most = *simulated.maintenance;
-  const std::string judged = most.services        ? ""
-                             : most.with_services ? "; services not checked"
-                                                  : ", counting managers only";
+  const std::string judged = most.services                     ? ""
+                             : counts_only_managers(simulated) ? ", counting managers only"
+                                                               : "; services not checked";
   const std::string_view edges = simulated.edges.empty() ? "" : "; edges not checked";
   if (simulated.stop)
     return fmt::format(
@@ -159,11 +163,12 @@ std::string parts_of(const model::Topology& topology, const failure::LargestStop
                       : fmt::format("{} and {} together", managers, text::counted(without, "other " + level));
 }
 
-void add_unknown(const failure::Maintenance& most, Section& section) {
+void add_unknown(const Simulated& simulated, Section& section) {
+  const failure::Maintenance& most = *simulated.maintenance;
   if (!most.services) {
-    section.blocks.emplace_back(plain(most.with_services
-                                          ? "This answer does not protect services, because the input has none."
-                                          : "This answer counts only managers, because the spec has no services."));
+    section.blocks.emplace_back(plain(counts_only_managers(simulated)
+                                          ? "This answer counts only managers, because the input has no services."
+                                          : "This answer does not protect services, because the input has none."));
     return;
   }
   if (!most.reserves)
@@ -213,7 +218,9 @@ Section largest_section(const Simulated& simulated) {
   std::vector<std::string> missed = most.missed;
   if (simulated.stop && simulated.stop->allowed())  // those that the stop uses up are named above
     for (const auto* used : {&simulated.stop->goals, &simulated.stop->needs.goals})
-      for (const std::string& goal : *used) std::erase(missed, goal);
+      for (const std::string& goal : *used)
+        std::erase_if(missed,
+                      [&](const std::string& each) { return each == goal || each.starts_with(goal + " for "); });
   if (!missed.empty())
     section.blocks.emplace_back(Paragraph{
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
@@ -245,7 +252,7 @@ Section largest_section(const Simulated& simulated) {
     section.blocks.emplace_back(
         plain(fmt::format("If you accept that one more failure may then break a goal, you may stop {}.",
                           parts_of(simulated.cluster.topology, aside, most.level))));
-  add_unknown(most, section);
+  add_unknown(simulated, section);
   return section;
 }
 

@@ -42,8 +42,9 @@ std::string who_is_marked_down(const model::Topology& topology, const failure::Q
   }
   return said +
          " Workers may be Down until they find another manager. Swarm replaces the tasks of all these nodes; that is "
-         "not counted below. Repairing a cut at the leader causes an election; on real engines the Swarm was whole "
-         "again within about two minutes.";
+         "not counted below. Repairing a cut at the leader causes an election, and the Swarm may take about two "
+         "minutes "
+         "to recover.";
 }
 
 std::string managers_left(const failure::QuorumAfter& after) {
@@ -70,8 +71,18 @@ void add_quorum_lost(const failure::QuorumAfter& after, bool autolock, std::vect
 void add_quorum_kept(const Simulated& simulated, std::vector<Block>& blocks) {
   const failure::QuorumAfter& after = *simulated.simulation.quorum;
   const int spare = after.spare.value_or(0);
-  const std::string state = fmt::format("{}. {} may fail", managers_left(after),
-                                        spare == 0 ? "No further manager" : text::counted(spare, "more manager"));
+  const auto is_manager = [&](model::NodeIndex node) {
+    return model::role_of(simulated.cluster.topology, node) == model::Role::manager;
+  };
+  const bool apart = std::ssize(after.leaders) < after.left ||
+                     std::ranges::any_of(after.by_leader, [&](const failure::UnderLeaders& each) {
+                       return std::ranges::any_of(each.down, is_manager);
+                     });
+  const std::string further =
+      spare == 0 ? "No further manager may fail"
+      : apart    ? "Not all of them reach each other, so it depends on which one fails next: try each with --fail"
+                 : text::counted(spare, "more manager") + " may fail";
+  const std::string state = fmt::format("{}. {}", managers_left(after), further);
   if (blocks.empty())
     tell(blocks, "THE QUORUM IS KEPT:", state);
   else

@@ -11,7 +11,7 @@ std::vector<text::Finding> check(const JudgedStack& judged) {
     if (bottleneck.may_use == 0) continue;  // not a lack of room; another rule reports it
     if (bottleneck.kind == capacity::Shortage::Kind::addresses) continue;  // network-too-small reports it
     const std::string& name = bottleneck.services.front();
-    findings.push_back({.message = capacity::bottleneck_words(bottleneck) + ", the rest stays pending",
+    findings.push_back({.message = capacity::bottleneck_words(bottleneck) + "; the rest stays pending",
                         .where = where_of(judged.stack, name),
                         .place = name,
                         .help = capacity::capacity_cure(judged.capacity.now, &bottleneck)});

@@ -13,8 +13,7 @@ namespace {
 text::Finding finding_of(const capacity::LevelCapacity& zones, const capacity::Bottleneck& bottleneck,
                          const stackfile::Stack& stack) {
   const std::string others =
-      zones.crowded > 1 ? fmt::format(" (and of {} more of {} {}s)", zones.crowded - 1, zones.domains, zones.level)
-                        : "";
+      zones.crowded > 1 ? fmt::format(" (or of {} of the other {}s)", zones.crowded - 1, zones.level) : "";
   const std::string& name = bottleneck.services.front();
   return {.severity = text::Severity::warning,
           .message = fmt::format("after the loss of {}{} {}", zones.most_crowded->lost.front(), others,
