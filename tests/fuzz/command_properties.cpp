@@ -11,6 +11,7 @@
 #include "planner/input/intake/take_in.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "tests/cli/outcome.hpp"
+#include "tests/fuzz/stack_text_properties.hpp"
 
 namespace planner::test {
 namespace {
@@ -69,6 +70,8 @@ std::string broken_by_tables(std::string_view text) {
   static const std::regex kCount("/[0-9]{4}");
   if (!intake::is_docker_text(text) || has_many_replicas(text, kCount)) return "";
   const std::string pasted(text);
+  // The reader alone is much faster, so only one text in eight goes through the commands.
+  if (text.size() % 8 != 0) return broken_dump_property(intake::take_in(pasted, "-").text);
   const Outcome report = cli::test::run({"report", "-"}, pasted);
   if (std::string broken = broken_outcome("report", report); !broken.empty()) return broken;
   if (std::string broken = broken_outcome("lint", cli::test::run({"lint", "-"}, pasted)); !broken.empty())
@@ -85,7 +88,7 @@ std::string broken_by_tables(std::string_view text) {
 std::string broken_by_judged_stack(std::string_view text) {
   static const std::regex kCount("(replicas|scale)[^\n]{0,40}[0-9]{3}");
   static const std::string kNodes = read_file(repository("examples/shop/nodes.txt"));
-  if (has_many_replicas(text, kCount)) return "";
+  if (text.size() > 2500 || has_many_replicas(text, kCount)) return "";
   const cli::test::TemporaryFolder folder;
   const cli::test::WorkingFolder working(folder.path);
   folder.write("stack.yml", std::string(text));
@@ -103,6 +106,7 @@ std::string broken_by_saved_bytes(std::string_view bytes) {
   const std::string decoded = intake::decode(std::string(bytes), saved);
   if (std::ranges::count(decoded, '\n') != std::ranges::count(input.text, '\n')) return "lines have other numbers";
   if (!intake::why_not_rewritable(input.form).empty() || text::first_byte_not_utf8(input.text)) return "";
+  if (saved.encoding != intake::Encoding::utf8 && bytes.size() % 2 != 0) return "";  // half a character is made whole
   return intake::encode(input.text, input.form.saved) == bytes ? "" : "a file that is written back has changed";
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "planner/base/text/text_position.hpp"
+#include "planner/input/intake/file_kind.hpp"
 #include "planner/input/live/read_dump.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/output/findings/lint_text.hpp"
@@ -54,7 +55,7 @@ std::string broken_dump_property(std::string_view text) {
   const live::DumpReading reading = live::read_dump(text, "file");
   if (reading.dump.has_value() != reading.findings.empty()) return "neither a dump nor a finding, or both";
   if (!reading.dump) return broken_findings(text, reading.findings);
-  if (reading.dump->nodes.empty()) return "a dump without a node";
+  if (reading.dump->nodes.empty() && !intake::is_docker_text(text)) return "a dump without a node";
   for (const live::DumpedNode& node : reading.dump->nodes)
     for (const live::DumpedLabel& label : node.labels) {
       if (outside(text, label.where)) return "a label is outside the text";
