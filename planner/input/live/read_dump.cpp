@@ -77,7 +77,7 @@ Kind kind_of(const JsonValue& value) {
   if (!value.is_object()) return Kind::other;
   if (value.has(kFileKey)) return Kind::file;
   if (is_listed(value)) return Kind::listed;
-  if (spec.has("TaskTemplate")) return Kind::service;
+  if (spec.has("TaskTemplate") && !value.has("ServiceID")) return Kind::service;
   if (value.has("ServiceID") || value.has("DesiredState")) return Kind::task;
   if (value.has("IPAM")) return Kind::network;
   if (value.has("RootRotationInProgress") || spec.has("Orchestration")) return Kind::cluster;
