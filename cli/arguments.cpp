@@ -23,8 +23,8 @@ constexpr std::string_view kAbout =
 
 constexpr std::string_view kInputs =
     "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
-    "has printed. So does a stack file: swarmplan report stack.yml. Without an argument, plan, report and lint read "
-    "cluster.toml.";
+    "has printed. To judge a stack file, you need no spec: swarmplan report stack.yml. Without an argument, plan, "
+    "report and lint read cluster.toml.";
 
 constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},

@@ -53,4 +53,36 @@ TEST_CASE("an imported spec that declares where the data is does not drift from 
   CHECK_MESSAGE(drift.code == 0, drift.out);
 }
 
+TEST_CASE("advice puts no proxy that needs a manager on a worker, and no member away from its data") {
+  const std::string on_label = "placement: {constraints: [node.labels.front == yes]}";
+  std::string members;
+  for (const std::string name : {"a1", "b1", "c1"})
+    members += "  e" + name +
+               ": {image: etcd, command: 'etcd --initial-cluster a=http://ea1,b=http://eb1,c=http://ec1', " +
+               "volumes: ['data" + name + ":/d'], deploy: {" +
+               (name == "a1" ? on_label : "placement: {constraints: [node.hostname == " + name + "]}") + "}}\n";
+  const std::string proxy = "  proxy: {image: 'traefik:v3', volumes: ['/var/run/docker.sock:/var/run/docker.sock'], ";
+  for (const std::string& services : {proxy, members + "  web: {image: x, "}) {
+    const GivenStack given(services + "deploy: {mode: global, " + on_label + "}}\n");
+    given.folder.write("own.toml",
+                       "[stack]\ncompose = 'stack.yml'\n[defaults]\nmanagers = {availability = 'active'}\n"
+                       "[cluster.labels]\n'front=yes' = ['f-a-manager-1']\n[f]\na = {managers = 1, workers = 1}\n"
+                       "b = {managers = 1, nodes = [{hostname = 'b1', role = 'worker'}]}\n"
+                       "c = {managers = 1, nodes = [{hostname = 'c1', role = 'worker'}]}\n");
+    const std::string said = GivenStack::words({"report", "own.toml"});
+    CHECK_MESSAGE(has(said, "What to change"), said);
+    CHECK_MESSAGE(!has(said, "labels = { front"), said);
+  }
+}
+
+TEST_CASE("services that run nowhere get the line that starts them, and no advice on machines") {
+  const GivenStack given(
+      "  web: {image: x, deploy: {placement: {constraints: [node.role == manager]}}}\n"
+      "  api: {image: x, deploy: {placement: {constraints: [node.hostname == nobody]}}}\n");
+  const std::string said = GivenStack::words({"report", "cluster.toml"});
+  CHECK_MESSAGE(has(said, "[defaults] has managers = { availability = \"active\" }"), said);
+  CHECK_MESSAGE(has(said, "meets node.hostname == nobody"), said);
+  CHECK_MESSAGE(!has(said, "more machines"), said);
+}
+
 }  // namespace cli::test

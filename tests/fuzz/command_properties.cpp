@@ -71,7 +71,10 @@ std::string broken_by_tables(std::string_view text) {
   if (!intake::is_docker_text(text) || has_many_replicas(text, kCount)) return "";
   const std::string pasted(text);
   // The reader alone is much faster, so only one text in eight goes through the commands.
-  if (text.size() % 8 != 0) return broken_dump_property(intake::take_in(pasted, "-").text);
+  if (text.size() % 8 != 0) {
+    const std::string taken = intake::take_in(pasted, "-").text;
+    return intake::refuse_kind(taken, "-", intake::Wanted::dump) ? "" : broken_dump_property(taken);
+  }
   const Outcome report = cli::test::run({"report", "-"}, pasted);
   if (std::string broken = broken_outcome("report", report); !broken.empty()) return broken;
   if (std::string broken = broken_outcome("lint", cli::test::run({"lint", "-"}, pasted)); !broken.empty())

@@ -61,6 +61,14 @@ TEST_CASE("the examples that fuzzers begin with keep their properties") {
   }
 }
 
+TEST_CASE("a table and a stack that survives keep their properties, whichever way their size chooses") {
+  for (std::size_t more = 0; more < 8; ++more) {
+    const std::string end(more, '\n');
+    CHECK(named("tables").broken(read_file(repository("examples/shop/nodes.txt")) + end) == "");
+    CHECK(named("judged-stack").broken("services:\n  web: {image: x, deploy: {replicas: 2}}\n" + end) == "");
+  }
+}
+
 TEST_CASE("inputs made of random choices keep their properties") {
   std::mt19937 random(20260501);
   const std::pair<const char*, int> rounds[] = {{"made-dump", 150},   {"changed-dump", 30}, {"made-spec", 20},

@@ -95,6 +95,8 @@ std::string reason_of(const Asked& asked, Fix& fix) {
 std::string open_question(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::Cluster& cluster = asked.cluster();
+  if (asked.service && part.up == 0 && !cluster.live && nodes_of(asked).empty())
+    return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
   if (part.kind == Kind::quorum && part.up < part.members && cluster.live)
     return fmt::format(
         "first start the members of {0} that are down. If that is not possible, remove them from {0} "

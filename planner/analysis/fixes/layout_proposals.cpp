@@ -24,9 +24,11 @@ const model::Pool* pool_to_copy(const Asked& asked) {
                              part.data.reach <= stackfile::Reach::all && asked.cause != application::Cause::partition;
   if (!asked.cluster().has_layout() || !(runs_anywhere || part.is_hosts() || part.kind == application::Kind::entry))
     return nullptr;
+  const bool worker_will_do =
+      asked.service && asked.can_add_workers() && !may_need_manager(asked, asked.cluster().services[*asked.service]);
   for (const model::NodeIndex node : nodes_of(asked))
     if (const model::Pool& pool = asked.topology().pools[asked.topology().nodes[node].pool];
-        pool.role != model::Role::manager || (asked.service && asked.can_add_workers()))
+        pool.role != model::Role::manager || worker_will_do)
       return &pool;
   return nullptr;
 }

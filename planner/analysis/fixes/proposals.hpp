@@ -66,6 +66,9 @@ std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vecto
 /// Fix::rest and Fix::only_copy, in beyond_placement.cpp.
 void say_what_is_left(const Asked& asked, Fix& fix);
 
+/// It has Docker's socket, and may ask a manager through it today.
+bool may_need_manager(const Asked& asked, const model::Service& service);
+
 /// True if the service shows that it is meant to keep running.
 bool keeps_running(const Asked& asked);
 

@@ -58,15 +58,6 @@ std::string before_it_moves(const model::Service& service) {
   return words;
 }
 
-/// It has Docker's socket, and may ask a manager through it today.
-bool may_need_manager(const Asked& asked, const model::Service& service) {
-  const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
-  const auto is_manager = [&](auto node) { return model::role_of(asked.topology(), node) == model::Role::manager; };
-  return std::ranges::any_of(service.volumes, is_socket) &&
-         (!asked.cluster().has_layout() || asked.topology().labels_unknown ||
-          std::ranges::all_of(nodes_of(asked), is_manager));
-}
-
 /// True if a service that keeps data or runs on each node would follow the label too.
 bool moves_others(const Asked& asked, const std::string& key) {
   const stackfile::DataPlaces places(asked.now.stack);
@@ -112,6 +103,14 @@ std::string if_it_has_data(const std::string& name) {
 }
 
 }  // namespace
+
+bool may_need_manager(const Asked& asked, const model::Service& service) {
+  const auto is_socket = [](const model::Mount& mount) { return mount.source->ends_with("docker.sock"); };
+  const auto is_manager = [&](auto node) { return model::role_of(asked.topology(), node) == model::Role::manager; };
+  return std::ranges::any_of(service.volumes, is_socket) &&
+         (!asked.cluster().has_layout() || asked.topology().labels_unknown ||
+          std::ranges::all_of(nodes_of(asked), is_manager));
+}
 
 bool keeps_running(const Asked& asked) {
   const model::Service& service = asked.cluster().services[*asked.service];

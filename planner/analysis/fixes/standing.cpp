@@ -39,8 +39,6 @@ void add_worse(const PartId& id, const PartStanding& before, const PartStanding&
   for (const std::string& loss : after.unknown)
     if (!before.stops.contains(loss) && !before.unknown.contains(loss))
       clauses.push_back(fmt::format("it is not known whether {} survives the loss of {}", name, loss));
-  if (after.leaves_data && !before.leaves_data)
-    clauses.push_back(fmt::format("Swarm may start {} on a node that lacks its data", name));
 }
 
 }  // namespace
@@ -55,9 +53,10 @@ Standing standing_of(const Judged& judged) {
   const auto& [cluster, stack, application, verdict] = judged;
   Standing standing{{}, residency::judge_residency(cluster, stack).size()};
   for (const application::Part& part : application.parts) {
+    if (part.leaves_data) standing.leave_data.insert(part.id);
     if (part.kind == Kind::swarm || (part.is_member() && !part.required)) continue;
     PartStanding& own = standing.parts[id_of(part)];
-    own = {{}, {}, {}, part.members - part.up, part.checked(), part.leaves_data};
+    own = {{}, {}, {}, part.members - part.up, part.checked()};
     if (!part.fatal_nodes.empty()) own.stops.insert("one node");
     for (const model::DomainIndex domain : part.fatal)
       if (!std::ranges::binary_search(verdict.whole, domain))
@@ -79,6 +78,9 @@ std::vector<std::string> what_gets_worse(const Standing& before, const Standing&
   std::vector<std::string> clauses;
   for (const auto& [id, now] : after.parts)
     if (const auto was = before.parts.find(id); was != before.parts.end()) add_worse(id, was->second, now, clauses);
+  for (const std::string& name : after.leave_data)
+    if (!before.leave_data.contains(name))
+      clauses.push_back(fmt::format("Swarm may start {} on a node that lacks its data", name));
   if (after.crossings > before.crossings) clauses.emplace_back("data may leave the places that [residency] allows");
   return clauses;
 }

@@ -45,12 +45,12 @@ struct PartStanding {
   std::set<std::string> unknown;
   int missing = 0;  // members without a node
   bool checked = true;
-  bool leaves_data = false;
 };
 
 struct Standing {
-  std::map<PartId, PartStanding> parts;  // without the members of quorums, unless a client depends on one
-  std::size_t crossings = 0;             // of [residency]
+  std::map<PartId, PartStanding> parts;   // without the members of quorums, unless a client depends on one
+  std::size_t crossings = 0;              // of [residency]
+  std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
 };
 
 Standing standing_of(const Judged& judged);

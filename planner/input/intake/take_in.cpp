@@ -44,7 +44,8 @@ Input take_in(std::string bytes, std::string_view file, Latin1 latin1) {
 Input take_in_text(Input decoded, std::string_view file, Latin1 latin1) {
   std::string& content = decoded.text;
   Form& form = decoded.form;
-  if (std::string_view(content).substr(0, 4096).find('\0') != std::string_view::npos) return decoded;  // not a text
+  const bool has_zero = std::string_view(content).substr(0, 4096).find('\0') != std::string_view::npos;
+  if (has_zero && !is_docker_text(content)) return decoded;  // not a text
   const std::size_t line_end = content.find('\n');
   form.crlf = line_end != std::string::npos && line_end > 0 && content[line_end - 1] == '\r';
   if (!begins_with_variable(content)) form.coloured_line = remove_colours(content);

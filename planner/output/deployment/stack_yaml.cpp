@@ -33,7 +33,7 @@ std::vector<std::string> head(const rules::Facts& facts, const std::string& docu
         fmt::format("On a manager, once labels.sh has run: docker stack deploy -c stack.yml {}", facts.stack.name));
   }
   if (!facts.cluster.compose.empty())
-    lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack --explain lists each with its line.",
+    lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack SPEC --explain lists each with its line.",
                                 fmt::join(names_of(facts.cluster.compose), ", "),
                                 changes_in_short(facts.cluster.changes)));
   lines.emplace_back(

@@ -172,7 +172,7 @@ Markdown deploy_step(const report::Report& report, int number) {
   text += login_note(facts.stack);
   if (!facts.cluster.compose.empty())
     text += Markdown("\n   The `stack.yml` in this folder is made from your file {}, with some settings changed for "
-                     "Swarm ({}). `swarmplan stack --explain` lists each with its line.\n",
+                     "Swarm ({}). `swarmplan stack SPEC --explain` lists each with its line.\n",
                      facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
                      deployment::changes_in_short(facts.cluster.changes));
   if (placeholder)

@@ -151,11 +151,12 @@ void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Se
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
   std::vector<Advice> fixes = fixes_of_parts(survey, all);
   add_settling(survey, fixes);
-  std::set<std::string> shown;
+  std::set<std::pair<std::string, std::string>> shown;  // one error of each rule, but each service that runs nowhere
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
     if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) continue;
-    if (shown.size() < kErrorsAtMost && shown.insert(finding.rule).second)
+    const bool runs_nowhere = finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
+    if (shown.size() < kErrorsAtMost && shown.emplace(finding.rule, runs_nowhere ? finding.message : "").second)
       fixes.push_back(
           {fmt::format("Error {}: {}{}{}", finding.rule, finding.message, finding.message.ends_with('?') ? "" : ".",
                        finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});

@@ -42,9 +42,8 @@ std::string who_is_marked_down(const model::Topology& topology, const failure::Q
   }
   return said +
          " Workers may be Down until they find another manager. Swarm replaces the tasks of all these nodes; that is "
-         "not counted below. Repairing a cut at the leader causes an election, and the Swarm may take about two "
-         "minutes "
-         "to recover.";
+         "not counted below. Repairing a cut at the leader causes an election, and the Swarm may take minutes to "
+         "recover.";
 }
 
 std::string managers_left(const failure::QuorumAfter& after) {

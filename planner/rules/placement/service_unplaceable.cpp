@@ -50,8 +50,8 @@ text::Finding finding_of(const std::string& name, const model::Service& service,
     return {.message =
                 fmt::format("services.{}: {}: its tasks stay pending forever", name, capacity::only_idle_nodes(room)),
             .help =
-                "let other nodes run it too, or let these take tasks: availability = \"active\"; managers are drained "
-                "where a spec has workers"};
+                "let other nodes run it too, or let these take tasks. A spec with workers drains its managers, unless "
+                "[defaults] has managers = { availability = \"active\" }"};
   if (room.unmet)
     return {.message = fmt::format("services.{}: no node of the Swarm meets {}: its tasks stay pending forever", name,
                                    *service.constraints[*room.unmet]),

@@ -32,7 +32,9 @@ text::Finding nowhere(const model::Service& service, const capacity::StackRoom& 
   if (room.drained > 0) {
     finding.message =
         fmt::format("services.{}: {}: its tasks stay pending forever", service.name, capacity::only_idle_nodes(room));
-    finding.help = "let active nodes run it too, or make these active: availability = \"active\" in the spec";
+    finding.help =
+        "let active nodes run it too, or make these active. A spec with workers drains its managers, unless "
+        "[defaults] has managers = { availability = \"active\" }";
   } else if (room.unmet) {
     const model::Text& entry = service.constraints[*room.unmet];
     finding.where = entry.where;
