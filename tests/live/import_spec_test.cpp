@@ -7,6 +7,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 #include <random>
+#include <set>
 
 #include "planner/base/docker/arch.hpp"
 #include "planner/base/docker/constraint.hpp"
@@ -74,12 +75,11 @@ std::map<std::string, std::string> neighbours(const model::Cluster& cluster, mod
 }
 
 std::string described(const model::Service& service) {
-  std::vector<std::string> constraints;
+  std::set<std::string> constraints;  // one that is there twice means the same as once
   for (const std::string& text : values_of(service.constraints)) {
     const docker::Constraint constraint = *docker::parse_constraint(text);
-    constraints.push_back(constraint.key + (constraint.equal ? "==" : "!=") + constraint.value);
+    constraints.insert(constraint.key + (constraint.equal ? "==" : "!=") + constraint.value);
   }
-  std::ranges::sort(constraints);
   const model::Resources reserve = service.reserve.value_or(model::Resources{});
   const std::string image = service.image->substr(0, service.image->find('@'));
   return fmt::format("{} {} {} [{}] [{}] {} {} {}", image, service.is_global(), service.count(),
