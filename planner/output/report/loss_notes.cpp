@@ -109,9 +109,11 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   if (survey.managers && (!survey.managers->cases.empty() || !survey.managers->parting.empty()))
     notes.emplace_back(
         "When the managers stop, the containers keep serving, but Swarm restarts, moves and deploys nothing.");
-  if (!by_node) notes.push_back(restart_note(survey));
-  if (!interrupted_parts(survey.verdict).empty())
-    notes.emplace_back("The time to pull an image and to start the program comes on top.");
+  const std::string restarts = by_node ? "" : restart_note(survey);
+  const bool interrupts = !interrupted_parts(survey.verdict).empty();
+  notes.push_back(restarts);
+  if (interrupts) notes.emplace_back("The time to pull an image and to start the program comes on top.");
+  if (interrupts || !restarts.empty()) notes.push_back(heartbeat_note(facts.cluster));
   if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
     notes.push_back(
         fmt::format("DNS stops sending clients to a lost load balancer within {:g} s.", *facts.application.failover_s));

@@ -162,10 +162,13 @@ Section replacement_section(const Simulated& simulated) {
       without_data.push_back(part.id);
   }
   Section section;
-  if (!names.empty() || !simulated.forecast)
+  if (!names.empty() || !simulated.forecast) {
     section.blocks.emplace_back(plain(fmt::format(
         "Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
         names.empty() ? "replicated services" : any_of_names(names, " and "), replaced_after(simulated.cluster))));
+    if (const std::string note = heartbeat_note(simulated.cluster); !note.empty())
+      section.blocks.emplace_back(plain(note));
+  }
   if (!without_data.empty())
     section.blocks.emplace_back(
         Paragraph{fmt::format("Swarm may start lost tasks of {} on other nodes, without their data. The table below "

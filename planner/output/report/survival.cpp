@@ -183,6 +183,13 @@ std::string replaced_after(const model::Cluster& cluster) {
                      std::ceil(inside.most));
 }
 
+std::string heartbeat_note(const model::Cluster& cluster) {
+  if (!cluster.live || cluster.network.dispatcher_heartbeat) return "";
+  return fmt::format(
+      "The times assume the default heartbeat of {:g} s. If docker info shows a longer one, restarts take longer.",
+      docker::kDispatcherHeartbeat);
+}
+
 Section survival_section(const rules::Facts& facts) {
   Section section{"Network and failure rates", {}};
   for (std::optional<Paragraph> paragraph :
