@@ -46,6 +46,15 @@ std::string examples(std::string_view title, std::span<const text::SourceFile> f
   return result;
 }
 
+/// What a finding means for the verdict of `report`, as a paragraph that follows others. Empty if nothing.
+std::string harm_words(const Rule& rule) {
+  if (rule.harm == model::Harm::none) return "";
+  const std::string_view from = rule.harm == model::Harm::start   ? "starting"
+                                : rule.harm == model::Harm::reach ? "being reached"
+                                                                  : "coming back whole";
+  return fmt::format("\nThis can keep a service from {}, so the verdict of `report` counts it.", from);
+}
+
 std::string explain_form_error(const FormError& error, std::size_t width) {
   std::string text = wrapped(error.summary, "  ", width);
   for (std::string_view rest = error.details; !rest.empty();) {
@@ -116,11 +125,11 @@ silences the error.
 
 std::string explain_rule(const Rule& rule, int columns) {
   const auto width = static_cast<std::size_t>(columns);
-  return fmt::format("{} (at most {})\n\n{}\nGroup:\n{}\nWhy:\n{}{}{}\nFix:\n{}\nlint --fix:\n{}", rule.name,
-                     text::name_of(rule.severity), wrapped(rule.page.summary, "  ", width),
-                     wrapped(group_of(rule).title, "  ", width), wrapped(rule.page.why, "  ", width),
-                     examples("Bad", rule.page.bad), examples("Good", rule.page.good),
-                     wrapped(rule.page.fix, "  ", width), wrapped(rule.page.automatic, "  ", width));
+  return fmt::format(
+      "{} (at most {})\n\n{}\nGroup:\n{}\nWhy:\n{}{}{}\nFix:\n{}\nlint --fix:\n{}", rule.name,
+      text::name_of(rule.severity), wrapped(rule.page.summary, "  ", width), wrapped(group_of(rule).title, "  ", width),
+      wrapped(std::string(rule.page.why) + harm_words(rule), "  ", width), examples("Bad", rule.page.bad),
+      examples("Good", rule.page.good), wrapped(rule.page.fix, "  ", width), wrapped(rule.page.automatic, "  ", width));
 }
 
 std::optional<std::string> explain(std::string_view name, int columns) {
@@ -157,9 +166,9 @@ std::string list_rules(std::optional<int> columns) {
 
 std::string rule_section(const Rule& rule) {
   return fmt::format("### {}\n\nAt most {}: {}.\n\n{}\n{}{}\nFix: {}\n\n`lint --fix`: {}\n", rule.name,
-                     text::name_of(rule.severity), rule.page.summary, paragraphs(rule.page.why),
-                     page_examples("Bad", rule.page.bad), page_examples("Good", rule.page.good), rule.page.fix,
-                     rule.page.automatic);
+                     text::name_of(rule.severity), rule.page.summary,
+                     paragraphs(std::string(rule.page.why) + harm_words(rule)), page_examples("Bad", rule.page.bad),
+                     page_examples("Good", rule.page.good), rule.page.fix, rule.page.automatic);
 }
 
 std::string rules_page() {

@@ -12,6 +12,7 @@
 #include "planner/analysis/edges/judge_edges.hpp"
 #include "planner/analysis/failure/limits.hpp"
 #include "planner/analysis/fixes/fixes.hpp"
+#include "planner/analysis/fixes/shared_folders.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/region_load.hpp"
 #include "planner/analysis/geodns/weaknesses.hpp"
@@ -58,6 +59,7 @@ struct Facts {
   application::Application application;        // what stops each part; of a running Swarm from now on
   application::Verdict verdict;
   fixes::Fixes fixes;  // of the weak parts
+  fixes::SharedFolders unless_shared;
 
   fixes::Judged judged() const { return {cluster, stack, application, verdict}; }
 };

@@ -7,7 +7,9 @@
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
+#include "planner/rules/hazards.hpp"
 #include "planner/rules/quorum_members.hpp"
+#include "planner/rules/run_rules.hpp"
 
 namespace planner::rules {
 
@@ -66,6 +68,8 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   facts.stack = in.judged->stack;
   facts.capacity = in.judged->capacity;
   join_parts(facts.stack, std::move(roles.of), cluster);
+  const auto harms_service = [](const Rule& rule) { return informs_judge(rule) && !needs_written_file(rule); };
+  cluster.hazards = hazards_of(run_rules({.files = {&in, 1}}, harms_service), facts.stack.services);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
   cluster.as_written.emplace();

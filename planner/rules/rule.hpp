@@ -101,6 +101,9 @@ struct Mend {
 struct Rule {
   std::string_view name;       // the bad thing: "quorum-lost-with-domain"
   text::Severity severity;     // the highest possible one; each Finding has its own
+  model::Harm harm = model::Harm::unstated;  // what its finding can do to a service: see hazards.hpp
+  std::string_view only_if = {};  // the condition of a verdict, if the harm is not certain; {} stands for the services
+  bool judged = false;         // the rule reads the harm from the facts of the judge, which needs no finding to know it
   bool refused = false;        // an error means that `docker stack deploy` or the engine refuses it
   bool in_story = false;       // the report's verdict, table or cure covers it completely
   bool on_layout = false;      // compares a stack file with a layout; for a plan, the rules on specs do that
@@ -108,6 +111,7 @@ struct Rule {
   bool running = false;        // a rule on stack files that also judges the services of a dump
   bool voids_dump = false;     // after a finding no other verdict on the dump holds, so it runs first
   bool on_defaults = false;    // skips values with a variable, so default-unusable runs it on their defaults
+  bool on_keys = false;  // it is about the keys of a file as they are written, not about the services that they give
   const RulePage& page;        // its text and examples, from GROUP/NAME.md
   Check check;
   Check also = {};                        // for a rule on two kinds of input

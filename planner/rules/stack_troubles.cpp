@@ -110,7 +110,8 @@ std::optional<text::Finding> built_without_registry(std::string_view path, const
       .message = fmt::format("{} has no effect, and the image {} names no registry: nodes that did not build it "
                              "reject each task (No such image)",
                              path, text::shortened(*image)),
-      .help = "build it, push it, and name it with its registry: image: registry.example/shop/api:1.4"};
+      .help = "build it, push it, and name it with its registry: image: registry.example/shop/api:1.4",
+      .bearing = {text::Bearing::Kind::condition, "every node has the image {}", {text::shortened(*image)}}};
 }
 
 }  // namespace planner::rules

@@ -122,6 +122,9 @@ enum class Cause {
   settings,     // its settings or labels may keep it from working as its system should
 };
 
+/// Which of two parts that the same loss stops matters more, the first one first.
+enum class Importance { database, store, files, other, cache };
+
 struct Doubt {
   Cause cause = Cause::none;
   std::string why;  // a clause
@@ -138,7 +141,8 @@ struct Part {
   Gap gap = Gap::none;                             // a part with a gap has no groups and no fatal domains
   std::string not_checked;                         // the gap as a clause: "the spec has no load balancer"
   std::string note;                                // what the verdict takes for granted, a clause; may be empty
-  std::vector<std::string> conditions;             // the same for what the input suggests may not be so
+  std::vector<model::Condition> conditions;        // what a promise depends on, and the input cannot show
+  std::optional<model::Hazard> hazard;             // the finding that decides its state, if one does
 
   int members = 0;  // including those that are down or have no node; 0 with `needs` 0: no loss in the layout reaches it
   int up = 0;       // now; below `needs` it is stopped already, and every loss is fatal
@@ -163,6 +167,11 @@ struct Part {
   stackfile::KeptData data;              // of a service
   bool leaves_data = false;              // of a service: Swarm may start a task on a node that lacks its data
   bool store = false;                    // a database, a cache or a queue
+  Importance importance = Importance::other;
+  // Of a service.
+  bool restarts_empty = false;  // after the loss of its node, a new task runs without the data
+  bool held = false;            // its constraints leave it one node, or only nodes that the input does not show
+  bool separate_data = false;   // it has several tasks, and each has data that the others lack
 
   // Indices in Application::parts, sorted. They name a quorum in place of its members, and also a member that is the
   // only one named.
@@ -173,6 +182,8 @@ struct Part {
   std::vector<model::DomainIndex> fatal;      // the loss of one stops the part until it is back; sorted
   std::vector<model::NodeIndex> fatal_nodes;  // sorted
 
+  /// A finding says that it does not start, or is not reached.
+  bool hindered() const { return hazard && hazard->harm != model::Harm::comeback && !always; }
   bool checked() const { return gap == Gap::none; }
   /// A service whose tasks are members of a quorum. The quorum decides whether the application works, not this part.
   bool is_member() const { return kind == Kind::service && quorum.has_value(); }

@@ -39,6 +39,12 @@ graph::Graph graph_of_uses(const Application& application, bool reversed) {
   return uses;
 }
 
+Importance importance_of(const Part& service, const model::ServiceRole& role) {
+  if (service.importance == Importance::database) return Importance::database;
+  if (role.store || role.server) return role.cache ? Importance::cache : Importance::store;
+  return service.data.may_stay_behind() ? Importance::files : Importance::other;
+}
+
 class PartLinker {
  public:
   PartLinker(const model::Cluster& cluster, Application& application)
@@ -56,6 +62,7 @@ class PartLinker {
   void add_named(const std::vector<std::string>& names, std::vector<std::size_t>& to) const;
   void add_edges();
   Optional asked_for(std::size_t part) const;
+  bool moves_with_host_port(std::size_t part) const;
   void choose_optional();
   void add_entry();
   std::size_t standing_for(std::size_t part) const {
@@ -99,6 +106,7 @@ void PartLinker::add_edges() {
         if (const auto member = services_.find(name); member != services_.end())
           parts_[part].uses.push_back(member->second);
       parts_[part].store = parts_[part].store || roles_[i]->store;
+      parts_[part].importance = importance_of(parts_[i], *roles_[i]);
       if (!roles_[i]->doubt.empty()) parts_[part].always = {Cause::settings, roles_[i]->doubt};
     }
   }
@@ -145,12 +153,21 @@ void PartLinker::choose_optional() {
   }
 }
 
+/// Such a port is open only on the nodes that run a task.
+bool PartLinker::moves_with_host_port(std::size_t part) const {
+  const model::Service& service = cluster_.services[static_cast<std::size_t>(roles_[part] - cluster_.roles.data())];
+  return !service.is_global() && !parts_[part].held && std::ranges::any_of(service.ports, &model::PortMapping::is_host);
+}
+
 /// Stores often publish a port for their administrators, so they count only if nothing else has one.
 void PartLinker::add_entry() {
   std::vector<std::size_t> proxies, servers, stores;
   for (std::size_t i = 0; i < parts_.size(); ++i)
-    if (roles_[i] != nullptr && roles_[i]->published && parts_[standing_for(i)].required)
-      (roles_[i]->proxy ? proxies : roles_[i]->store ? stores : servers).push_back(standing_for(i));
+    if (roles_[i] != nullptr && (roles_[i]->published || roles_[i]->routed) && parts_[standing_for(i)].required)
+      (roles_[i]->proxy && roles_[i]->published ? proxies
+       : roles_[i]->store                       ? stores
+                                                : servers)
+          .push_back(standing_for(i));
   const std::size_t index = others_.at("entry");
   Part& entry = parts_[index];
   entry.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
@@ -163,8 +180,12 @@ void PartLinker::add_entry() {
     if (const Part& only = parts_[members.front()]; members.size() == 1 && only.members == 1 &&
                                                     parts_[quorum].members > 1 &&
                                                     std::ranges::binary_search(entry.includes, quorum))
-      parts_[quorum].conditions.push_back(fmt::format("no client needs the port that only {} publishes", only.id));
+      parts_[quorum].conditions.push_back({"no client needs the port that only {} publishes", {only.id}});
   if (entry.includes.empty() || entry.gap != Gap::absent) return;
+  for (const std::size_t each : entry.includes)
+    if (Part& part = parts_[each]; roles_[each] != nullptr && moves_with_host_port(each))
+      part.conditions.push_back(
+          {fmt::format("clients follow {} to its new node: it publishes a port in host mode", part.id)});
   entry.gap = Gap::none;
   entry.not_checked.clear();
   entry.required = true;

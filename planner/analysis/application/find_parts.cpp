@@ -14,6 +14,7 @@
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/database_server.hpp"
 
 namespace planner::application {
 namespace {
@@ -30,6 +31,7 @@ class PartFinder {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
+    for (const model::Hazard& hazard : cluster.hazards) hazards_[hazard.service].push_back(&hazard);
     if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
   }
 
@@ -46,6 +48,8 @@ class PartFinder {
   Tie tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const;
   std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
+  const model::Hazard* worst_hazard(const model::Service& service) const;
+  void add_data(const model::Service& service, stackfile::KeptData data, const Tasks& tasks, Part& part) const;
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
@@ -61,6 +65,7 @@ class PartFinder {
   std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
   std::map<std::string, model::Sealed> sealed_;               // the same
+  std::map<std::string, std::vector<const model::Hazard*>> hazards_;  // the same
   bool may_grow_ = false;                                     // of the part that is being made
 };
 
@@ -115,20 +120,65 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
   part.not_checked = part.if_restarted->why;
 }
 
+/// `seen`: the input shows that the tasks run, whatever the finding expects of them.
+void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
+  const bool one_task = part.kind == Kind::service && group.count <= 1 && !part.is_member();
+  if (hazard.harm == model::Harm::comeback && !one_task)
+    part.conditions.push_back(
+        {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
+  if (hazard.harm == model::Harm::comeback && part.kind != Kind::service) return;
+  if (!part.hazard) part.hazard = hazard;
+  if (hazard.harm == model::Harm::comeback) return;
+  if (hazard.kind == text::Bearing::Kind::doubt || seen)
+    part.always = {Cause::settings, hazard.why};
+  else
+    group.count = 0;
+}
+
+/// Null if the service has no hazard but conditions.
+const model::Hazard* PartFinder::worst_hazard(const model::Service& service) const {
+  const auto found = hazards_.find(service.declared_name());
+  if (found == hazards_.end() || found->second.empty()) return nullptr;
+  const model::Hazard* worst = std::ranges::max(found->second, {}, [](const model::Hazard* each) {
+    return std::pair(each->kind, each->harm != model::Harm::comeback);
+  });
+  return worst->kind == text::Bearing::Kind::condition ? nullptr : worst;
+}
+
+/// Says what becomes of the data of a service whose node is lost. Part::tie is set.
+void PartFinder::add_data(const model::Service& service, stackfile::KeptData data, const Tasks& tasks,
+                          Part& part) const {
+  const bool has_other_node = application_.sets[tasks.eligible].size() > 1 || tasks.may_grow;
+  const bool replaced = !service.is_global() && !on_hosts() && service.restart_condition() != "none";
+  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty());
+  part.leaves_data =
+      part.leaves_data || ((part.tie == Tie::data || !data.doubt.empty()) && !service.is_global() && has_other_node);
+  // The only task of a service with one node for each has nowhere to go.
+  const bool all_nodes_taken =
+      service.max_per_node == 1 && !tasks.may_grow && std::ssize(application_.sets[tasks.eligible]) <= service.count();
+  const bool moves = replaced && !part.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
+  part.restarts_empty = part.restarts_empty || moves || (replaced && data.unmounted);
+  if (!stackfile::database_served(service).empty()) part.importance = Importance::database;
+  part.data = std::move(data);
+}
+
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
 void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
   stackfile::KeptData data = places_.of(service);
+  const model::Hazard* hazard = worst_hazard(service);
+  const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
+  if (forgets && !data.may_stay_behind()) data = {stackfile::Reach::node, hazard->why};
   const Tie tie = tie_of(service, data, tasks);
   const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
   if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
   add_doubts(service, data, tasks, part);
+  if (hazard != nullptr) apply_hazard(*hazard, tasks_.seen(), tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;
   if (part.kind == Kind::service) {
     part.tie = tie;
-    part.leaves_data = part.leaves_data || ((tie == Tie::data || !data.doubt.empty()) && !service.is_global() &&
-                                            (application_.sets[tasks.eligible].size() > 1 || tasks.may_grow));
-    part.data = std::move(data);
+    part.restarts_empty = part.restarts_empty || forgets;
+    add_data(service, std::move(data), tasks, part);
   }
   part.members = model::bounded(std::int64_t{part.members} + tasks.wanted);
   part.up = model::bounded(std::int64_t{part.up} + tasks.group.count);
@@ -143,6 +193,7 @@ void PartFinder::finish(Part part, std::string_view members) {
                        : tasks_.seen() && part.members > 0 ? fmt::format("none of its {} is running", members)
                        : part.kind == Kind::service        ? "no node may run it"
                                                            : "no node may run its members";
+    if (part.hindered()) part.not_checked = part.hazard->why;
   }
   if (!part.checked()) part.groups.clear();
   may_grow_ = false;
@@ -210,6 +261,18 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
   add_fixed(application_, std::move(fixed), part);
 }
 
+/// Tasks that each have data of their own are all needed. What a tool does with its data is left open.
+void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
+  if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
+      cluster.control != model::Control::centralized)
+    return;
+  part.suspected.reset();
+  part.if_lost.reset();
+  part.separate_data = most_on_spots(application, part).size() > 1;
+  part.needs = part.up;
+  part.tie = Tie::data;
+}
+
 Doubt doubt_of(const model::DataQuorum& suspected) {
   return {Cause::cluster, suspected.evidence +
                               ", so they may be a cluster, and swarmplan does not know how many of them "
@@ -236,9 +299,10 @@ void PartFinder::add_quorum(std::size_t index) {
   part.up = model::bounded(std::int64_t{part.up} + part.unseen);
   if (part.unseen > 0) part.note = fmt::format("the place of {} is not known", text::counted(part.unseen, "member"));
   if (part.unseen > 0)
-    part.conditions.push_back(fmt::format("the {} that the input lacks {} up, on other machines",
-                                          text::counted(part.unseen, "member"), part.unseen == 1 ? "is" : "are"));
-  if (quorum.rests_on_it) part.conditions.push_back(quorum.assumption);
+    part.conditions.push_back({fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
+                                           text::counted(part.unseen, "member"), part.unseen == 1 ? "is" : "are"),
+                               {part.id}});
+  if (quorum.rests_on_it) part.conditions.push_back({quorum.assumption + " (in {})", {part.id}});
   part.needs = quorum.needed_of(part.members);
   if (quorum.may_be_spared) part.needs_at_best = std::min(part.needs, quorum.needs.value_or(part.members / 2 + 1));
   for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
@@ -258,6 +322,8 @@ void PartFinder::add_service(const model::Service& declared) {
     part.if_lost = doubt_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
+  for (const model::Hazard* hazard : hazards_[declared.name])
+    if (hazard->kind == text::Bearing::Kind::condition) part.conditions.push_back(hazard->condition);
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
@@ -287,6 +353,7 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   application.parts.push_back(storage_part(cluster, application));
   index_domains(cluster, application);
   link_parts(cluster, application);
+  for (Part& part : application.parts) need_separate_data(cluster, application, part);
   return application;
 }
 

@@ -35,12 +35,20 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
   return fmt::format("{} of {} {} left, and {}", outcome.left, all, is_or_are(outcome.left), needed);
 }
 
+std::string why_data_is_missing(const Part& part) {
+  if (part.hazard && part.hazard->harm == model::Harm::comeback) return part.hazard->why;
+  if (part.data.unmounted) return part.data.what + ", and without a volume for its files each new task starts empty";
+  if (part.separate_data) return part.data.what + " on each of its nodes, and each task has data that the others lack";
+  if (part.restarts_empty) return part.data.what + ", and Swarm starts it on another node without its data";
+  return stackfile::left_behind_words(part.data);
+}
+
 std::string why_a_service_stops(const Hit& hit) {
   const Part& part = *hit.part;
   if (part.is_member() && part.required) return "a client names only this member of its cluster";
   if (part.tie == Tie::no_swarm && hit.outcome.cause != Cause::server) return "no service host is left";
   switch (hit.outcome.cause) {
-    case Cause::data: return stackfile::left_behind_words(part.data);
+    case Cause::data: return why_data_is_missing(part);
     case Cause::pinned:
       return part.tie == Tie::label ? "the input shows no other node with the label that it asks for"
                                     : "no other node meets its constraints";
@@ -116,6 +124,7 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
   if (const Part* through = hit.outcome.through) return fmt::format("requests come in through {}", through->id);
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
   if (!part.checked()) return part.not_checked;
+  if (part.hindered() && cause == Cause::already) return part.hazard->why;
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);
   switch (part.kind) {
     case Kind::swarm:

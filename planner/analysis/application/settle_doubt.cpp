@@ -60,6 +60,7 @@ std::string outside_words(const Part& part) {
 
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
+  if (cause == Cause::settings && part.hazard && !part.hazard->fix.empty()) return part.hazard->fix;
   if (part.kind == Kind::entry || part.kind == Kind::database || part.kind == Kind::storage)
     return cause == Cause::place && !part.unsure ? "label every node with its zone" : outside_words(part);
   if (part.kind == Kind::swarm) return "add the whole output of docker node ls";

@@ -211,10 +211,13 @@ void Surveyor::order() {
   const std::vector<int> users = count_users(application_);
   std::ranges::stable_sort(verdict_.weaknesses, {}, [&](const Weakness& each) {
     const Part& part = *each.hit.part;
-    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), part.kind == Kind::service,
-                      each.hit.outcome.by_choice(), part.kind > Kind::entry,
-                      -users[static_cast<std::size_t>(&part - application_.parts.data())], !part.store);
+    const bool by_placement = each.hit.outcome.by_choice() && part.needs < part.members;
+    return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, Kind::quorum),
+                      part.importance == Importance::cache, by_placement, part.importance,
+                      -users[static_cast<std::size_t>(&part - application_.parts.data())], std::string_view(part.id));
   });
+  for (std::vector<const Part*>* parts : {&verdict_.stopped, &verdict_.unchecked})
+    std::ranges::sort(*parts, {}, [](const Part* part) { return std::tie(part->kind, part->importance, part->id); });
   const auto promised = [](const auto& each) { return each.second <= State::recovers; };
   if (!verdict_.stopped.empty())
     verdict_.weakest = verdict_.stopped.front();
@@ -242,6 +245,19 @@ Verdict find_verdict(const model::Cluster& cluster, Application& application) {
 
 Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count) {
   return hits_of(application, outcomes_of_any(application, topology, {{level, count}}));
+}
+
+std::map<const Part*, double> interrupted_parts(const Verdict& verdict) {
+  std::map<const Part*, double> parts;
+  const auto collect = [&](const Hits& hits) {
+    for (const Hit& hit : hits)
+      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr)
+        parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
+  };
+  collect(verdict.any_node);
+  for (const LevelLosses& level : verdict.levels)
+    for (const auto& [domain, hits] : level.domains) collect(hits);
+  return parts;
 }
 
 ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes) {

@@ -1,6 +1,7 @@
 #pragma once
 // What all single losses do to the application: its state for each level, its weakest parts, and the goals it misses.
 #include <algorithm>
+#include <map>
 #include <optional>
 #include <string>
 #include <utility>
@@ -75,6 +76,9 @@ Verdict find_verdict(const model::Cluster& cluster, Application& application);
 
 /// The worst loss of any `count` domains of the level. A part that only some of them stop has State::may_stop.
 Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count);
+
+/// The parts that some single loss interrupts, each with the longest time.
+std::map<const Part*, double> interrupted_parts(const Verdict& verdict);
 
 /// What one loss does to the whole application.
 struct ApplicationAfter {

@@ -149,7 +149,7 @@ std::vector<std::string> loss_words(const Advised& advised, const Arrangement& t
     if (before.losses == 2 && after.losses < 2)
       clauses.push_back(fmt::format("{} no longer survives the loss of any two {}", owner, text::plural(level)));
     if (after.losses > 0 && after.spare < before.spare)
-      clauses.push_back(fmt::format("after the loss of one {}, {} may fail, where {} may today", level,
+      clauses.push_back(fmt::format("after the loss of one {}, {} may fail. Today, {} more may fail", level,
                                     after.spare == 0 ? fmt::format("no further {}", noun_of(advised))
                                                      : fmt::format("{} more {}", after.spare,
                                                                    after.spare == 1 ? std::string(noun_of(advised))

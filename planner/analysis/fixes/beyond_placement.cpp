@@ -25,20 +25,40 @@ constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kReplicat
     {"Redis", "with Sentinel, as in docs/data-quorums.md"},
 }};
 
+std::string how_to_declare(const model::Cluster& cluster, std::string_view value) {
+  return cluster.live || cluster.as_written ? fmt::format("the label swarmplan.data={}", value)
+                                            : fmt::format("`data = \"{}\"`", value);
+}
+
+std::string on_store(const Asked& asked) {
+  const application::Part& part = asked.part;
+  const bool cache = part.importance == application::Importance::cache;
+  const std::string_view served =
+      cache ? "Redis" : stackfile::database_served(asked.cluster().services[*asked.service]);
+  const auto known = std::ranges::find(kReplicated, served, &std::pair<std::string_view, std::string_view>::first);
+  const std::string words =
+      fmt::format("to keep the application up, {} needs standbys. Use a managed service, or replicate it {}", part.id,
+                  known == kReplicated.end() ? "as docs/data-quorums.md describes" : known->second);
+  if (!cache) return words;
+  return then(words,
+              "if it is a cache that may start empty, say so with " + how_to_declare(asked.cluster(), "disposable"));
+}
+
+/// For a service that stops because its data stays behind; empty if its tasks may be a cluster.
 std::string on_data(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
-  const stackfile::Reach reach = part.data.reach;
-  const char* level = reach == stackfile::Reach::zone ? "zone" : reach == stackfile::Reach::region ? "region" : "node";
-  if (part.members > 1 || !asked.service) return "";
-  const std::string why =
-      fmt::format("it has one copy of its data, {} one {}", reach == stackfile::Reach::node ? "on" : "in", level);
-  const std::string_view served = stackfile::database_served(asked.cluster().services[*asked.service]);
-  const auto known = std::ranges::find(kReplicated, served, &std::pair<std::string_view, std::string_view>::first);
-  fix.only_copy = !part.store && fix.words.empty();
-  if (!part.store)
-    return why + ". Keep the data in storage that all nodes reach, or keep backups and accept the outage";
-  return fmt::format("{}. Replicate it {}, or keep backups and accept the outage", why,
-                     known == kReplicated.end() ? "with one of the systems in docs/data-quorums.md" : known->second);
+  if (part.hazard && part.data.staying.empty()) return "";  // the finding has the fix
+  if (part.members > 1 && part.needs == 1) return "";
+  const std::string volume =
+      part.data.unmounted ? fmt::format("give {} a volume for its files, and keep backups", part.id) : "";
+  if (part.store && part.members > 1)
+    return then(
+        fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
+                    part.id),
+        then(volume, on_store(asked)));
+  if (part.store) return then(volume, on_store(asked));
+  fix.only_copy = fix.words.empty() && !part.hazard;
+  return shared_storage_words(asked.cluster(), {part.id});
 }
 
 std::string on_members(const Asked& asked) {
@@ -69,7 +89,7 @@ std::string on_members(const Asked& asked) {
 }
 
 /// Why no placement helps; empty if that is not certain.
-std::string reason_of(const Asked& asked, Fix& fix) {
+std::string reason_of(const Asked& asked) {
   const application::Part& part = asked.part;
   const std::string name = application::part_name(part);
   if (asked.cause == Cause::server)
@@ -84,7 +104,7 @@ std::string reason_of(const Asked& asked, Fix& fix) {
         name);
   if (part.kind == Kind::quorum) return on_members(asked);
   if (part.kind != Kind::service || part.is_hosts()) return "";
-  if (asked.cause == Cause::data || part.data.may_stay_behind()) return on_data(asked, fix);
+
   if (part.tie == application::Tie::sealed)
     return fmt::format("a new task of {} is sealed. Give it a seal block, so that it unseals itself, or run standbys",
                        name);
@@ -138,15 +158,28 @@ std::string what_it_needs(const Asked& asked) {
 
 }  // namespace
 
+std::string shared_storage_words(const model::Cluster& cluster, const std::vector<std::string>& services) {
+  return fmt::format(
+      "to keep the application up, move the data of {} to storage that all nodes reach and that outlives the loss, "
+      "such as "
+      "a replicated bucket or a file server outside these nodes. If that data may be lost, say so with {}",
+      text::enumerate(services), how_to_declare(cluster, "disposable"));
+}
+
 void say_what_is_left(const Asked& asked, Fix& fix) {
+  const application::Part& part = asked.part;
+  const bool own_data =
+      asked.service && !part.is_member() && asked.cause != Cause::server && part.data.may_stay_behind();
   fix.rest = open_question(asked);
+  if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
+  if (own_data && part.hazard) fix.rest = then(fmt::format("fix {}: {}", part.id, part.hazard->fix), fix.rest);
   if (!fix.rest.empty()) return;
-  const std::string name = application::part_name(asked.part), further = fix.words.empty() ? "" : " any further";
-  if (const std::string reason = reason_of(asked, fix); !reason.empty())
-    fix.rest = fmt::format("placement cannot help {}{}: {}", name, further, reason);
+  const std::string name = application::part_name(part), further = fix.words.empty() ? "" : " any further";
+  if (const std::string reason = reason_of(asked); !reason.empty())
+    fix.rest = fmt::format("other nodes cannot help {}{}: {}", name, further, reason);
   else
-    fix.rest = fmt::format("no placement that swarmplan tried helps {}{} without harm to another part: {}", name,
-                           further, what_it_needs(asked));
+    fix.rest = fmt::format("no change that swarmplan tried helps {}{} without harm to another part: {}", name, further,
+                           what_it_needs(asked));
 }
 
 }  // namespace planner::fixes

@@ -41,6 +41,7 @@ void change_service(model::Cluster& cluster, std::size_t index, const ServiceEdi
     service.spread_written = true;
   }
   if (edit.one_per_node) service.max_per_node = 1;
+  if (edit.second_replica) service.replicas = 2;
   if (edit.restarts) {
     if (service.restart_condition() == "none") service.restart->condition = "any";
     service.restart->max_attempts = 0;
@@ -78,6 +79,7 @@ void merge(Edit& edit, const Edit& more) {
     own.one_per_node = own.one_per_node || other.one_per_node;
     own.restarts = own.restarts || other.restarts;
     own.job = own.job || other.job;
+    own.second_replica = own.second_replica || other.second_replica;
   }
   append(edit.nodes, more.nodes);
   append(edit.labels, more.labels);

@@ -19,11 +19,13 @@ struct ServiceEdit {
   bool restarts = false;  // the restart condition becomes any, without a limit of attempts
   bool job = false;       // it becomes a job, or optional where the input cannot say that
   std::optional<std::vector<std::string>> runs_on = {};  // the nodes of its tasks afterwards, if a dump shows them
+  bool second_replica = false;
 };
 
 struct NodeLabel {
   std::string key, value;
   std::vector<std::string> nodes;
+  bool for_data = false;  // it is for the node that has some data, and `nodes` is a guess unless a dump shows the task
 };
 
 struct NewNode {

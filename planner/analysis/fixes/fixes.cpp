@@ -40,6 +40,7 @@ struct Recipe {
 const std::vector<Recipe>& recipes() {
   static const std::vector<Recipe> kRecipes{
       {{let_restart}},
+      {{keep_apart_in_place}},
       {{pin_members}, true},
       {{move_outside_members}, true},
       {{label_more_nodes}, true},
@@ -102,6 +103,8 @@ class Base {
   std::map<const application::Part*, Cause> causes_;
 };
 
+using Proposed = std::pair<PartId, Fix>;
+
 class FixSearch {
  public:
   FixSearch(const Judged& judged, MakeUpNodes make_up_nodes) : first_(judged), make_up_nodes_(make_up_nodes) {
@@ -116,11 +119,63 @@ class FixSearch {
     while (try_all(false)) {
     }
     for (auto& [id, fix] : fixes_) finish(id, fix);
+    hold_data();
     return std::move(fixes_);
   }
 
+  /// For an application that survives every single loss.
+  Fixes shorten_outages() {
+    std::vector<Proposed> batch;
+    for (const PartId& id : first_.standing().interrupted)
+      if (Fix fix; batch.size() < kMostPartsInTrial &&
+                   (spread_over_zones(first_.ask(id), fix) || add_replica(first_.ask(id), fix)))
+        batch.emplace_back(id, std::move(fix));
+    Fixes fixes;
+    while (!batch.empty() && fixes.empty()) {
+      const std::unique_ptr<Trial> trial = trial_of(batch);
+      const Standing after = standing_of(trial->judged());
+      if (!what_gets_worse(first_.standing(), after).empty()) break;
+      if (std::erase_if(batch, [&](const Proposed& each) { return after.interrupted.contains(each.first); }) > 0)
+        continue;
+      for (auto& [id, fix] : batch) {
+        fix.gain = id.second + " keeps working without an interruption";
+        fixes.emplace(id, std::move(fix));
+      }
+    }
+    return fixes;
+  }
+
  private:
-  using Proposed = std::pair<PartId, Fix>;
+  /// The changes that were kept, and these.
+  std::unique_ptr<Trial> trial_of(const std::vector<Proposed>& batch) const {
+    Edit all;
+    for (const auto& [id, fix] : batch) merge(all, fix.edit);
+    model::Cluster changed = edited(base().judged().cluster, all);
+    if (!changed.has_layout()) make_up_nodes_(changed);
+    return std::make_unique<Trial>(std::move(changed));
+  }
+
+  /// No loss is survived for it, but an outage no longer turns into a loss of data.
+  void hold_data() {
+    std::vector<Proposed> batch;
+    std::map<std::string, NodeLabel> labels;
+    for (const application::Weakness& weak : base().judged().verdict.weaknesses) {
+      const PartId id = id_of(*weak.hit.part);
+      if (Fix fix; batch.size() < kMostPartsInTrial && fixes_.contains(id) && hold_to_data(base().ask(id), labels, fix))
+        batch.emplace_back(id, std::move(fix));
+    }
+    if (batch.empty()) return;
+    const std::unique_ptr<Trial> trial = trial_of(batch);
+    const Base after(trial->judged());
+    if (!what_gets_worse(base().standing(), after.standing()).empty()) return;
+    for (const auto& [id, held] : batch) {
+      if (!after.ask(id).part.held) continue;
+      Fix& fix = fixes_[id];
+      fix.only_holds = fix.words.empty();
+      fix.words = then(held.words, fix.words);
+      merge(fix.edit, held.edit);
+    }
+  }
 
   const Base& base() const { return latest_ ? *latest_ : first_; }
 
@@ -155,11 +210,7 @@ class FixSearch {
       for (const auto& [id, fix] : batch) untried_.insert(id);
     if (batch.empty() || trials_ == 0) return;
     --trials_;
-    Edit all;
-    for (const auto& [id, fix] : batch) merge(all, fix.edit);
-    model::Cluster changed = edited(base().judged().cluster, all);
-    if (!changed.has_layout()) make_up_nodes_(changed);
-    auto trial = std::make_unique<Trial>(std::move(changed));
+    std::unique_ptr<Trial> trial = trial_of(batch);
     auto after = std::make_unique<Base>(trial->judged());
     if (!what_gets_worse(base().standing(), after->standing()).empty()) {
       if (batch.size() == 1) futile_.emplace(&recipe, batch.front().first);
@@ -192,7 +243,7 @@ class FixSearch {
     std::ranges::set_difference(first_.losses_of(id), base().losses_of(id), std::back_inserter(gained));
     const std::string name = application::part_name(first_.ask(id).part);
     const bool job = std::ranges::any_of(fix.edit.services, [](const auto& each) { return each.second.job; });
-    if (fix.words.empty() && !gained.empty()) fix.words = "make the changes that the other parts need";
+    if (fix.words.empty() && !gained.empty()) fix.words = "make the changes for the other parts";
     const std::size_t stopped = gained.size();
     if (!job)
       std::erase_if(gained, [&](const auto& loss) { return base().standing().parts.at(id).unknown.contains(loss); });
@@ -235,8 +286,11 @@ Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
   };
   const application::Verdict& verdict = judged.verdict;
   if (verdict.weaknesses.empty() && verdict.missed_survival.empty() && verdict.missed_application.empty() &&
-      std::ranges::none_of(judged.application.parts, is_at_risk))
-    return {};
+      std::ranges::none_of(judged.application.parts, is_at_risk)) {
+    const auto is_interrupted = [](const auto& level) { return level.second == application::State::recovers; };
+    const bool interrupted = verdict.weakest == nullptr && std::ranges::any_of(verdict.states, is_interrupted);
+    return interrupted ? FixSearch(judged, make_up_nodes).shorten_outages() : Fixes();
+  }
   return FixSearch(judged, make_up_nodes).run();
 }
 

@@ -16,6 +16,7 @@ struct Fix {
   std::string gain = {};   // "etcd survives the loss of one node or one zone"
   std::string rest = {};   // why the part stays weak even so, and what it would take
   bool only_copy = false;  // `rest` is that of any service whose data is on one node
+  bool only_holds = false;  // the edit holds it to the node of its data, and changes nothing else
 
   /// All three texts.
   std::string advice() const;
@@ -24,9 +25,13 @@ struct Fix {
 using Fixes = std::map<PartId, Fix>;
 using MakeUpNodes = void (*)(model::Cluster& cluster);
 
-/// Has each part that a single loss or the loss in a goal stops, unless the managers or a proxy are the cause.
-/// `make_up_nodes` is needed without a layout, where the nodes follow from the services.
+/// Has each part that a single loss or the loss in a goal stops, unless the managers or a proxy are the cause. If there
+/// is none, it has each part that a loss interrupts and that one or two keys would keep working. `make_up_nodes` is
+/// needed without a layout, where the nodes follow from the services.
 Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes = nullptr);
+
+/// Fix::rest of these services, if it is Fix::only_copy.
+std::string shared_storage_words(const model::Cluster& cluster, const std::vector<std::string>& services);
 
 /// Joins two texts of that form, of which either may be empty.
 std::string then(const std::string& first, const std::string& second);

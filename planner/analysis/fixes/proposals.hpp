@@ -35,8 +35,12 @@ bool label_more_nodes(const Asked& asked, Fix& fix);
 bool drop_place_constraints(const Asked& asked, Fix& fix);
 bool drop_label_constraints(const Asked& asked, Fix& fix);
 bool keep_apart(const Asked& asked, Fix& fix);  // also of a quorum
+bool keep_apart_in_place(const Asked& asked, Fix& fix);
 bool spread_over_zones(const Asked& asked, Fix& fix);
 bool keep_near_data(const Asked& asked, Fix& fix);
+
+/// For a part that recovers.
+bool add_replica(const Asked& asked, Fix& fix);
 
 // quorum_proposals.cpp
 bool pin_members(const Asked& asked, Fix& fix);
@@ -47,6 +51,13 @@ bool add_node_elsewhere(const Asked& asked, Fix& fix);
 bool add_node_beside(const Asked& asked, Fix& fix);
 bool add_node_to_each_zone(const Asked& asked, Fix& fix);
 bool add_links(const Asked& asked, Fix& fix);
+
+/// The name of the service, unless a node has that label or a service asks for it.
+std::string free_label(const Asked& asked, const model::Service& service);
+
+/// Holds a service that would restart without its data to one node. `labels` has those of the services before it, by
+/// their mounts, because services with the same mount belong on one node. In hold_data.cpp.
+bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, Fix& fix);
 
 /// Adds a machine like those of the pool, with the labels that the service asks for. Returns its name.
 std::string add_node(const Asked& asked, model::PlaceIndex place, const model::Pool& like,

@@ -117,20 +117,6 @@ void hand_out(std::vector<std::string> free, std::vector<MemberService>& members
     while (std::ssize(member.nodes) < member.part->members && next != free.end()) member.nodes.push_back(*next++);
 }
 
-/// The name of the service, unless a node has that label or a service asks for it.
-std::string free_label(const Asked& asked, const model::Service& service) {
-  std::set<std::string> taken{"role", "group", "region", "zone", "rack"};
-  for (const model::Pool& pool : asked.topology().pools)
-    for (const auto& [key, value] : pool.labels) taken.insert(key);
-  for (const model::Service& other : asked.cluster().services)
-    for (const docker::Constraint& each : docker::read_placement(other.constraints).constraints)
-      if (each.key.starts_with("node.labels.")) taken.insert(each.key.substr(each.key.find('.', 5) + 1));
-  std::string key = service.name;
-  std::ranges::replace_if(
-      key, [](char letter) { return !text::is_ascii_alnum(letter) && letter != '_'; }, '-');
-  return model::next_name(taken.contains(key) ? key + "-member" : key, taken);
-}
-
 /// True for a constraint on a label that all these nodes meet. Without a layout, the user chooses such nodes.
 bool can_stay(const Asked& asked, const model::Text& text, const std::vector<std::string>& names) {
   const model::Topology& topology = asked.topology();
@@ -195,6 +181,19 @@ std::string data_words(const Asked& asked, const std::vector<MemberService>& mem
 }
 
 }  // namespace
+
+std::string free_label(const Asked& asked, const model::Service& service) {
+  std::set<std::string> taken{"role", "group", "region", "zone", "rack"};
+  for (const model::Pool& pool : asked.topology().pools)
+    for (const auto& [key, value] : pool.labels) taken.insert(key);
+  for (const model::Service& other : asked.cluster().services)
+    for (const docker::Constraint& each : docker::read_placement(other.constraints).constraints)
+      if (each.key.starts_with("node.labels.")) taken.insert(each.key.substr(each.key.find('.', 5) + 1));
+  std::string key = service.name;
+  std::ranges::replace_if(
+      key, [](char letter) { return !text::is_ascii_alnum(letter) && letter != '_'; }, '-');
+  return model::next_name(taken.contains(key) ? key + "-member" : key, taken);
+}
 
 bool pin_members(const Asked& asked, Fix& fix) {
   const model::Cluster& cluster = asked.cluster();

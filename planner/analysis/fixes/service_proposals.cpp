@@ -200,6 +200,31 @@ bool keep_apart(const Asked& asked, Fix& fix) {
   return true;
 }
 
+/// With as many nodes as members, none can move to a node without its data.
+bool keep_apart_in_place(const Asked& asked, Fix& fix) {
+  return asked.part.kind == application::Kind::quorum && asked.part.groups.size() == 1 &&
+         std::ssize(nodes_of(asked)) == asked.part.members && keep_apart(asked, fix);
+}
+
+/// Only for what serves requests and keeps nothing: a worker or a scheduler may have to run alone.
+bool add_replica(const Asked& asked, Fix& fix) {
+  const model::Service* service = own_service(asked);
+  if (service == nullptr || service->count() != 1 || service->is_global() || service->per_zone ||
+      service->replicas.has_variable() || asked.tasks_seen())
+    return false;
+  const model::ServiceRole& role = asked.cluster().roles[*asked.service];
+  const stackfile::KeptData& data = asked.part.data;
+  if (!(role.published || role.routed) || role.store || role.server || data.reach != stackfile::Reach::none ||
+      data.certificates)
+    return false;
+  ServiceEdit& edit = fix.edit.services[*asked.service];
+  edit.second_replica = true;
+  if (service->preferences.empty()) edit.spread = label_of_level(asked, "zone");
+  fix.words = fmt::format("run two replicas of {}{}, if it can run twice", service->name,
+                          edit.spread.empty() ? "" : ", spread over the label " + edit.spread);
+  return true;
+}
+
 bool spread_over_zones(const Asked& asked, Fix& fix) {
   const model::Service* service = own_service(asked);
   const std::string label = label_of_level(asked, "zone");

@@ -63,6 +63,7 @@ Standing standing_of(const Judged& judged) {
         own.stops.insert("one " + cluster.topology.domains[domain].level);
     if (part.kind == Kind::quorum && part.needs > 1 && part.up >= part.needs) own.own = own.stops;
   }
+  for (const auto& [part, seconds] : application::interrupted_parts(verdict)) standing.interrupted.insert(id_of(*part));
   for (const application::Weakness& weak : verdict.weaknesses) note(weak.hit, "one " + weak.level, standing);
   for (const application::LevelLosses& level : verdict.levels)
     for (const auto& [domain, hits] : level.domains)

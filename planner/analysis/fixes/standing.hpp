@@ -51,6 +51,7 @@ struct Standing {
   std::map<PartId, PartStanding> parts;   // without the members of quorums, unless a client depends on one
   std::size_t crossings = 0;              // of [residency]
   std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
+  std::set<PartId> interrupted = {};      // by a single loss, until Swarm has restarted them
 };
 
 Standing standing_of(const Judged& judged);

@@ -10,6 +10,7 @@
 #include "planner/base/model/data_plane.hpp"
 #include "planner/base/model/data_quorum.hpp"
 #include "planner/base/model/engine_group.hpp"
+#include "planner/base/model/hazard.hpp"
 #include "planner/base/model/service.hpp"
 #include "planner/base/model/service_role.hpp"
 #include "planner/base/model/topology.hpp"
@@ -131,6 +132,7 @@ struct AsWritten {
   bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
   std::vector<std::string> assumed = {};  // sentences on what the input cannot show
   std::vector<std::string> conditions = {};  // clauses on those of it that may well be otherwise
+  std::vector<std::string> hosts = {};       // of the nodes that are made up, those whose names the constraints give
 };
 
 struct Cluster {
@@ -165,6 +167,7 @@ struct Cluster {
   std::vector<std::string> shared = {};     // paths under which all nodes see the same files
   std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
   std::optional<AsWritten> as_written = {};
+  std::vector<Hazard> hazards = {};  // only for the commands that judge the application
 
   bool has_layout() const { return !as_written || !as_written->alone; }
 };

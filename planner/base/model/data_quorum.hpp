@@ -31,6 +31,10 @@ struct DataQuorum {
   /// The services may be a cluster of an unknown system, so `needs` is 1 only as a lower bound. `evidence` is then a
   /// clause: "its 3 tasks keep data".
   bool suspected = false;
+  /// Of a suspected one: only data that stays on the nodes makes it so.
+  bool by_data = false;
+  /// Of a suspected one: the tasks of its one service are not a cluster, and each has data that the others lack.
+  bool separate = false;
 
   // From the table of systems.
   std::optional<int> tolerates = {};         // at most this many members may be down, because of the copies of its data

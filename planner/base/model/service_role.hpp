@@ -23,6 +23,9 @@ struct ServiceRole {
   bool proxy = false;
   bool published = false;  // clients outside the Swarm reach it
   bool store = false;      // a database, a cache or a queue
+  bool cache = false;      // a store that usually holds nothing that cannot be made again
+  bool server = false;     // of a replicated system, also if it runs alone
+  bool routed = false;     // its labels ask a proxy for requests, which may be in another stack
   Sealed sealed = Sealed::no;
   std::string doubt = {};  // why its labels cannot be followed, a clause; may be empty
 };

@@ -4,6 +4,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "planner/base/text/source_range.hpp"
 
@@ -21,6 +22,21 @@ constexpr std::string_view name_of(Severity severity) {
   return "error";
 }
 
+/// What a finding means for the verdict on the application. It counts only for the rules that state a harm.
+struct Bearing {
+  enum class Kind {
+    by_severity,  // an error is certain, and any other finding is a condition
+    none,
+    condition,  // the harm depends on something outside the input
+    doubt,      // it depends on what Swarm does
+    certain,
+  };
+  Kind kind = Kind::by_severity;
+  std::string clause = {};  // of a condition, in place of the rule's; else the reason, in place of the message
+  std::vector<std::string> things = {};    // for the {} in the clause of a condition; empty: the services
+  std::vector<std::string> services = {};  // those that it harms; empty: the one in Finding::place
+};
+
 struct Finding {
   std::string rule{};  // "quorum-lost-with-domain"
   Severity severity = Severity::error;
@@ -31,6 +47,7 @@ struct Finding {
   std::string help{};   // the cure; may be empty for a syntax error
   std::span<const std::string_view>
       same_as{};  // rules whose warning or error says the same, at `place` if there is one
+  Bearing bearing{};
 };
 
 struct Mistake {

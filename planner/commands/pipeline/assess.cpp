@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <set>
 
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
@@ -11,6 +12,7 @@
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/links/round_trips.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
 #include "planner/commands/pipeline/judge_stack.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
@@ -50,6 +52,19 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
   const auto ran = [](const rules::Rule& rule) { return rules::runs_by_default(rule) && !rule.on_layout; };
   return rules::run_rules(
       {.unused = rules::unused_allowances(facts.file, facts.cluster.allowances, allowed, facts.today, ran)});
+}
+
+/// `lint` judges stack files one by one, and may not see that they miss a goal together, or that they cannot be read.
+void add_missed_goals(const rules::Facts& facts, std::vector<text::Finding>& findings) {
+  const auto is_goal = [](const rules::Rule& rule) { return rules::group_of(rule).name == "goals"; };
+  std::vector<text::Finding> missed = rules::run_rules({.facts = &facts}, is_goal);
+  rules::silence(missed, facts.file, facts.cluster.allowances, facts.today);
+  std::set<std::string> said;
+  for (const text::Finding& finding : findings) said.insert(finding.rule);
+  for (const std::vector<text::Allowance>& of_file : facts.cluster.compose_source.allowances)
+    for (const text::Allowance& comment : of_file) said.insert(comment.rule);
+  std::ranges::copy_if(missed, std::back_inserter(findings),
+                       [&](const text::Finding& finding) { return !said.contains(finding.rule); });
 }
 
 /// Returns the errors in the compose files.
@@ -182,6 +197,7 @@ namespace {
 void find_advice(rules::Facts& facts, bool all) {
   const model::Cluster& cluster = facts.cluster;
   facts.fixes = fixes::find_fixes(facts.judged(), assume_nodes);
+  facts.unless_shared = fixes::find_shared_folders(facts.judged());
   if (!cluster.has_layout()) return;
   if (cluster.control == model::Control::centralized &&
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
@@ -228,11 +244,13 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.quorum) judge_quorum(facts, ask);  // facts only
   if (ask.findings) judge_network(facts);
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
+  if (ask.findings) find_hazards(facts.cluster, facts.stack, inputs);
   if (ask.findings) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
   if (ask.findings) find_advice(facts, ask.all_advice);
   if (facts.cluster.as_written) {
     report.findings = ask.linted;
+    if (ask.findings) add_missed_goals(facts, report.findings);
     return {std::move(report), {}, std::move(compose), 0};
   }
   if (ask.services && facts.quorum && compose.empty()) report.services = judge_service_losses(facts);

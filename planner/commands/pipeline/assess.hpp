@@ -8,6 +8,7 @@
 //   3 judge_quorum     what the managers survive, their latency, the probability of a loss
 //   4 judge_network    what edges reach, now and after each loss; which load balancers DNS gives to each country
 //   5 make_stack       services → what is deployed
+//     find_hazards     stack → what the rules know that keeps a service from starting, being reached or coming back
 //   6 judge_fitting    whether the tasks fit, where their requests and data go, what stops each part of the application
 //     find_advice      the best places for managers and members, and a tried fix for each weak part
 //   7 run_rules        facts → findings

@@ -116,6 +116,7 @@ NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritt
     host.values.insert(wish.values.begin(), wish.values.end());
   }
   for (const auto& [name, wish] : hosts) add_node(hosts_.emplace_back(name), wish);
+  written_.hosts = hosts_;
   std::vector<std::pair<Wish, int>> sets(wanted.begin(), wanted.end());
   std::ranges::stable_sort(sets, std::greater<>(), [](const auto& each) {
     return std::tuple(each.first.values.size(), each.first.manager || each.first.worker);
@@ -157,11 +158,13 @@ void NodeMaker::add_labelled(const Wish& wish, int count) {
     labels.push_back(fmt::format("{}={}", label, value));
     stem += as_name(value == "true" || value == "yes" ? label : label + "-" + value) + "-";
     if (!is_label(key)) count = std::max(count, kPlainNodes);  // a platform is not a pin
+    if (label == "role" && value == "worker") count = std::max(count, kPlainNodes);  // nor is the label of a plan
   }
   while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);
   if (names.size() > 1) ask_for_nodes(static_cast<int>(names.size()), labels, written_);
-  labelled_.push_back(fmt::format("Only {} {} {}.", text::enumerate(names), names.size() == 1 ? "has" : "have",
-                                  text::join(labels, " and ")));
+  labelled_.push_back(fmt::format("Only {} {} {}.",
+                                  names.size() == 1 ? "one node" : fmt::format("{} nodes", names.size()),
+                                  names.size() == 1 ? "has" : "have", text::join(labels, " and ")));
 }
 
 model::Topology NodeMaker::topology() const {
@@ -194,8 +197,7 @@ model::Topology NodeMaker::topology() const {
 
 std::vector<std::string> NodeMaker::sentences() const {
   std::vector<std::string> all{
-      fmt::format("The Swarm has {} nodes with enough room, and at least three of them are managers that run tasks.",
-                  nodes_.size())};
+      "The Swarm has enough nodes with enough room, and at least three of them are managers that run tasks."};
   if (!hosts_.empty())
     all.push_back(fmt::format("The constraints name the {} {}.", hosts_.size() == 1 ? "node" : "different nodes",
                               text::enumerate(hosts_)));
@@ -203,7 +205,7 @@ std::vector<std::string> NodeMaker::sentences() const {
              labelled_.begin() + static_cast<std::ptrdiff_t>(std::min(labelled_.size(), kMostSetsNamed)));
   if (labelled_.size() > kMostSetsNamed)
     all.push_back(fmt::format("{} more sets of labels have nodes of their own.", labelled_.size() - kMostSetsNamed));
-  if (!labelled_.empty()) all.emplace_back("swarmplan made up these nodes. Different labels are on different nodes.");
+  if (labelled_.size() > 1) all.emplace_back("Different labels are on different nodes.");
   return all;
 }
 

@@ -3,6 +3,7 @@
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/output/diagram/diagram_formats.hpp"
 
@@ -18,7 +19,11 @@ DrawnDiagram draw_diagram(std::string_view text, std::string_view file, const st
   std::optional<quorum::Quorum> quorum;
   if (fail.empty() && cluster.has_layout()) quorum = quorum::count_single_losses(cluster);
   application::Application parts;
-  if (opened.compose.empty()) parts = failure::find_application(cluster, stackfile::make_stack(cluster));
+  if (opened.compose.empty()) {
+    stackfile::Stack stack = stackfile::make_stack(cluster);
+    find_hazards(*opened.cluster, stack, inputs);
+    parts = failure::find_application(cluster, stack);
+  }
   const diagram::Diagram drawn = diagram::make_diagram(cluster, quorum ? &*quorum : nullptr, parts, failure);
   return {true, {}, {}, diagram::draw(drawn, format)};
 }

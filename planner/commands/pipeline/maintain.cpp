@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/live_cluster.hpp"
@@ -95,12 +96,15 @@ std::optional<text::Finding> refuse_script(const Opened& opened, std::string_vie
 
 StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
                      const model::InputFiles& inputs) {
-  const Opened opened = open_layout(layout.text, layout.name, inputs);
+  Opened opened = open_layout(layout.text, layout.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(opened, layout.name, true); !refused.empty())
     return {std::move(refused)};
   if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
     return {{std::move(*refused)}};
-  const stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  find_hazards(*opened.cluster, stack, inputs);
+  // A planned stop also spares a service that seems not to work.
+  std::erase_if(opened.cluster->hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
   changes::Maintained maintained = plan_order(side);
   maintained.command = wanted.command;

@@ -11,6 +11,7 @@
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/live/manager_trouble.hpp"
@@ -120,6 +121,8 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   for (model::QuestionError& error : check_level(cluster, question.max)) failure.errors.push_back(std::move(error));
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
 
+  stackfile::Stack stack = stackfile::make_stack(cluster);
+  find_hazards(*opened.cluster, stack, inputs);
   report::Simulated simulated{
       std::string(file), cluster, failure::simulate_failure(cluster, failure.asked, failure.failure), {}, {}, {}, {}};
   simulated.in_doubt =
@@ -133,7 +136,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   }
   for (failure::GoalAfter& goal : edges::edge_goals_after(cluster, failure.failure))
     simulated.simulation.goals.push_back(std::move(goal));
-  const stackfile::Stack stack = stackfile::make_stack(cluster);
+
   simulated.application = failure::find_application(cluster, stack);
   failure::add_application(cluster, simulated.application, failure.failure, simulated.simulation);
   if (!opened.dump || !live::nothing_runs(*opened.dump))

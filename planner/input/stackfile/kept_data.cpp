@@ -10,6 +10,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/proxy_certificates.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::stackfile {
@@ -113,8 +114,10 @@ DataPlaces::DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const
 
 MountData DataPlaces::of_path(const std::string& path) const {
   MountData data{Reach::node, "the path " + text::shortened(path), path};
-  if (std::ranges::any_of(shared_, [&](const std::string& root) { return catalogue::lies_under(path, root); })) {
+  const auto holds_path = [&](const std::string& root) { return catalogue::lies_under(path, root); };
+  if (const auto root = std::ranges::find_if(shared_, holds_path); root != shared_.end()) {
     data.reach = Reach::all;
+    data.shared_root = text::shortened(*root);
   } else if (catalogue::names_network_storage(path)) {
     data.reach = Reach::all;
     data.basis = "its name";
@@ -157,6 +160,8 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
   if (!data.path.empty() && !data.basis.empty() && catalogue::serves_network_storage(*service.image))
     data = {Reach::node, data.name, data.path};
   if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
+  data.certificates = data.reach > Reach::all && holds_only_certificates(service, mount);
+  if (data.certificates) data.reach = Reach::none;
   return data;
 }
 
@@ -170,6 +175,9 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
     has_place = has_place || (in_memory ? !mount.target->starts_with("/dev") && !mount.target->starts_with("/tmp") &&
                                               !catalogue::holds_no_data("", *mount.target)
                                         : data.reach != Reach::none && !is_beside_database(mount));
+    kept.certificates = kept.certificates || data.certificates;
+    if (data.reach > Reach::all) kept.staying.push_back(data);
+    if (data.reach == Reach::all) kept.storage.push_back(data.shared_root.empty() ? data.name : data.shared_root);
     if (!data.server.empty()) kept.servers.push_back(std::move(data.server));
     if (data.reach == Reach::unknown && kept.doubt.empty()) kept.doubt = data.basis;
     if (data.reach == Reach::all && !data.basis.empty())
@@ -183,6 +191,7 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
       !database.empty()) {
     kept.reach = Reach::node;
     kept.what = fmt::format("its image is the database {}", database);
+    kept.unmounted = true;
   }
   return kept;
 }
@@ -195,7 +204,11 @@ KeptData DataPlaces::of(const model::Service& service) const {
             fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
                         text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
   KeptData shown = shown_by(service);
-  return {*stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
+  KeptData kept{
+      *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
+  if (*stated == Reach::all) kept.storage = {"the data of " + service.declared_name()};
+  if (kept.may_stay_behind()) kept.staying = std::move(shown.staying);
+  return kept;
 }
 
 }  // namespace planner::stackfile

@@ -19,6 +19,8 @@ struct MountData {
   std::string path = {};    // on the node: of a bind mount, or of a volume that binds a directory
   std::string basis = {};   // with Reach::unknown, why, as a clause; with Reach::all, what it is assumed from
   std::string server = {};  // of network storage, if the volume names it; also of a read-only mount
+  std::string shared_root = {};  // the directory that the user has named as shared, if `path` is in one
+  bool certificates = false;     // it holds only those that a proxy can request again
 };
 
 struct KeptData {
@@ -28,6 +30,10 @@ struct KeptData {
   std::vector<std::string> assumed = {};  // clauses: "all nodes reach the volume db, going by its type nfs"
   std::vector<std::string> servers = {};  // host names and addresses of network storage
   std::string path = {};                  // on the node, if the mount of `what` has one
+  std::vector<MountData> staying = {};    // all mounts whose data may stay behind
+  std::vector<std::string> storage = {};  // what all nodes reach: "the volume media", "/mnt/pool"
+  bool unmounted = false;                 // it is a database without a mount for its files
+  bool certificates = false;              // of a proxy, on its node: it requests them again elsewhere
 
   /// True if a task that moves to another node may find its data missing.
   bool may_stay_behind() const { return reach > Reach::all; }

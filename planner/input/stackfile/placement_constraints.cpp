@@ -109,8 +109,9 @@ bool picks_nodes(const model::Text& constraint) {
   const std::string key = text::lower_case(constraint->substr(0, constraint->find_first_of("=!")));
   const auto has = [&](std::string_view word) { return key.find(word) != std::string::npos; };
   const std::optional<docker::Constraint> parsed = docker::parse_constraint(*constraint);
-  return !has("node.role") && !has("node.platform.") && !has("engine.labels.") &&
-         !(parsed && parsed->key == "node.labels.role");
+  const bool names_role = parsed && parsed->key == "node.labels.role" &&
+                          (parsed->value == "manager" || parsed->value == "worker" || parsed->value == "loadbalancer");
+  return !has("node.role") && !has("node.platform.") && !has("engine.labels.") && !names_role;
 }
 
 std::vector<model::Text> constraints_of(const model::Service& service, const SwarmNodes& nodes) {

@@ -119,6 +119,11 @@ model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
   const bool member = members_.contains(service.name);
   role.store = member || is_store(service);
   role.sealed = sealed_of(service);
+  role.cache = role.store && (contains_any(image_word(service), {"redis", "valkey", "keydb", "dragonfly"}) ||
+                              contains_any(short_name(named), {"cache"}));
+  role.routed = asks_for_requests(service, "traefik") || asks_for_requests(service, "caddy-docker-proxy") ||
+                asks_for_requests(service, "nginx-proxy");
+  role.server = server_of(service).has_value();
   const std::optional<Server> server = service.restart ? server_of(service) : std::nullopt;
   const bool serves = role.store || (server && !server->seat.sign.empty());
   if (!serves && catalogue::is_tool_image(image)) role.optional = model::Optional::tool;

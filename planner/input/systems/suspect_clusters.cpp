@@ -11,11 +11,19 @@
 #include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/systems/traps.hpp"
 
 namespace planner::systems {
 namespace {
 
 using Siblings = std::vector<const NamedService*>;
+
+bool has_mount_of_slot(const model::Service& service, const stackfile::DataPlaces& places) {
+  return std::ranges::any_of(service.volumes, [&](const model::Mount& mount) {
+    return contains_any(*mount.source, {"{{"}) && places.of(service, mount).reach != stackfile::Reach::none;
+  });
+}
 
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
   if (service.listed) return false;  // the judge doubts these in any case
@@ -24,10 +32,32 @@ bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& 
     return false;  // each task gets its own certificates
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
     return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
-  const auto is_of_slot = [&](const model::Mount& mount) {
-    return contains_any(*mount.source, {"{{"}) && places.of(service, mount).reach != stackfile::Reach::none;
+  return places.of(service).may_stay_behind() || has_mount_of_slot(service, places) || is_store(service);
+}
+
+/// Clients reach it over HTTP, it uses a database, or its mounts have the names of a web application's files.
+bool is_web_application(const model::Service& service) {
+  const auto is_for_http = [](const model::PortMapping& port) { return port.published == 80 || port.published == 443; };
+  const auto is_route = [](const model::Pair& label) {
+    return label.name->starts_with("traefik.http.") || label.name->starts_with("traefik.frontend.") ||
+           label.name->starts_with("caddy");
   };
-  return places.of(service).may_stay_behind() || std::ranges::any_of(service.volumes, is_of_slot) || is_store(service);
+  const ProgramSettings settings = settings_of(service);
+  const bool has_database =
+      settings.find({"database_url", "db_host", "database_host", "postgres_host", "mysql_host"}) != nullptr;
+  return !is_store(service) && !server_of(service) &&
+         (has_database || std::ranges::any_of(service.ports, is_for_http) ||
+          std::ranges::any_of(service.labels, is_route) ||
+          contains_any(settings.files,
+                       {"upload", "media", "static", "public", "assets", "/www", "wp-content", "/html"}));
+}
+
+/// True if nothing suggests that its tasks copy their data to each other.
+bool works_alone(const model::Service& service) {
+  if (!stackfile::database_served(service).empty())
+    return is_database_without_replication(service) &&
+           !contains_any(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
+  return is_web_application(service) || (service.is_global() && !is_store(service) && !server_of(service));
 }
 
 /// The names by which the other tasks of a stack reach this service.
@@ -99,7 +129,8 @@ class Suspects {
     const bool named = siblings_name_each_other(siblings);
     // Whoever says of a service that its data is on its node says that no sibling stands in for it.
     const auto shares = [&](const NamedService* each) {
-      return keeps_own_data(*each->service, data_) && stackfile::stated_reach(*each->service) != stackfile::Reach::node;
+      return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
+             stackfile::stated_reach(*each->service) != stackfile::Reach::node;
     };
     if (!named && std::ranges::count_if(siblings, shares) < 2) return;
     std::vector<std::string> names;
@@ -109,17 +140,28 @@ class Suspects {
     while (services_.contains(id) || !ids_.insert(id).second) id += "-cluster";
     add(*siblings.front()->service, std::move(id), names,
         fmt::format("{} have the same image and {}", text::enumerate(names), named ? "name each other" : "keep data"));
+    quorums_.back().by_data = !named && rests_on_mounts(*siblings.front()->service);
   }
 
   void look_at(const NamedService& named) {
     const model::Service& service = *named.service;
-    if (keeps_own_data(service, data_))
-      add(service, service.name, {service.name}, "each task keeps data");
-    else if (tasks_name_each_other(named))
-      add(service, service.name, {service.name}, "the tasks name each other");
+    const bool named_peers = tasks_name_each_other(named);
+    if (!keeps_own_data(service, data_)) {
+      if (named_peers) add(service, service.name, {service.name}, "the tasks name each other");
+      return;
+    }
+    add(service, service.name, {service.name}, "each task keeps data");
+    quorums_.back().by_data = !named_peers && rests_on_mounts(service);
+    quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(service) &&
+                               data_.of(service).reach == stackfile::Reach::node;
   }
 
  private:
+  /// True if it would be an ordinary service with its mounts on shared storage.
+  bool rests_on_mounts(const model::Service& service) const {
+    return !is_store(service) && !has_mount_of_slot(service, data_);
+  }
+
   void add(const model::Service& first, std::string id, std::vector<std::string> services, std::string evidence) {
     members_.insert(services.begin(), services.end());
     model::DataQuorum& quorum = quorums_.emplace_back();

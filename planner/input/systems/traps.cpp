@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "planner/input/stackfile/database_server.hpp"
+
 namespace planner::systems {
 namespace {
 
@@ -102,6 +104,15 @@ std::string why_it_may_not_form(const System& system, const std::vector<Member>&
       return fmt::format("{} reaches its primary through a virtual IP, so Sentinel cannot promote it", name);
   }
   return "";
+}
+
+bool is_database_without_replication(const model::Service& service) {
+  const std::string_view database = stackfile::database_served(service);
+  if (database.empty() || database.starts_with("CockroachDB")) return false;
+  const ProgramSettings settings = settings_of(service);
+  std::string all = settings.text + " " + image_word(service);
+  for (const Setting& setting : settings.settings) all += " " + setting.key;
+  return !contains_any(all, {"galera", "replica", "replset", "repmgr", "wsrep", "cluster", "patroni", "spilo"});
 }
 
 }  // namespace planner::systems

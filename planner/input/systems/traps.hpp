@@ -27,4 +27,7 @@ const model::Service* primary_behind_virtual_ip(const NamedService& replica, std
 std::string why_it_may_not_form(const System& system, const std::vector<Member>& group,
                                 std::span<const NamedService> services, const ServiceNames& names);
 
+/// A database for one writer whose settings do not show a group of servers.
+bool is_database_without_replication(const model::Service& service);
+
 }  // namespace planner::systems

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
 
@@ -97,18 +98,20 @@ std::string why_it_matters(const Application& application, const Part& part) {
   return words;
 }
 
-std::vector<std::string> condition_words(const model::Cluster& cluster, const Application& application) {
-  std::map<std::string, std::vector<std::string>> parts;
-  for (const Part& part : application.parts)
-    for (const std::string& condition : part.required ? part.conditions : std::vector<std::string>())
-      parts[condition].push_back(part.id);
-  std::vector<std::string> sentences;
-  sentences.reserve(parts.size() + 1);
-  for (const auto& [condition, names] : parts)
-    sentences.push_back(fmt::format("This holds for {} only if {}", all_of_names(names), condition));
-  if (cluster.as_written && !cluster.as_written->conditions.empty())
-    sentences.push_back(fmt::format("This holds only if {}", fmt::join(cluster.as_written->conditions, ", and if ")));
-  return sentences;
+std::vector<Block> condition_blocks(const std::string& lead, const std::vector<std::string>& clauses) {
+  constexpr std::size_t kMostTold = 10;
+  if (clauses.empty()) return {};
+  if (clauses.size() == 1) return {plain(fmt::format("{} {}.", lead, clauses.front()))};
+  std::vector<Block> blocks{plain(lead)};
+  for (const std::string& clause : std::span(clauses).first(std::min(clauses.size(), kMostTold)))
+    blocks.emplace_back(Paragraph{clause + (&clause == &clauses.back() ? "." : ", and"), "", "-", 0});
+  if (clauses.size() > kMostTold)
+    blocks.emplace_back(Paragraph{"the other conditions hold, which `report --format json` lists.", "", "-", 0});
+  return blocks;
+}
+
+std::vector<std::string> condition_clauses(const model::Cluster& cluster, const Application& application) {
+  return application::clauses_of(application::conditions_of(cluster, application));
 }
 
 std::string flow_words(const Application& application) {

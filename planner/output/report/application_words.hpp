@@ -20,9 +20,11 @@ std::string outside_name(const model::Cluster& cluster, const application::Part&
 /// no required part uses it, and no request comes in through it.
 std::string why_it_matters(const application::Application& application, const application::Part& part);
 
-/// What a promise rests on and the input puts in doubt, as sentences without a full stop: "This holds for kafka only if
-/// each topic has 3 copies".
-std::vector<std::string> condition_words(const model::Cluster& cluster, const application::Application& application);
+/// The conditions of a promise: one sentence, or a list. `lead` is "This holds only if". Empty without a clause.
+std::vector<Block> condition_blocks(const std::string& lead, const std::vector<std::string>& clauses);
+
+/// The clauses of the conditions of this application.
+std::vector<std::string> condition_clauses(const model::Cluster& cluster, const application::Application& application);
 
 /// "Requests go to traefik, then to web. web and worker use db and redis." May be empty.
 std::string flow_words(const application::Application& application);

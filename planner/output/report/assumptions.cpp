@@ -102,7 +102,7 @@ std::vector<std::string> assumed_storage(const application::Application& applica
 
 Section assumed_section(const model::Cluster& cluster, const application::Application& application,
                         const stackfile::Stack* planned) {
-  std::vector<std::string> sentences, empty;
+  std::vector<std::string> sentences, empty, proxies;
   for (const application::Part& part : application.parts) sentences.push_back(assumed_words(cluster, part));
   std::erase(sentences, "");
   if (!sentences.empty())
@@ -114,13 +114,18 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   for (const application::Part& part : application.parts) {
     if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
       sentences.push_back(text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".");
-    if (part.required && part.store && part.kind == application::Kind::service && part.checked() && !part.suspected &&
+    if (part.required && part.data.certificates && !part.held) proxies.push_back(part.id);
+    const bool keeps_state = part.store || part.importance == application::Importance::store;
+    if (part.required && keeps_state && part.kind == application::Kind::service && part.checked() && !part.suspected &&
         part.tie == application::Tie::none && part.data.reach == stackfile::Reach::none && part.data.what.empty())
       empty.push_back(part.id);
   }
+  if (!proxies.empty())
+    sentences.push_back(fmt::format("On another node, {} {} certificates again. Let's Encrypt limits how often.",
+                                    text::enumerate(proxies), proxies.size() == 1 ? "requests its" : "request their"));
   if (!empty.empty())
-    sentences.push_back(text::enumerate(empty) + (empty.size() == 1 ? " has no volume, so it may come back empty."
-                                                                    : " have no volume, so they may come back empty."));
+    sentences.push_back(text::enumerate(empty) + (empty.size() == 1 ? " has no volume, so it comes back empty."
+                                                                    : " have no volume, so they come back empty."));
   const auto gets_spread = [](const model::Service& service) {
     return !service.spread_written && !service.preferences.empty() && service.count() > 1;
   };
@@ -130,12 +135,7 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   if (cluster.live && lacks_values(cluster) && !unneeded_words(application).empty())
     sentences.emplace_back(
         "No variable names a tool. The dump has no values of variables; `swarmplan snapshot --env` keeps them.");
-  if (cluster.as_written) {
-    std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));
-    for (const std::string& clause : cluster.as_written->conditions)
-      if (!text::is_digit(clause.front()))
-        sentences.push_back(text::upper(clause.substr(0, 1)) + clause.substr(1) + ".");
-  }
+  if (cluster.as_written) std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));
   Section section{"Assumed", {}};
   for (std::string& sentence : sentences) section.blocks.emplace_back(Paragraph{std::move(sentence), "", "-", 0});
   return section;

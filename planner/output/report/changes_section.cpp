@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
@@ -15,7 +17,6 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kOwnFixesAtMost = 2;  // of services whose data is in one place
 constexpr std::size_t kFixesAtMost = 8;
 constexpr std::size_t kErrorsAtMost = 3;
 constexpr std::size_t kSettledAtMost = 8;
@@ -27,7 +28,7 @@ std::string as_sentence(const std::string& words) {
 struct Advice {
   std::string words;
   std::vector<std::string> lines = {};  // that the user adapts
-  const fixes::Edit* edit = nullptr;
+  fixes::Edit edit = {};
 };
 
 /// Empty if nothing about the managers is wrong, or only that one place holds every node.
@@ -40,8 +41,9 @@ std::string fix_of_managers(const rules::Facts& facts) {
   return fmt::format("{} `swarmplan suggest {}` shows that layout.", words, input_words(facts));
 }
 
-/// The weakest first, then those that only a goal names.
-std::vector<const application::Part*> parts_that_stop(const application::Verdict& verdict) {
+/// The weakest first, then those that only a goal names, then those that only recover.
+std::vector<const application::Part*> parts_with_advice(const rules::Facts& facts) {
+  const application::Verdict& verdict = facts.verdict;
   std::vector<const application::Part*> parts;
   std::set<const application::Part*> known;
   const auto add = [&](const Hit& hit) {
@@ -50,32 +52,79 @@ std::vector<const application::Part*> parts_that_stop(const application::Verdict
   for (const Weakness& weak : verdict.weaknesses) add(weak.hit);
   for (const auto* goals : {&verdict.missed_survival, &verdict.missed_application})
     for (const application::MissedGoal& missed : *goals) add(missed.hit);
+  for (const auto& [part, seconds] : interrupted_parts(verdict))
+    if (known.insert(part).second) parts.push_back(part);
   return parts;
+}
+
+/// One step for all services that would start empty. Its words are empty if there is none.
+Advice holding_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
+  Advice advice;
+  std::vector<std::string> names;
+  for (const application::Part* part : parts)
+    if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_holds) {
+      names.push_back(part->id);
+      fixes::merge(advice.edit, fix->edit);
+    }
+  if (names.size() == 1)
+    advice.words = fmt::format("Hold {} to the node that has its data, so that it waits instead of starting empty.",
+                               names.front());
+  if (names.size() > 1)
+    advice.words =
+        fmt::format("Hold {} to the nodes that have their data, so that they wait instead of starting empty.",
+                    text::enumerate(names));
+  return advice;
+}
+
+/// The fixes of the findings that decide a state, or with `conditions` of those that only add a condition.
+void add_hazard_fixes(const rules::Facts& facts, bool conditions, std::vector<Advice>& advice) {
+  const std::set<std::size_t> quorums = application::required_quorums(facts.application);
+  std::set<std::string_view> counting;
+  for (const application::Part& part : facts.application.parts) {
+    const bool said = part.always || (part.hazard && part.hazard->harm == model::Harm::comeback && part.required);
+    if (application::counts_for_verdict(part, quorums) && (conditions || !said)) counting.insert(part.id);
+  }
+  std::map<std::string, std::vector<std::string>> by_fix;
+  for (const model::Hazard& hazard : facts.cluster.hazards)
+    if ((hazard.kind == text::Bearing::Kind::condition) == conditions && !hazard.fix.empty() &&
+        counting.contains(hazard.service))
+      if (std::vector<std::string>& names = by_fix[hazard.fix]; names.empty() || names.back() != hazard.service)
+        names.push_back(hazard.service);
+  std::size_t told = 0;
+  for (const auto& [fix, names] : by_fix)
+    if (++told <= kErrorsAtMost)
+      advice.push_back(
+          {fmt::format("{} {}: {}.", conditions ? "To remove a condition for" : "Fix", text::enumerate(names), fix)});
 }
 
 std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   const rules::Facts& facts = survey.facts;
   std::vector<std::string> only_copies, left_out;
-  const std::vector<const application::Part*> parts = parts_that_stop(survey.verdict);
+  const std::vector<const application::Part*> parts = parts_with_advice(facts);
   for (const application::Part* part : parts)
     if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_copy)
       only_copies.push_back(part->id);
   std::string managers = fix_of_managers(facts);
-  std::vector<Advice> advice;
+  Advice holding = holding_advice(facts, parts);
+  std::vector<Advice> advice, following;
+  add_hazard_fixes(facts, false, advice);
   for (const application::Part* part : parts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
     if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
     if (fix == nullptr) continue;
-    if (!all && advice.size() >= kFixesAtMost)
+    if (fix->only_holds && !holding.words.empty()) advice.push_back(std::exchange(holding, {}));
+    if (fix->only_copy && part->id != only_copies.front()) continue;
+    const bool follows_others = !fix->gain.empty() && lines_of(facts, fix->edit).empty();
+    if (!all && advice.size() + following.size() >= kFixesAtMost)
       left_out.push_back(part->id);
-    else if (!fix->only_copy || only_copies.size() <= kOwnFixesAtMost)
-      advice.push_back({as_sentence(fix->advice()), {}, &fix->edit});
-    else if (part->id == only_copies.front())
-      advice.push_back(
-          {fmt::format("Placement cannot help {}: each has one copy of its data. Keep the data in storage that "
-                       "all nodes reach, or keep backups and accept the outage.",
-                       text::join(only_copies, " and "))});
+    else if (fix->only_copy)
+      advice.push_back({as_sentence(fixes::shared_storage_words(facts.cluster, only_copies))});
+    else if (fix->only_holds)
+      advice.push_back({as_sentence(fix->rest)});
+    else
+      (follows_others ? following : advice).push_back({as_sentence(fix->advice()), {}, fix->edit});
   }
+  std::ranges::move(following, std::back_inserter(advice));
   if (!left_out.empty())
     advice.push_back({fmt::format("`swarmplan report {} --details` has the advice for {}.", input_words(facts),
                                   text::enumerate(left_out))});
@@ -108,35 +157,45 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
     if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
 }
 
-/// Only the user knows which services matter.
+/// True if requests are known to go to a service of the application, so that the others are not its main one.
+bool knows_main_service(const rules::Facts& facts) {
+  const application::Application& all = facts.application;
+  std::set<std::string_view> proxies;
+  for (std::size_t i = 0; i < facts.cluster.roles.size(); ++i)
+    if (facts.cluster.roles[i].proxy) proxies.insert(facts.cluster.services[i].name);
+  const auto is_main = [&](std::size_t index) {
+    const application::Part& part = all.parts[index];
+    return part.required && !part.store && !proxies.contains(part.id);
+  };
+  return std::ranges::any_of(application::find_part(all, application::Kind::entry)->includes, [&](std::size_t index) {
+    return is_main(index) || std::ranges::any_of(all.parts[index].routes, is_main);
+  });
+}
+
+/// Only the user knows which services matter. One that may get requests, also from another stack, is not offered.
 std::string optional_hint(const Survey& survey) {
-  const application::Application& all = survey.facts.application;
+  const model::Cluster& cluster = survey.facts.cluster;
   const auto weak = std::ranges::find_if(survey.verdict.weaknesses, [&](const Weakness& each) {
     return each.hit.part->kind == application::Kind::service && !each.hit.part->stands_for_all && !each.hit.part->store;
   });
-  if (weak == survey.verdict.weaknesses.end()) return "";
-  const bool labels = survey.facts.cluster.live || survey.facts.cluster.as_written;
-  if (why_it_matters(all, *weak->hit.part).empty())
-    return fmt::format("If the application works without {}, say so with {}.", weak->hit.part->id,
-                       labels ? "the label swarmplan.optional=true" : "`optional = true`");
-  const std::vector<model::Service>& services = survey.facts.cluster.services;
-  const auto service = std::ranges::find(services, weak->hit.part->id, &model::Service::name);
-  if (weak->hit.outcome.cause != application::Cause::data ||
-      !survey.facts.cluster.roles[static_cast<std::size_t>(service - services.begin())].proxy)
-    return "";
-  return fmt::format("If {} may lose its data, such as certificates that it can fetch again, say so with {}.",
-                     weak->hit.part->id, labels ? "the label swarmplan.data=disposable" : "`data = \"disposable\"`");
-}
-
-/// A path may be network storage that its name does not show.
-std::string shared_hint(const Survey& survey) {
-  const auto on_path = [](const Weakness& weak) {
-    return weak.hit.outcome.cause == application::Cause::data && weak.hit.part->data.path.starts_with('/');
+  if (weak == survey.verdict.weaknesses.end() || !knows_main_service(survey.facts)) return "";
+  const application::Part& part = *weak->hit.part;
+  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
+  const model::ServiceRole& role = cluster.roles[static_cast<std::size_t>(service - cluster.services.begin())];
+  const auto is_external = [&](const model::Attachment& network) {
+    const auto defined = std::ranges::find(cluster.objects.networks, *network.name, &yaml::YamlField::key);
+    return defined != cluster.objects.networks.end() && defined->value.find("external") != nullptr;
   };
-  const auto weak = std::ranges::find_if(survey.verdict.weaknesses, on_path);
-  if (weak == survey.verdict.weaknesses.end()) return "";
-  return fmt::format("If all nodes share {}, name it {}with --shared.", weak->hit.part->data.path,
-                     survey.facts.cluster.live || survey.facts.cluster.as_written ? "" : "in `shared` of [stack], or ");
+  const auto routes_to_it = [&](const application::Part& proxy) {
+    return std::ranges::binary_search(proxy.routes,
+                                      static_cast<std::size_t>(&part - survey.facts.application.parts.data()));
+  };
+  if (role.published || role.routed || role.proxy || std::ranges::any_of(service->networks, is_external) ||
+      std::ranges::any_of(survey.facts.application.parts, routes_to_it) ||
+      !why_it_matters(survey.facts.application, part).empty())
+    return "";
+  return fmt::format("If the application works without {}, say so with {}.", part.id,
+                     cluster.live || cluster.as_written ? "the label swarmplan.optional=true" : "`optional = true`");
 }
 
 }  // namespace
@@ -151,10 +210,16 @@ void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Se
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
   std::vector<Advice> fixes = fixes_of_parts(survey, all);
   add_settling(survey, fixes);
+  if (survey.verdict.weakest == nullptr) add_hazard_fixes(survey.facts, true, fixes);
+  std::set<std::pair<std::string, std::string>> fixed;  // rule and service
+  for (const model::Hazard& hazard : survey.facts.cluster.hazards)
+    if (hazard.kind != text::Bearing::Kind::condition) fixed.emplace(hazard.rule, hazard.service);
   std::set<std::pair<std::string, std::string>> shown;  // one error of each rule, but each service that runs nowhere
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
-    if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story)) continue;
+    if (finding.severity != text::Severity::error || (rule != nullptr && rule->in_story) ||
+        fixed.contains({finding.rule, finding.place}))
+      continue;
     const bool runs_nowhere = finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
     if (shown.size() < kErrorsAtMost && shown.emplace(finding.rule, runs_nowhere ? finding.message : "").second)
       fixes.push_back(
@@ -166,10 +231,10 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   for (const auto& [words, lines, edit] : fixes) {
     section.blocks.emplace_back(Paragraph{words, "", fixes.size() == 1 ? "" : fmt::format("{}.", ++number), 0});
     for (const std::string& line : lines) section.blocks.emplace_back(Command{line, fixes.size() == 1 ? 0 : 1});
-    if (edit != nullptr) add_lines(survey.facts, *edit, fixes.size() == 1 ? 0 : 1, section);
+    add_lines(survey.facts, edit, fixes.size() == 1 ? 0 : 1, section);
   }
   if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
-  if (const std::string hint = shared_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
+
   return section;
 }
 

@@ -100,7 +100,13 @@ class FixPrinter {
         text::enumerate(names), names.size() == 1 ? "it" : "each");
   }
 
+  bool guesses_data_node() const {
+    return (!cluster_.live || cluster_.live->tasks.empty()) && !edit_.labels.empty() &&
+           std::ranges::all_of(edit_.labels, &fixes::NodeLabel::for_data);
+  }
+
   std::string commands_lead() const {
+    if (guesses_data_node()) return "On a manager, run this with the node that has the data in place of NODE:";
     if (!cluster_.has_layout()) return "On a manager, run this with a different node of yours in each line:";
     return fmt::format("{} a manager, run{}:", edit_.nodes.empty() ? "On" : "Join the new nodes. Then, on",
                        updates_ ? " one line at a time, and make the same change in the stack file" : "");
@@ -139,11 +145,15 @@ class FixPrinter {
   }
 
   void add_labels() {
-    if (has_spec() && !edit_.labels.empty()) files_[0].emplace_back("[cluster.labels]");
+    if (has_spec() && !edit_.labels.empty())
+      files_[0].emplace_back(guesses_data_node()
+                                 ? "[cluster.labels]    # if it already runs, name the node that has the data"
+                                 : "[cluster.labels]");
     for (const fixes::NodeLabel& label : edit_.labels) {
       if (!has_spec()) {
         for (const std::string& node : label.nodes)
-          label_command(label.key, label.value, cluster_.live ? node : "NODE");
+          label_command(label.key, label.value,
+                        cluster_.live && !(label.for_data && cluster_.live->tasks.empty()) ? node : "NODE");
         continue;
       }
       // The spec may have a line for this label already, so this one names every node that has it.
@@ -197,6 +207,9 @@ class FixPrinter {
       keys[service.max_per_node.is_given() ? service.max_per_node.where.file : home].rest.one_per_node = true;
     if (change.restarts) keys[service.restart->where.file].rest.restarts = true;
     if (change.job) keys[home].rest.job = true;
+    if (change.second_replica)
+      keys[service.replicas.is_given() && service.replicas.where.line > 0 ? service.replicas.where.file : home]
+          .rest.second_replica = true;
     if (!change.spread.empty()) keys[home].rest.spread = change.spread;
     for (const auto& [file, own] : keys) file == 0 ? add_table(service, own) : add_mapping(service, own, files_[file]);
   }
@@ -207,6 +220,7 @@ class FixPrinter {
     if (keys.constraints) add_list(lines, "where", *keys.constraints);
     if (!keys.rest.spread.empty()) lines.push_back("spread = " + toml_list({keys.rest.spread}));
     if (keys.rest.one_per_node) lines.emplace_back("max_per_node = 1");
+    if (keys.rest.second_replica) lines.emplace_back("replicas = 2");
     if (keys.rest.job) lines.emplace_back("optional = true");
     if (!keys.rest.restarts) return;
     const model::RestartPolicy& policy = *service.restart;
@@ -221,6 +235,7 @@ class FixPrinter {
     };
     add(1, yaml::yaml_quote(service.name) + ":");
     add(2, "deploy:");
+    if (keys.rest.second_replica) add(3, "replicas: 2");
     if (keys.rest.job) add(3, "mode: " + model::mode_of(service.is_global(), true));
     if (keys.constraints || keys.rest.one_per_node || !keys.rest.spread.empty()) add(3, "placement:");
     if (keys.constraints) add(4, keys.constraints->empty() ? "constraints: []" : "constraints:");
@@ -249,6 +264,7 @@ class FixPrinter {
     for (const std::string& each : change.added) add("--constraint-add", each);
     if (!change.spread.empty()) add("--placement-pref-add", "spread=node.labels." + change.spread);
     if (change.one_per_node) add("--replicas-max-per-node", "1");
+    if (change.second_replica) add("--replicas", "2");
     if (change.job) add("--label-add", "swarmplan.optional=true");
     if (change.restarts && service.restart_condition() == "none") add("--restart-condition", "any");
     if (change.restarts && service.restart->max_attempts.value_or(0) > 0) add("--restart-max-attempts", "0");

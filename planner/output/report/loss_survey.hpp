@@ -15,6 +15,7 @@ namespace planner::report {
 using application::any_of_names;
 using application::Hit;
 using application::Hits;
+using application::interrupted_parts;
 using application::left_and_needed;
 using application::LevelLosses;
 using application::State;
@@ -30,8 +31,17 @@ struct Survey {
   }
 };
 
-/// The parts that some single loss interrupts, each with the longest time.
-std::map<const application::Part*, double> interrupted_parts(const application::Verdict& verdict);
+/// True for a service that stops with the one node that runs it, whichever that is.
+bool stops_with_its_node(const Weakness& weak);
+
+/// False if the names of the lost nodes mean nothing to the reader: they are made up, or the machines have none.
+bool has_node_names(const Survey& survey, const Weakness& weak);
+
+/// "one region or provider": the largest places, and each kind of declared domain.
+std::string largest_losses(const Survey& survey);
+
+/// The headlines on the parts that a single loss stops.
+void add_weaknesses(const Survey& survey, Section& section);
 
 /// What stops first, and what survives. `down`: what is said about managers that are down now.
 Section verdict_section(const Survey& survey, std::vector<Block> down);

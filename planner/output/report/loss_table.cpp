@@ -253,6 +253,12 @@ Section losses_section(const Survey& survey) {
   if (whole && !by_node) add_application_column(survey.verdict, table);
   Section section{"", {std::move(table)}, Purpose::losses};
   for (const std::string& note : notes) section.blocks.emplace_back(plain(note));
+  // The conditions of a verdict that is a promise stand right below it.
+  const bool promised = survey.verdict.weaknesses.empty() && survey.verdict.unchecked.empty();
+  if (!promised && survey.facts.unless_shared.paths.empty())
+    std::ranges::move(condition_blocks("Where the application survives, it does so only if",
+                                       condition_clauses(survey.facts.cluster, survey.facts.application)),
+                      std::back_inserter(section.blocks));
   return section;
 }
 

@@ -199,6 +199,9 @@ std::string allowance_of(const Simulated& simulated, const std::vector<std::stri
   if (best.at_most == 0)
     return fmt::format("Stopping {} {} would {}.", simulated.stop ? "one more" : "any", most.level,
                        why_none(simulated));
+  if (best.largest == 0)
+    return fmt::format("swarmplan found no {} that you may stop{}, but cannot rule out that there is one.", most.level,
+                       simulated.stop ? " in addition" : "");
   return fmt::format(
       "{} {}. Meanwhile {}.{}",
       !simulated.stop             ? "You may stop"

@@ -26,33 +26,70 @@ bool hits_only_managers(const model::Topology& topology, const application::Part
          std::ranges::all_of(part.fatal_nodes, is_manager);
 }
 
+/// The name of the loss that hits the part; empty if it is the node of that part.
+std::string name_of_loss(const Survey& survey, const Weakness& weak) {
+  const model::Topology& topology = survey.facts.cluster.topology;
+  const application::Part& part = *weak.hit.part;
+  if (!weak.hit.outcome.stops()) return "any one node";
+  const bool certain = !weak.hit.outcome.by_choice();
+  const bool named = certain && weak.lost.size() <= kNodesInARow && has_node_names(survey, weak);
+  if (!named && stops_with_its_node(weak)) return "";
+  if (certain && weak.lost.size() > 1 && hits_only_managers(topology, part)) return "any one manager";
+  if (named) return text::join(weak.lost, " or ");
+  return certain && part.fatal_nodes.size() == topology.nodes.size() ? "any one node" : "a node of " + part_name(part);
+}
+
+/// "comes back empty", as said of one part and of several. Empty if the reason is one of its own.
+std::pair<std::string, std::string> common_fate(const Hit& hit) {
+  const application::Part& part = *hit.part;
+  if (hit.outcome.state == State::unknown) return {"may or may not survive", "may or may not survive"};
+  if (part.is_member()) return {"is the only member that a client names", "are the only members that clients name"};
+  if (hit.outcome.cause == Cause::pinned) return {"cannot move", "cannot move"};
+  if (hit.outcome.cause != Cause::data) return {};
+  if (part.separate_data) return {"lacks the data of that node", "lack the data of that node"};
+  if (part.restarts_empty) return {"comes back empty", "come back empty"};
+  return {"has its data there", "have their data there"};
+}
+
 Rows weak_rows(const Survey& survey) {
   Rows rows;
   std::map<std::string, std::size_t> known;
   for (const Weakness& weak : survey.verdict.weaknesses) {
-    const bool named = weak.hit.outcome.stops() && weak.lost.size() <= kNodesInARow;
-    const bool managers = weak.hit.outcome.stops() && weak.lost.size() > 1 &&
-                          hits_only_managers(survey.facts.cluster.topology, *weak.hit.part);
-    std::string loss = managers ? "any one manager" : named ? text::join(weak.lost, " or ") : "any one node";
-    const bool some = weak.hit.outcome.stops() && !managers &&
-                      weak.hit.part->fatal_nodes.size() < survey.facts.cluster.topology.nodes.size();
-    if (some && (!named || (rows.size() >= kRowsOfNodes && !known.contains(loss)))) loss = "some other node";
-    const auto [found, fresh] = known.try_emplace(loss, rows.size());
+    std::string loss = name_of_loss(survey, weak);
+    const std::string key = loss.empty() ? " " + common_fate(weak.hit).first : loss;  // no name of a loss begins so
+    const bool overflows =
+        !loss.empty() && !loss.starts_with("any ") && rows.size() >= kRowsOfNodes && !known.contains(key);
+    if (overflows) loss = "some other node";
+    const auto [found, fresh] = known.try_emplace(overflows ? loss : key, rows.size());
     if (fresh) rows.emplace_back(loss, Hits());
     rows[found->second].second.push_back(weak.hit);
   }
-  if (!rows.empty() && rows.front().first == "some other node") rows.front().first = "one of some nodes";
   return rows;
 }
 
-std::string short_reason(const Hit& hit) {
-  const std::string name = part_name(*hit.part);
-  if (hit.outcome.state == State::unknown) return name + ": see above";
-  if (hit.part->is_member()) return fmt::format("a client names only {}", name);
-  if (hit.outcome.cause == Cause::data)
-    return fmt::format("{} {} its data there", name, hit.outcome.by_choice() ? "may have" : "has");
-  if (hit.outcome.cause == Cause::pinned) return name + " cannot move";
-  return fmt::format("{}: {}", name, why_it_stops(hit));
+std::vector<std::string> names_of_hit(const Hits& hits) {
+  std::vector<std::string> names;
+  for (const Hit& hit : hits) names.push_back(part_name(*hit.part));
+  return names;
+}
+
+/// Parts with the same fate share a clause. In a row of own nodes, a loss hits only one of them.
+std::string reasons_of(const Hits& hits, bool own_nodes) {
+  constexpr std::size_t kReasonsInARow = 2;
+  std::map<std::pair<std::string, std::string>, Hits> by_fate;
+  for (const Hit& hit : hits) by_fate[common_fate(hit)].push_back(hit);
+  std::vector<std::string> reasons;
+  for (const auto& [fate, alike] : by_fate) {
+    if (fate.first.empty())
+      for (const Hit& hit : std::span(alike).first(std::min(alike.size(), kReasonsInARow)))
+        reasons.push_back(fmt::format("{}: {}", part_name(*hit.part), why_it_stops(hit)));
+    else if (own_nodes && alike.size() > 1)
+      reasons.push_back("that service " + fate.first);
+    else
+      reasons.push_back(any_of_names(names_of_hit(alike), " and ") + " " +
+                        (alike.size() == 1 ? fate.first : fate.second));
+  }
+  return fmt::to_string(fmt::join(reasons, "; "));
 }
 
 void add_row(std::string loss, State state, std::string word, std::string why, Table& table) {
@@ -65,7 +102,8 @@ void add_other_nodes(const Survey& survey, Table& table) {
   const application::Application& all = survey.facts.application;
   std::set<model::NodeIndex> fatal;
   for (const Weakness& weak : survey.verdict.weaknesses)
-    fatal.insert(weak.hit.part->fatal_nodes.begin(), weak.hit.part->fatal_nodes.end());
+    if (!weak.hit.outcome.by_choice())
+      fatal.insert(weak.hit.part->fatal_nodes.begin(), weak.hit.part->fatal_nodes.end());
   if (fatal.size() == survey.facts.cluster.topology.nodes.size()) return;
   const auto is_other = [&](const std::pair<application::SpotIndex, int>& each) {
     return !all.spots[each.first].node || !fatal.contains(*all.spots[each.first].node);
@@ -81,7 +119,8 @@ void add_other_nodes(const Survey& survey, Table& table) {
   if (!survey.verdict.stopped.empty())
     add_row(loss, State::stops, "STOPS", survey.verdict.stopped.front()->id + " does not work even now", table);
   else if (survey.verdict.unknown_with_a_node())
-    add_row(loss, State::unknown, "not known", "see above", table);
+    add_row(loss, State::unknown, "not known", part_name(*survey.verdict.unchecked.front()) + " could not be checked",
+            table);
   else if (names.empty())
     add_row(loss, State::works, "works", "every part has enough tasks elsewhere", table);
   else
@@ -97,19 +136,15 @@ std::string_view word_for(State state) {
 }
 
 Table node_loss_table(const Survey& survey) {
-  constexpr std::size_t kReasonsInARow = 2;
   Table table{{survey.facts.now ? "if you also lose" : "if you lose", "application", "why"}, {}};
   bool all_nodes = false;
   for (const auto& [loss, hits] : weak_rows(survey)) {
-    std::vector<std::string> reasons;
-    State state = State::works;
-    for (const Hit& hit : hits) {
-      state = std::max(state, hit.outcome.state);
-      if (reasons.size() < kReasonsInARow) reasons.push_back(short_reason(hit));
-    }
-    if (hits.size() > kReasonsInARow)
-      reasons.push_back(text::counted(static_cast<int>(hits.size() - kReasonsInARow), "more part"));
-    add_row(loss, state, std::string(word_for(state)), fmt::to_string(fmt::join(reasons, "; ")), table);
+    const bool own_nodes = loss.empty();
+    const State state =
+        own_nodes ? State::stops
+                  : std::ranges::max(hits, {}, [](const Hit& hit) { return hit.outcome.state; }).outcome.state;
+    add_row(own_nodes ? "the node of " + any_of_names(names_of_hit(hits), " or ") : loss, state,
+            std::string(word_for(state)), reasons_of(hits, own_nodes), table);
     all_nodes = all_nodes || loss == "any one node";
   }
   if (!all_nodes) add_other_nodes(survey, table);

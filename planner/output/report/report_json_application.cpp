@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/report_json.hpp"
@@ -33,8 +34,16 @@ Json json_part(const model::Topology& topology, const application::Application& 
   uses.insert(part.uses.begin(), part.uses.end());
   json["optional"] = part.optional != model::Optional::no;
   json["uses"] = json_ids(all, uses);
+  json["restarts_empty"] = part.restarts_empty;
   if (!part.note.empty()) json["note"] = part.note;
   return json;
+}
+
+Json json_conditions(const rules::Facts& facts) {
+  Json all = Json::array();
+  for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
+    all.push_back({{"part", part.empty() ? Json() : Json(part)}, {"text", application::clause_of(condition)}});
+  return all;
 }
 
 Json json_fixes(const rules::Facts& facts) {
@@ -93,6 +102,8 @@ Json json_application(const rules::Facts& facts) {
           {"missed_goals", std::move(missed)},
           {"goals", std::move(goals)},
           {"assumed", std::move(assumed)},
+          {"only_if", json_conditions(facts)},
+          {"unless_shared", facts.unless_shared.paths},
           {"fixes", json_fixes(facts)}};
 }
 

@@ -155,11 +155,13 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
                      matters.empty() ? "" : "; " + matters));
 }
 
-/// The first sentence: the stopped part that most others depend on.
+/// The first sentence: the stopped part that matters most.
 void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
   const auto weight = [&](const Hit& hit) {
-    return std::pair(hit.outcome.state, users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
+    return std::tuple(hit.outcome.stops(), hit.part->importance != application::Importance::cache, hit.outcome.state,
+                      -static_cast<int>(hit.part->importance),
+                      users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
   };
   if (hits.empty() || !has_application(simulated.cluster)) return;
   const Hit& worst = *std::ranges::max_element(hits, {}, weight);
@@ -287,8 +289,9 @@ Section simulation_verdict(const Simulated& simulated) {
          managers ? parts_in_short(parts) : "the remaining hosts carry the load");
   }
   if (simulated.simulation.application.state <= State::recovers)
-    for (const std::string& sentence : condition_words(simulated.cluster, simulated.application))
-      tell(blocks, "", sentence);
+    std::ranges::move(
+        condition_blocks("This holds only if", condition_clauses(simulated.cluster, simulated.application)),
+        std::back_inserter(blocks));
   add_unneeded(simulated, blocks);
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);

@@ -47,6 +47,8 @@ Table arrangements_table(const Advised& advised) {
     all.push_back(std::to_string(columns[i]->size.members));
     std::vector<std::string> ids;
     for (const model::DomainIndex domain : columns[i]->fatal) ids.push_back(advised.topology.domains[domain].id);
+    if (ids.empty() && columns[i]->size.members < 3)
+      ids.emplace_back(advised.quorum.empty() ? "any one manager" : "any one member");
     fatal.push_back(ids.empty()                 ? "no single loss"
                     : ids.size() > kFatalInCell ? text::folded(ids, kFatalInCell)
                                                 : text::join(ids, " or "));

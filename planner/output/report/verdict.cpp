@@ -13,8 +13,7 @@
 namespace planner::report {
 namespace {
 
-constexpr std::size_t kHeadlinesAtMost = 3;  // the Swarm has one in any case
-constexpr std::size_t kNodesNamed = 3;
+constexpr std::size_t kHeadlinesAtMost = 3;
 
 void say(Section& section, std::string lead, const std::string& clause) {
   section.blocks.emplace_back(Paragraph{clause + ".", std::move(lead), "", 0});
@@ -22,16 +21,35 @@ void say(Section& section, std::string lead, const std::string& clause) {
 
 void say(Section& section, const std::string& sentence) { section.blocks.emplace_back(plain(sentence + ".")); }
 
+void add_hindered(const std::map<std::pair<model::Harm, std::string>, std::vector<std::string>>& by_reason,
+                  Section& section) {
+  std::vector<std::string> others;
+  std::size_t told = 0;
+  for (const auto& [reason, names] : by_reason) {
+    if (++told > kHeadlinesAtMost)
+      others.insert(others.end(), names.begin(), names.end());
+    else
+      say(section,
+          any_of_names(names, " and ") + (reason.first == model::Harm::reach ? " CANNOT BE REACHED:" : " CANNOT WORK:"),
+          reason.second);
+  }
+  if (!others.empty()) say(section, "`swarmplan lint` says what is wrong with " + any_of_names(others, " and "));
+}
+
 /// Parts that do not work even before a loss.
 void add_stopped(const rules::Facts& facts, Section& section) {
   std::vector<const application::Part*> idle;
+  std::map<std::pair<model::Harm, std::string>, std::vector<std::string>> hindered;  // by the reason
   for (const application::Part* part : facts.verdict.stopped) {
-    if (!part->checked())
+    if (part->hindered())
+      hindered[{part->hazard->harm, part->hazard->why}].push_back(part->id);
+    else if (!part->checked())
       idle.push_back(part);
     else if (part->kind != application::Kind::swarm)
       say(section, loud_name(*part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
           application::why_it_stops({part, {State::stops, application::Cause::already, part->up}}));
   }
+  add_hindered(hindered, section);
   std::vector<std::string> names;
   for (const application::Part* part : idle) names.push_back(part->id);
   if (idle.size() == 1) say(section, names.front() + " DOES NOT RUN:", idle.front()->not_checked);
@@ -66,71 +84,6 @@ void add_down_voters(const rules::Facts& facts, Section& section) {
       any_of_names(names, " and ") +
           ". Such a manager runs no tasks, and this report counts its vote. Before you restart any manager, see "
           "swarmplan lint");
-}
-
-/// Services that stop for the same reason share a sentence.
-bool share_a_headline(const Weakness& a, const Weakness& b) {
-  return a.hit.part->kind == application::Kind::service && b.hit.part->kind == application::Kind::service &&
-         a.level == b.level && a.hit.outcome.cause == b.hit.outcome.cause;
-}
-
-void add_headline(const std::vector<const Weakness*>& group, Section& section) {
-  const Weakness& first = *group.front();
-  std::vector<std::string> names;
-  bool named = !first.hit.outcome.by_choice() && (first.level != "node" || first.lost.size() <= kNodesNamed);
-  for (const Weakness* each : group) {
-    names.push_back(loud_name(*each->hit.part));
-    named = named && each->lost == first.lost && !each->hit.outcome.by_choice();
-  }
-  const std::string loss =
-      named ? any_of_names(first.lost, " OR ") + " STOPS" : fmt::format("ONE {} CAN STOP", text::upper(first.level));
-  say(section, fmt::format("LOSING {} {}:", loss, any_of_names(names, named ? " and " : " or ")),
-      group.size() == 1
-          ? why_it_stops(first.hit, first.level == "node" ? "on the same node" : "in the same " + first.level)
-          : why_services_stop(first.hit.outcome.cause));
-}
-
-/// The weakest part of the application, with the chain that makes it matter.
-void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
-  const bool named = !weak.hit.outcome.by_choice() && (weak.level != "node" || weak.lost.size() <= kNodesNamed);
-  const application::Part& part = *weak.hit.part;
-  const bool on_node = !part.is_member() && weak.hit.outcome.cause == application::Cause::data &&
-                       part.data.reach == stackfile::Reach::node;
-  const std::string matters = why_it_matters(survey.facts.application, part);
-  say(section,
-      fmt::format("LOSING {} THE APPLICATION:", named ? any_of_names(weak.lost, " OR ") + " STOPS"
-                                                      : fmt::format("ONE {} CAN STOP", text::upper(weak.level))),
-      on_node
-          ? fmt::format("{} keeps its data {} ({}){}", part.id, named ? "there" : "on one node", part.data.what,
-                        matters.empty() ? "" : ", and " + matters)
-          : fmt::format("{} {}, because {}{}", part_name(part), named ? "stops" : "can stop",
-                        why_it_stops(weak.hit, weak.level == "node" ? "on the same node" : "in the same " + weak.level),
-                        matters.empty() ? "" : "; " + matters));
-}
-
-void add_weaknesses(const Survey& survey, Section& section) {
-  std::vector<std::vector<const Weakness*>> groups;
-  const Weakness* first = nullptr;
-  for (const Weakness& each : survey.verdict.weaknesses) {
-    if (!each.hit.outcome.stops()) continue;
-    if (first == nullptr && each.hit.part->kind != application::Kind::swarm && has_application(survey.facts.cluster)) {
-      groups.push_back({first = &each});
-      continue;
-    }
-    const auto group = std::ranges::find_if(
-        groups, [&](const auto& of) { return of.front() != first && share_a_headline(*of.front(), each); });
-    (group == groups.end() ? groups.emplace_back() : *group).push_back(&each);
-  }
-  std::vector<std::string> others;
-  for (std::size_t i = 0; i < groups.size(); ++i) {
-    if (groups[i].front() == first)
-      add_first_headline(survey, *first, section);
-    else if (i < kHeadlinesAtMost || groups[i].front()->hit.part->kind == application::Kind::swarm)
-      add_headline(groups[i], section);
-    else
-      for (const Weakness* each : groups[i]) others.push_back(part_name(*each->hit.part));
-  }
-  if (!others.empty()) say(section, "A single loss can also stop " + any_of_names(others, " or "));
 }
 
 void add_fatal_links(const Survey& survey, Section& section) {
@@ -177,7 +130,7 @@ void add_unknown_parts(const application::Verdict& verdict, Section& section) {
 
 /// Returns whether it is in doubt what the managers survive.
 bool add_doubts(const Survey& survey, Section& section) {
-  add_unknown_parts(survey.verdict, section);
+  if (survey.facts.unless_shared.paths.empty()) add_unknown_parts(survey.verdict, section);
   if (!survey.managers) return false;
   const quorum::Quorum& quorum = survey.managers->quorum;
   if (!quorum.parting_proved) say(section, "NOT KNOWN:", "there are too many places and links to try every partition");
@@ -188,18 +141,6 @@ bool add_doubts(const Survey& survey, Section& section) {
                     unplaced_words(survey.facts.cluster.topology, doubt->managers, doubt->level),
                     text::counted(doubt->losses, doubt->level)));
   return doubt || !quorum.parting_proved;
-}
-
-/// "one region or provider": the largest places, and each kind of declared domain.
-std::string largest_losses(const Survey& survey) {
-  std::vector<std::string> kinds{"node"};
-  for (const LevelLosses& level : survey.verdict.levels) {
-    if (survey.facts.cluster.topology.domains[level.domains.front().first].place)
-      kinds.front() = level.level;
-    else
-      kinds.push_back(level.level);
-  }
-  return "one " + text::join(kinds, " or ");
 }
 
 std::string failover_words(const Survey& survey) {
@@ -235,13 +176,15 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
         "Only the managers were checked, not the application");
   else if (has_application(survey.facts.cluster))
     say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
-        down.empty() ? "it keeps working, with " + parts_in_short(survey.verdict.parts) + failover_words(survey)
-                     : down);
+        down.empty()
+            ? "it keeps working. This was checked for " + parts_in_short(survey.verdict.parts) + failover_words(survey)
+            : down);
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         parts_in_short(survey.verdict.parts));
-  for (const std::string& sentence : condition_words(survey.facts.cluster, survey.facts.application))
-    say(section, sentence);
+  std::ranges::move(
+      condition_blocks("This holds only if", condition_clauses(survey.facts.cluster, survey.facts.application)),
+      std::back_inserter(section.blocks));
   if (!first && !down.empty() && survey.verdict.stopped.empty()) say(section, "After such a loss, " + down);
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
     say(section, "The managers survive the loss of " + survived.words);
@@ -287,19 +230,6 @@ void add_losses(const Survey& survey, Section& section) {
 }
 
 }  // namespace
-
-std::map<const application::Part*, double> interrupted_parts(const application::Verdict& verdict) {
-  std::map<const application::Part*, double> parts;
-  const auto collect = [&](const Hits& hits) {
-    for (const Hit& hit : hits)
-      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr)
-        parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
-  };
-  collect(verdict.any_node);
-  for (const LevelLosses& level : verdict.levels)
-    for (const auto& [domain, hits] : level.domains) collect(hits);
-  return parts;
-}
 
 Section unread_section(const rules::Facts& facts) {
   constexpr std::size_t kErrorsNamed = 3;

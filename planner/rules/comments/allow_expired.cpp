@@ -22,6 +22,7 @@ extern const RulePage page;  // allow_expired.md
 extern const Rule rule{
     .name = "allow-expired",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -29,6 +29,7 @@ extern const RulePage page;  // allow_malformed.md
 extern const Rule rule{
     .name = "allow-malformed",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

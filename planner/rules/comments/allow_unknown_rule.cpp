@@ -36,6 +36,7 @@ extern const RulePage page;  // allow_unknown_rule.md
 extern const Rule rule{
     .name = "allow-unknown-rule",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

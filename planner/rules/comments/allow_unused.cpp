@@ -21,6 +21,7 @@ extern const RulePage page;  // allow_unused.md
 extern const Rule rule{
     .name = "allow-unused",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .mend = mend_comment,

@@ -21,6 +21,7 @@ extern const RulePage page;  // allow_without_reason.md
 extern const Rule rule{
     .name = "allow-without-reason",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -37,6 +37,7 @@ extern const RulePage page;  // cluster_volume_missing.md
 extern const Rule rule{
     .name = "cluster-volume-missing",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
 };

@@ -38,6 +38,7 @@ extern const RulePage page;  // content_refused.md
 extern const Rule rule{
     .name = "content-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

@@ -134,6 +134,8 @@ extern const RulePage page;  // data_quorum_lost_with_domain.md
 extern const Rule rule{
     .name = "data-quorum-lost-with-domain",
     .severity = text::Severity::error,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .in_story = true,
     .page = page,
     .check = check,

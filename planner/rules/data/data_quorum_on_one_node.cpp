@@ -86,6 +86,8 @@ extern const RulePage page;  // data_quorum_on_one_node.md
 extern const Rule rule{
     .name = "data-quorum-on-one-node",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .page = page,
     .check = check,
 };

@@ -35,6 +35,8 @@ extern const RulePage page;  // data_quorum_without_spare.md
 extern const Rule rule{
     .name = "data-quorum-without-spare",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .page = page,
     .check = check,
 };

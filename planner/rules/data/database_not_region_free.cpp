@@ -39,6 +39,7 @@ extern const RulePage page;  // database_not_region_free.md
 extern const Rule rule{
     .name = "database-not-region-free",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

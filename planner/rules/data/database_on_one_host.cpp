@@ -32,6 +32,7 @@ extern const RulePage page;  // database_on_one_host.md
 extern const Rule rule{
     .name = "database-on-one-host",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

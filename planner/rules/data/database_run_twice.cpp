@@ -2,23 +2,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/systems/traps.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/service_words.hpp"
 
 namespace planner::rules::database_run_twice {
 namespace {
-
-/// Settings of a group of servers: replication mode, replica set, Galera.
-bool replicates(const model::Service& service) {
-  constexpr std::array<std::string_view, 8> signs{"galera", "replica", "replset", "repmgr",
-                                                  "wsrep",  "cluster", "patroni", "spilo"};
-  return std::ranges::any_of(words_of(service), [&](const std::string& word) {
-    return std::ranges::any_of(signs, [&](std::string_view sign) { return word.find(sign) != std::string::npos; });
-  });
-}
 
 bool keeps_data(const model::Service& service) {
   return std::ranges::any_of(service.volumes, [](const model::Mount& mount) {
@@ -29,7 +19,7 @@ bool keeps_data(const model::Service& service) {
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const model::Service& service = in.service;
   const std::string_view database = stackfile::database_served(service);
-  if (database.empty() || database.starts_with("CockroachDB") || replicates(service)) return {};
+  if (!systems::is_database_without_replication(service)) return {};
   if (service.mode == "global" && service.constraints.empty() && (in.room == nullptr || in.room->nodes > 1))
     return {{.severity = text::Severity::warning,
              .message = fmt::format("services.{} runs {} on each node that it may use: these are "
@@ -64,6 +54,8 @@ extern const RulePage page;  // database_run_twice.md
 extern const Rule rule{
     .name = "database-run-twice",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .running = true,
     .page = page,
     .check = check,

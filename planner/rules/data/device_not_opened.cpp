@@ -58,6 +58,8 @@ extern const RulePage page;  // device_not_opened.md
 extern const Rule rule{
     .name = "device-not-opened",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} works without opening the device that it mounts",
     .page = page,
     .check = check,
 };

@@ -41,6 +41,7 @@ extern const RulePage page;  // external_name_deprecated.md
 extern const Rule rule{
     .name = "external-name-deprecated",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .mend = mend_external_name,

@@ -27,7 +27,11 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                          service.name, part, system.name),
          .where = service.healthcheck->test.back().where,
          .place = service.name,
-         .help = fmt::format("use a check that asks only this member, such as `{}`, or none", system.own_check)});
+         .help = fmt::format("use a check that asks only this member, such as `{}`, or none", system.own_check),
+         .bearing = {text::Bearing::Kind::certain,
+                     fmt::format("the health check of {} needs its peers, whose names resolve only once they are "
+                                 "healthy, so the cluster never forms",
+                                 service.name)}});
   }
   return findings;
 }
@@ -39,6 +43,7 @@ extern const RulePage page;  // health_check_needs_peers.md
 extern const Rule rule{
     .name = "health-check-needs-peers",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
     .running = true,
     .page = page,
     .check = check,

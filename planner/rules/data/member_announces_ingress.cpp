@@ -37,6 +37,8 @@ extern const RulePage page;  // member_announces_ingress.md
 extern const Rule rule{
     .name = "member-announces-ingress",
     .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "no task of {} announces its address in the ingress network to its peers",
     .running = true,
     .page = page,
     .check = check,

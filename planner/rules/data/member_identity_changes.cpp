@@ -35,15 +35,18 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     const std::string name = service.is_global()   ? "\"{{.Node.Hostname}}\""
                              : service.count() > 1 ? fmt::format("\"{}-{{{{.Task.Slot}}}}\"", service.name)
                                                    : service.name;
-    findings.push_back({.severity = text::Severity::warning,
-                        .message = fmt::format(
-                            "services.{} runs {}, which knows a member and its data by {}, and that changes with "
-                            "each task: after a restart it is another member, and the cluster waits for the old one",
-                            service.name, system.name, source),
-                        .where = service.where,
-                        .place = service.name,
-                        .help = fmt::format("give each member a name that stays: set {} to {}",
-                                            source == "its host name" ? "hostname" : source, name)});
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message =
+             fmt::format("services.{} runs {}, which knows a member and its data by {}, and that changes with "
+                         "each task: after a restart it is another member, and the cluster waits for the old one",
+                         service.name, system.name, source),
+         .where = service.where,
+         .place = service.name,
+         .help = fmt::format("give each member a name that stays: set {} to {}",
+                             source == "its host name" ? "hostname" : source, name),
+         .bearing = {text::Bearing::Kind::certain,
+                     fmt::format("{} knows its data by {}, which changes with each task", system.name, source)}});
   }
   return findings;
 }
@@ -55,6 +58,7 @@ extern const RulePage page;  // member_identity_changes.md
 extern const Rule rule{
     .name = "member-identity-changes",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
     .running = true,
     .page = page,
     .check = check,

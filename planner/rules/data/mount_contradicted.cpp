@@ -112,6 +112,7 @@ extern const RulePage page;  // mount_contradicted.md
 extern const Rule rule{
     .name = "mount-contradicted",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

@@ -63,6 +63,7 @@ extern const RulePage page;  // mount_option_ignored.md
 extern const Rule rule{
     .name = "mount-option-ignored",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

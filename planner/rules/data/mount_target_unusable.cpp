@@ -94,6 +94,7 @@ extern const RulePage page;  // mount_target_unusable.md
 extern const Rule rule{
     .name = "mount-target-unusable",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
 };

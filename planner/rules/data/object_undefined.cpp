@@ -91,6 +91,7 @@ extern const RulePage page;  // object_undefined.md
 extern const Rule rule{
     .name = "object-undefined",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .wider = true,
     .page = page,

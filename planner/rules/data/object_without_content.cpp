@@ -45,6 +45,7 @@ extern const RulePage page;  // object_without_content.md
 extern const Rule rule{
     .name = "object-without-content",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

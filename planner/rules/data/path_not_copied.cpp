@@ -29,6 +29,8 @@ extern const RulePage page;  // path_not_copied.md
 extern const Rule rule{
     .name = "path-not-copied",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "every service host has the folders to which the program of {} writes",
     .page = page,
     .check = check,
 };

@@ -157,6 +157,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       findings.push_back(word(service, in.layout, kind, paths[kind]));
       findings.back().where = where;
       findings.back().place = service.name;
+      findings.back().bearing.things = paths[kind];
+      if (kind == Kind::relative_pinned)
+        findings.back().bearing = {text::Bearing::Kind::condition, "the node of its service has {}", paths[kind]};
     }
   }
   return findings;
@@ -169,6 +172,8 @@ extern const RulePage page;  // path_on_each_node.md
 extern const Rule rule{
     .name = "path-on-each-node",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "every node has {}",
     .wider = true,
     .page = page,
     .check = check,

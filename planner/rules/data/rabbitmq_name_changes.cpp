@@ -38,15 +38,19 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string hostname = service.is_global()   ? "\"{{.Node.Hostname}}\""
                                : service.count() > 1 ? "\"rabbitmq-{{.Task.Slot}}\""
                                                      : service.name;
-  return {{.severity = text::Severity::warning,
-           .message = fmt::format("services.{} runs RabbitMQ, which stores its data under its host name, and each new "
-                                  "task gets another host name: after an update or a restart it starts without its "
-                                  "queues, messages and users",
-                                  service.name),
-           .where = data->where,
-           .help = fmt::format("set hostname: {}; if the broker already has data, export its definitions and empty its "
-                               "queues first",
-                               hostname)}};
+  return {
+      {.severity = text::Severity::warning,
+       .message = fmt::format("services.{} runs RabbitMQ, which stores its data under its host name, and each new "
+                              "task gets another host name: after an update or a restart it starts without its "
+                              "queues, messages and users",
+                              service.name),
+       .where = data->where,
+       .help = fmt::format("set hostname: {}; if the broker already has data, export its definitions and empty its "
+                           "queues first",
+                           hostname),
+       .bearing = {
+           text::Bearing::Kind::certain,
+           "RabbitMQ keeps its queues, messages and users under its host name, and each new task gets another one"}}};
 }
 
 }  // namespace
@@ -56,6 +60,7 @@ extern const RulePage page;  // rabbitmq_name_changes.md
 extern const Rule rule{
     .name = "rabbitmq-name-changes",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
     .running = true,
     .page = page,
     .check = check,

@@ -151,6 +151,7 @@ extern const RulePage page;  // residency_crossed.md
 extern const Rule rule{
     .name = "residency-crossed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -36,6 +36,7 @@ extern const RulePage page;  // secret_name_fixed.md
 extern const Rule rule{
     .name = "secret-name-fixed",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -45,6 +45,8 @@ extern const RulePage page;  // sentinel_behind_virtual_ip.md
 extern const Rule rule{
     .name = "sentinel-behind-virtual-ip",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .page = page,
     .check = check,
 };

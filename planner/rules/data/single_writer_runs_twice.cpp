@@ -54,6 +54,7 @@ extern const RulePage page;  // single_writer_runs_twice.md
 extern const Rule rule{
     .name = "single-writer-runs-twice",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .wider = true,
     .running = true,
     .page = page,

@@ -45,6 +45,7 @@ extern const RulePage page;  // storage_local_on_several_nodes.md
 extern const Rule rule{
     .name = "storage-local-on-several-nodes",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

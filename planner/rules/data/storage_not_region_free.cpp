@@ -41,6 +41,7 @@ extern const RulePage page;  // storage_not_region_free.md
 extern const Rule rule{
     .name = "storage-not-region-free",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

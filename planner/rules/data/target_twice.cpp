@@ -58,6 +58,7 @@ extern const RulePage page;  // target_twice.md
 extern const Rule rule{
     .name = "target-twice",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

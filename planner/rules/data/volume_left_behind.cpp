@@ -94,6 +94,8 @@ extern const RulePage page;  // volume_left_behind.md
 extern const Rule rule{
     .name = "volume-left-behind",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .wider = true,
     .running = true,
     .page = page,

@@ -28,6 +28,7 @@ extern const RulePage page;  // address_family_missing.md
 extern const Rule rule{
     .name = "address-family-missing",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -28,6 +28,7 @@ extern const RulePage page;  // all_loadbalancers_in_one_domain.md
 extern const Rule rule{
     .name = "all-loadbalancers-in-one-domain",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -57,6 +57,7 @@ extern const RulePage page;  // certificate_authority_excluded.md
 extern const Rule rule{
     .name = "certificate-authority-excluded",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .wider = true,
     .page = page,
     .check = check,

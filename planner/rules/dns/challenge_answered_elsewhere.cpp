@@ -47,6 +47,7 @@ extern const RulePage page;  // challenge_answered_elsewhere.md
 extern const Rule rule{
     .name = "challenge-answered-elsewhere",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .wider = true,
     .page = page,
     .check = check,

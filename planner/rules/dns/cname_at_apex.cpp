@@ -34,6 +34,7 @@ extern const RulePage page;  // cname_at_apex.md
 extern const Rule rule{
     .name = "cname-at-apex",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -45,6 +45,7 @@ extern const RulePage page;  // dark_edge_in_dns.md
 extern const Rule rule{
     .name = "dark-edge-in-dns",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

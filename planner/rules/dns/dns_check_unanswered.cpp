@@ -38,6 +38,7 @@ extern const RulePage page;  // dns_check_unanswered.md
 extern const Rule rule{
     .name = "dns-check-unanswered",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

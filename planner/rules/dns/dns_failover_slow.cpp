@@ -31,6 +31,7 @@ extern const RulePage page;  // dns_failover_slow.md
 extern const Rule rule{
     .name = "dns-failover-slow",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -35,6 +35,7 @@ extern const RulePage page;  // dns_provider_limit.md
 extern const Rule rule{
     .name = "dns-provider-limit",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -36,6 +36,7 @@ extern const RulePage page;  // dns_provider_without_file.md
 extern const Rule rule{
     .name = "dns-provider-without-file",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -28,6 +28,7 @@ extern const RulePage page;  // dns_servers_in_one_place.md
 extern const Rule rule{
     .name = "dns-servers-in-one-place",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -27,6 +27,7 @@ extern const RulePage page;  // dns_ttl_short.md
 extern const Rule rule{
     .name = "dns-ttl-short",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

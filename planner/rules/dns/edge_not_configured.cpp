@@ -52,6 +52,7 @@ extern const RulePage page;  // edge_not_configured.md
 extern const Rule rule{
     .name = "edge-not-configured",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

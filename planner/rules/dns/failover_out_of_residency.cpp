@@ -38,6 +38,7 @@ extern const RulePage page;  // failover_out_of_residency.md
 extern const Rule rule{
     .name = "failover-out-of-residency",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

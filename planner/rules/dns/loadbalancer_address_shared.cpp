@@ -33,6 +33,7 @@ extern const RulePage page;  // loadbalancer_address_shared.md
 extern const Rule rule{
     .name = "loadbalancer-address-shared",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -31,6 +31,7 @@ extern const RulePage page;  // loadbalancer_not_public.md
 extern const Rule rule{
     .name = "loadbalancer-not-public",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -42,6 +42,7 @@ extern const RulePage page;  // no_answer_in_residency.md
 extern const Rule rule{
     .name = "no-answer-in-residency",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -44,6 +44,7 @@ extern const RulePage page;  // region_by_name_alone.md
 extern const Rule rule{
     .name = "region-by-name-alone",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -45,6 +45,7 @@ extern const RulePage page;  // region_overloaded.md
 extern const Rule rule{
     .name = "region-overloaded",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

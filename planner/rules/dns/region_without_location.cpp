@@ -34,6 +34,7 @@ extern const RulePage page;  // region_without_location.md
 extern const Rule rule{
     .name = "region-without-location",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -35,6 +35,7 @@ extern const RulePage page;  // second_choice_far.md
 extern const Rule rule{
     .name = "second-choice-far",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

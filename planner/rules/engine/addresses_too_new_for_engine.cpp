@@ -35,6 +35,7 @@ extern const RulePage page;  // addresses_too_new_for_engine.md
 extern const Rule rule{
     .name = "addresses-too-new-for-engine",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
     .page = page,
     .check = check,
 };

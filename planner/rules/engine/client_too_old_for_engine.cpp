@@ -116,6 +116,8 @@ extern const RulePage page;  // client_too_old_for_engine.md
 extern const Rule rule{
     .name = "client-too-old-for-engine",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .only_if = "the engines still accept the old API version of {}",
     .wider = true,
     .running = true,
     .page = page,

@@ -5,6 +5,7 @@
 
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/rules/hazards.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_constraints.hpp"
 
@@ -74,10 +75,15 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const std::optional<Reason> windows = reason_on_windows(in.stack, network.key);
     const std::optional<Reason>& reason = windows ? windows : everywhere;
     if (!reason) continue;
-    findings.push_back({.severity = reason->severity,
-                        .message = fmt::format("networks.{} is encrypted, and {}", network.key, reason->text),
-                        .where = option->value.is_given() ? option->value.where : option->name.where,
-                        .help = reason->cure});
+    findings.push_back(
+        {.severity = reason->severity,
+         .message = fmt::format("networks.{} is encrypted, and {}", network.key, reason->text),
+         .where = option->value.is_given() ? option->value.where : option->name.where,
+         .help = reason->cure,
+         .bearing = {reason->severity == text::Severity::error ? text::Bearing::Kind::doubt : text::Bearing::Kind::none,
+                     "",
+                     {network.key},
+                     services_with(in.stack, "networks", network.key)}});
   }
   return findings;
 }
@@ -89,6 +95,8 @@ extern const RulePage page;  // encrypted_network_on_engine.md
 extern const Rule rule{
     .name = "encrypted-network-on-engine",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
+    .only_if = "the engines can carry the encrypted network {}",
     .wider = true,
     .running = true,
     .page = page,

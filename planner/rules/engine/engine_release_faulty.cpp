@@ -55,6 +55,7 @@ extern const RulePage page;  // engine_release_faulty.md
 extern const Rule rule{
     .name = "engine-release-faulty",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check_spec,
 };

@@ -65,6 +65,8 @@ extern const RulePage page;  // file_too_new_for_client.md
 extern const Rule rule{
     .name = "file-too-new-for-client",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "you deploy with a docker client that is new enough for the file",
     .wider = true,
     .page = page,
     .check = check,

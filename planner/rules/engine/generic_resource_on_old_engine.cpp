@@ -34,6 +34,7 @@ extern const RulePage page;  // generic_resource_on_old_engine.md
 extern const Rule rule{
     .name = "generic-resource-on-old-engine",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .wider = true,
     .running = true,
     .page = page,

@@ -39,6 +39,7 @@ extern const RulePage page;  // subpath_ignored.md
 extern const Rule rule{
     .name = "subpath-ignored",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .wider = true,
     .page = page,
     .check = check,

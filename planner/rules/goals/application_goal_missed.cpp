@@ -34,7 +34,16 @@ std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts,
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
   const std::optional<Facts> facts = in.layout.goals.application.empty() ? std::nullopt : facts_of_file(in);
-  return facts ? findings_of(*facts, true) : std::vector<text::Finding>();
+  if (!facts) return {};
+  const auto unread = std::ranges::find_if(
+      in.stack.env_files, [](const stackfile::StackEnvFile& file) { return file.absent || !file.barred.empty(); });
+  if (unread == in.stack.env_files.end()) return findings_of(*facts, true);
+  return {{.message = fmt::format(
+               "the goal that the application survives cannot be judged, because the env file {} of {} cannot be read",
+               text::shortened(unread->path), unread->service),
+           .where = unread->where,
+           .place = unread->service,
+           .help = "put the file in place; a copy without the passwords is enough"}};
 }
 
 }  // namespace
@@ -44,6 +53,7 @@ extern const RulePage page;  // application_goal_missed.md
 extern const Rule rule{
     .name = "application-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -10,7 +10,6 @@ namespace {
 
 text::Finding unproved(const capacity::CapacityGoalJudged& judged, std::string_view goal) {
   return {
-      .severity = text::Severity::warning,
       .message = fmt::format(
           "{} could not be decided: {}", goal,
           judged.worst
@@ -23,14 +22,12 @@ text::Finding unproved(const capacity::CapacityGoalJudged& judged, std::string_v
 text::Finding unknown_sizes(const model::Cluster& cluster, const capacity::Capacity& capacity, std::string_view goal) {
   if (!capacity.reserves)
     return {
-        .severity = text::Severity::warning,
         .message = capacity.limited ? fmt::format("{} was judged by ports and max_per_node alone: {}", goal,
                                                   capacity::unreserved_words(cluster))
                                     : fmt::format("{} proves nothing: {}, so any node takes any number of tasks", goal,
                                                   capacity::unreserved_words(cluster)),
         .help = "set reserve = { cpus = 0.5, memory = \"512MiB\" } on each service, with the amounts that it needs"};
-  return {.severity = text::Severity::warning,
-          .message = fmt::format(
+  return {.message = fmt::format(
               "{} could not be judged: {} {} reserved, but the spec gives no size for some node that may be used", goal,
               text::enumerate(capacity.unsized), capacity.unsized.size() == 1 ? "is" : "are"),
           .help = "give every node its size, such as [defaults] workers = { cpus = 8, memory = \"32GiB\" }"};
@@ -77,6 +74,7 @@ extern const RulePage page;  // capacity_goal_missed.md
 extern const Rule rule{
     .name = "capacity-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

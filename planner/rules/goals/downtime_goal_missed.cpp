@@ -44,8 +44,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!goal || !facts.quorum) return {};
   const double limit = goal->seconds / 60;
   if (!facts.loss)
-    return {{.severity = text::Severity::warning,
-             .message = fmt::format("the goal of at most {} a year without a quorum could not be judged: the spec does "
+    return {{.message = fmt::format("the goal of at most {} a year without a quorum could not be judged: the spec does "
                                     "not say how often anything fails",
                                     text::minutes(limit)),
              .where = goal->where,
@@ -68,6 +67,7 @@ extern const RulePage page;  // downtime_goal_missed.md
 extern const Rule rule{
     .name = "downtime-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -41,8 +41,7 @@ std::vector<text::Finding> check(const Facts& facts) {
     if (!judged.met)
       findings.push_back(missed(facts.cluster.topology, goals[i], judged));
     else if (!judged.proved)
-      findings.push_back({.severity = text::Severity::warning,
-                          .message = fmt::format("the goal to serve every edge after the loss of any {} is neither "
+      findings.push_back({.message = fmt::format("the goal to serve every edge after the loss of any {} is neither "
                                                  "proved nor disproved: there are too many losses to try",
                                                  text::counted(goals[i].count, goals[i].level)),
                           .where = goals[i].where,
@@ -58,6 +57,7 @@ extern const RulePage page;  // edge_goal_missed.md
 extern const Rule rule{
     .name = "edge-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -15,8 +15,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (judged.unknown > 0)
     findings.push_back(
-        {.severity = text::Severity::warning,
-         .message = fmt::format("the goal to have a home within {} could not be judged for {}: the spec "
+        {.message = fmt::format("the goal to have a home within {} could not be judged for {}: the spec "
                                 "gives no round-trip time to the home that serves {}",
                                 allowed, text::counted(judged.unknown, "edge"), judged.unknown == 1 ? "it" : "them"),
          .where = where,
@@ -46,6 +45,7 @@ extern const RulePage page;  // edge_rtt_goal_missed.md
 extern const Rule rule{
     .name = "edge-rtt-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

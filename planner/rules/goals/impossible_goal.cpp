@@ -48,6 +48,7 @@ extern const RulePage page;  // impossible_goal.md
 extern const Rule rule{
     .name = "impossible-goal",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

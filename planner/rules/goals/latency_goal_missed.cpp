@@ -16,8 +16,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const double limit = goal->seconds * 1000;
   if (!facts.latency.latency) {
     const std::string& reason = facts.latency.reason;
-    return {{.severity = text::Severity::warning,
-             .message = fmt::format("the goal to commit in {} could not be judged: {}", text::milliseconds(limit),
+    return {{.message = fmt::format("the goal to commit in {} could not be judged: {}", text::milliseconds(limit),
                                     reason.empty() ? "the spec gives no round-trip time" : reason),
              .where = goal->where,
              .help = "give rtt_ms in [[links]], a matrix in [latency], or a location to every region"}};
@@ -43,6 +42,7 @@ extern const RulePage page;  // latency_goal_missed.md
 extern const Rule rule{
     .name = "latency-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -22,8 +22,7 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
   const application::Outcome& outcome = missed.hit.outcome;
   const std::string promise = fmt::format("the goal to survive the loss of {}", losses_words(goal));
   if (!outcome.stops() || !part.checked())
-    return {.severity = text::Severity::warning,
-            .message = fmt::format("{} could not be checked for {}: {}", promise, part.id,
+    return {.message = fmt::format("{} could not be checked for {}: {}", promise, part.id,
                                    application::why_it_stops(missed.hit)),
             .where = goal.where,
             .place = part.id,
@@ -55,7 +54,6 @@ std::vector<text::Finding> check(const Facts& facts) {
     const std::string promise = fmt::format("the goal to survive the loss of {}", losses_words(goal));
     text::Finding finding{.where = goal.where, .place = result.witness.size() == 1 ? result.witness.front() : ""};
     if (result.met) {
-      finding.severity = text::Severity::warning;
       finding.message = promise +
                         " could not be proved: the domains overlap too much for the search to finish; it found no loss "
                         "that breaks the goal";
@@ -81,6 +79,7 @@ extern const RulePage page;  // survival_goal_missed.md
 extern const Rule rule{
     .name = "survival-goal-missed",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

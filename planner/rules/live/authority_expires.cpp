@@ -33,6 +33,7 @@ extern const RulePage page;  // authority_expires.md
 extern const Rule rule{
     .name = "authority-expires",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -71,6 +71,7 @@ extern const RulePage page;  // engines_differ.md
 extern const Rule rule{
     .name = "engines-differ",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

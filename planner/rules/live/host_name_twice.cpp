@@ -63,6 +63,7 @@ extern const RulePage page;  // host_name_twice.md
 extern const Rule rule{
     .name = "host-name-twice",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -38,6 +38,7 @@ extern const RulePage page;  // image_without_digest.md
 extern const Rule rule{
     .name = "image-without-digest",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -44,6 +44,7 @@ extern const RulePage page;  // leader_changed.md
 extern const Rule rule{
     .name = "leader-changed",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

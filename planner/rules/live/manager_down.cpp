@@ -36,9 +36,11 @@ std::string cure(const model::Cluster& cluster, const quorum::Quorum& now, const
                        never_return_words(need, down), take_over(cluster, down.size() == 1));
   return fmt::format(
       "start {1} or repair the network; if {0} is lost permanently: docker node demote {0} && docker node rm --force "
-      "{0}, "
-      "then restart docker on a worker and promote it",
-      down.front(), down.size() == 1 ? "it" : "them");
+      "{0}{2}",
+      down.front(), down.size() == 1 ? "it" : "them",
+      now.managers % 2 == 0 && now.managers > 2 && down.size() == 1
+          ? ""
+          : ", then restart docker on a worker and promote it");
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -67,6 +69,7 @@ extern const RulePage page;  // manager_down.md
 extern const Rule rule{
     .name = "manager-down",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

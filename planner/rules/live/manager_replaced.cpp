@@ -58,6 +58,7 @@ extern const RulePage page;  // manager_replaced.md
 extern const Rule rule{
     .name = "manager-replaced",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -57,6 +57,7 @@ extern const RulePage page;  // network_nearly_full.md
 extern const Rule rule{
     .name = "network-nearly-full",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -30,6 +30,7 @@ extern const RulePage page;  // node_absent.md
 extern const Rule rule{
     .name = "node-absent",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .on_layout = true,
     .page = page,
     .check = check,

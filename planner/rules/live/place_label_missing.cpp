@@ -90,6 +90,7 @@ extern const RulePage page;  // place_label_missing.md
 extern const Rule rule{
     .name = "place-label-missing",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -39,6 +39,7 @@ extern const RulePage page;  // promotion_stuck.md
 extern const Rule rule{
     .name = "promotion-stuck",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

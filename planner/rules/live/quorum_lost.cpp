@@ -36,6 +36,7 @@ extern const RulePage page;  // quorum_lost.md
 extern const Rule rule{
     .name = "quorum-lost",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .voids_dump = true,
     .page = page,
     .check = check,

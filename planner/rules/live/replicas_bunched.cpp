@@ -99,6 +99,7 @@ extern const RulePage page;  // replicas_bunched.md
 extern const Rule rule{
     .name = "replicas-bunched",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

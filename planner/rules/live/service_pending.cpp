@@ -153,6 +153,8 @@ extern const RulePage page;  // service_pending.md
 extern const Rule rule{
     .name = "service-pending",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .page = page,
     .check = check,
 };

@@ -32,6 +32,7 @@ extern const RulePage page;  // several_swarms.md
 extern const Rule rule{
     .name = "several-swarms",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .voids_dump = true,
     .page = page,
     .check = check,

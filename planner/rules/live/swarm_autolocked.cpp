@@ -28,6 +28,7 @@ extern const RulePage page;  // swarm_autolocked.md
 extern const Rule rule{
     .name = "swarm-autolocked",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -53,6 +53,7 @@ extern const RulePage page;  // task_not_allowed.md
 extern const Rule rule{
     .name = "task-not-allowed",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -36,6 +36,7 @@ extern const RulePage page;  // update_stopped.md
 extern const Rule rule{
     .name = "update-stopped",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

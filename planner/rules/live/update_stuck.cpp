@@ -117,6 +117,7 @@ extern const RulePage page;  // update_stuck.md
 extern const Rule rule{
     .name = "update-stuck",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

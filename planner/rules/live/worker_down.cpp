@@ -67,6 +67,7 @@ extern const RulePage page;  // worker_down.md
 extern const Rule rule{
     .name = "worker-down",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

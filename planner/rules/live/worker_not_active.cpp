@@ -31,6 +31,7 @@ extern const RulePage page;  // worker_not_active.md
 extern const Rule rule{
     .name = "worker-not-active",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

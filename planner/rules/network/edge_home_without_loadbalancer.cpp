@@ -39,6 +39,7 @@ extern const RulePage page;  // edge_home_without_loadbalancer.md
 extern const Rule rule{
     .name = "edge-home-without-loadbalancer",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

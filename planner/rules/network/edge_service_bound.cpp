@@ -52,6 +52,7 @@ extern const RulePage page;  // edge_service_bound.md
 extern const Rule rule{
     .name = "edge-service-bound",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -70,6 +70,7 @@ extern const RulePage page;  // edge_single_way.md
 extern const Rule rule{
     .name = "edge-single-way",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

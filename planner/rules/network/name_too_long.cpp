@@ -40,6 +40,7 @@ extern const RulePage page;  // name_too_long.md
 extern const Rule rule{
     .name = "name-too-long",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

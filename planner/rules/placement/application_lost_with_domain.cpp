@@ -81,6 +81,8 @@ extern const RulePage page;  // application_lost_with_domain.md
 extern const Rule rule{
     .name = "application-lost-with-domain",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .in_story = true,
     .page = page,
     .check = check,

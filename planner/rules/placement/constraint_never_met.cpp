@@ -27,6 +27,7 @@ extern const RulePage page;  // constraint_never_met.md
 extern const Rule rule{
     .name = "constraint-never-met",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
 };

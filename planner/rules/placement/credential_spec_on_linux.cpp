@@ -34,6 +34,8 @@ extern const RulePage page;  // credential_spec_on_linux.md
 extern const Rule rule{
     .name = "credential-spec-on-linux",
     .severity = text::Severity::info,
+    .harm = model::Harm::start,
+    .only_if = "the Swarm has Windows nodes for {}",
     .page = page,
     .check = check,
 };

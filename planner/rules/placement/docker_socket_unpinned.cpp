@@ -19,6 +19,16 @@ bool asks_for_role(const ServiceInFile& in) {
   });
 }
 
+constexpr const char* kActiveManagers =
+    " (the managers are drained, so also write managers = { availability = \"active\" } in [defaults] of the spec)";
+
+bool has_drained_managers(const model::Cluster& layout) {
+  const auto runs_tasks = [](const model::Pool& pool) {
+    return pool.role == model::Role::manager && pool.availability == model::Availability::active;
+  };
+  return !layout.live && !layout.topology.pools.empty() && std::ranges::none_of(layout.topology.pools, runs_tasks);
+}
+
 std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   const model::Service& service = in.service;
@@ -26,13 +36,15 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const auto socket =
       std::ranges::find_if(service.volumes, [](const model::Mount& m) { return m.source->ends_with("/docker.sock"); });
   if (socket == service.volumes.end()) return findings;
-  findings.push_back({.severity = text::Severity::warning,
-                      .message = fmt::format("services.{} uses the Docker socket and may run on any {}: it sees only "
-                                             "the containers of that node, and on a worker nothing of the Swarm",
-                                             service.name, in.stack.planned ? "worker" : "node"),
-                      .where = socket->where,
-                      .help = "constraints: [node.role == manager] for a service that asks the Swarm, mode: global for "
-                              "one that serves each node, else a label"});
+  findings.push_back(
+      {.severity = text::Severity::warning,
+       .message = fmt::format("services.{} uses the Docker socket and may run on any {}: it sees only "
+                              "the containers of that node, and on a worker nothing of the Swarm",
+                              service.name, in.stack.planned ? "worker" : "node"),
+       .where = socket->where,
+       .help = fmt::format("constraints: [node.role == manager] for a service that asks the Swarm{}, mode: global for "
+                           "one that serves each node, else a label",
+                           has_drained_managers(in.layout) ? kActiveManagers : "")});
   return findings;
 }
 
@@ -43,6 +55,8 @@ extern const RulePage page;  // docker_socket_unpinned.md
 extern const Rule rule{
     .name = "docker-socket-unpinned",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} can work with the Docker socket of any node",
     .page = page,
     .check = check,
 };

@@ -73,6 +73,7 @@ extern const RulePage page;  // executor_cannot_find_itself.md
 extern const Rule rule{
     .name = "executor-cannot-find-itself",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
     .also = check_service,

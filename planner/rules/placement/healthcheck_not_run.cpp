@@ -49,6 +49,7 @@ extern const RulePage page;  // healthcheck_not_run.md
 extern const Rule rule{
     .name = "healthcheck-not-run",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
 };

@@ -42,6 +42,8 @@ extern const RulePage page;  // hostname_pinned.md
 extern const Rule rule{
     .name = "hostname-pinned",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .wider = true,
     .page = page,
     .check = check,

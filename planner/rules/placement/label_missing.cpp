@@ -176,6 +176,8 @@ extern const RulePage page;  // label_missing.md
 extern const Rule rule{
     .name = "label-missing",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .page = page,
     .check = check_cluster,
     .also = check_file,

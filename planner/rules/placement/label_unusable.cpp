@@ -81,6 +81,7 @@ extern const RulePage page;  // label_unusable.md
 extern const Rule rule{
     .name = "label-unusable",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check_service,
     .also = check_dump,

@@ -35,6 +35,7 @@ extern const RulePage page;  // mode_contradicted.md
 extern const Rule rule{
     .name = "mode-contradicted",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

@@ -50,6 +50,7 @@ extern const RulePage page;  // region_single_zone.md
 extern const Rule rule{
     .name = "region-single-zone",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -16,7 +16,8 @@ std::optional<text::Finding> never_replaced(const model::Service& service) {
                                               "a replica whose node is lost or drained, and its slot stays empty",
                                               service.name, *service.replicas),
                        .where = service.restart_condition().where,
-                       .help = "use condition: any, or mode: replicated-job for a service that runs once"};
+                       .help = "use condition: any, or mode: replicated-job for a service that runs once",
+                       .bearing = {text::Bearing::Kind::condition, "you replace the lost tasks of {} yourself"}};
 }
 
 /// "db-init", "migrations": on-failure is how such a service runs once on engines without jobs.
@@ -55,7 +56,8 @@ std::optional<text::Finding> given_up(const model::Service& service) {
       .where = service.restart->max_attempts.where,
       .help =
           "add a window to deploy.restart_policy, such as window: 10m, so that only attempts within it count; or "
-          "remove the limit"};
+          "remove the limit",
+      .bearing = {text::Bearing::Kind::condition, "earlier failures have not used up the restart attempts of {}"}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
@@ -78,6 +80,8 @@ extern const RulePage page;  // replica_not_replaced.md
 extern const Rule rule{
     .name = "replica-not-replaced",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .only_if = "no task of {} exits with code 0, as it may when its node shuts down",
     .running = true,
     .page = page,
     .check = check,

@@ -53,6 +53,7 @@ extern const RulePage page;  // replicas_beyond_memory.md
 extern const Rule rule{
     .name = "replicas-beyond-memory",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .page = page,
     .check = check,
 };

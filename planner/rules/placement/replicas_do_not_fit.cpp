@@ -26,6 +26,8 @@ extern const RulePage page;  // replicas_do_not_fit.md
 extern const Rule rule{
     .name = "replicas-do-not-fit",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .page = page,
     .check = check,
 };

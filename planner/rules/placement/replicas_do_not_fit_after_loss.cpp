@@ -51,6 +51,8 @@ extern const RulePage page;  // replicas_do_not_fit_after_loss.md
 extern const Rule rule{
     .name = "replicas-do-not-fit-after-loss",
     .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .judged = true,
     .page = page,
     .check = check,
 };

@@ -81,6 +81,7 @@ extern const RulePage page;  // scheduler_not_single.md
 extern const Rule rule{
     .name = "scheduler-not-single",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .also = check_service,

@@ -106,6 +106,8 @@ extern const RulePage page;  // service_unplaceable.md
 extern const Rule rule{
     .name = "service-unplaceable",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .page = page,
     .check = check,
 };

@@ -46,6 +46,7 @@ extern const RulePage page;  // spread_ignored.md
 extern const Rule rule{
     .name = "spread-ignored",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -34,7 +34,8 @@ std::vector<text::Finding> check_service(const ServiceInFile& in) {
            .where = service.preferences[1].where,
            .help = fmt::format("use one level, over a label whose values are unique across regions; or run {} or later "
                                "everywhere",
-                               docker::over_since(kHang))}};
+                               docker::over_since(kHang)),
+           .bearing = {text::Bearing::Kind::condition}}};
 }
 
 std::vector<text::Finding> check_cluster(const Facts& facts) {
@@ -58,7 +59,8 @@ std::vector<text::Finding> check_cluster(const Facts& facts) {
          .place = service.name,
          .help = fmt::format("use spread = [\"zone\"] alone: zone labels are unique across regions; or run {0} and "
                              "set engine = \"{0}\" in [cluster]",
-                             since)});
+                             since),
+         .bearing = {text::Bearing::Kind::condition}});
   }
   return findings;
 }
@@ -70,6 +72,8 @@ extern const RulePage page;  // spread_nested_on_old_engine.md
 extern const Rule rule{
     .name = "spread-nested-on-old-engine",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .only_if = "the managers run an engine whose scheduler does not hang on two levels of spread",
     .wider = true,
     .page = page,
     .check = check_cluster,

@@ -53,6 +53,7 @@ extern const RulePage page;  // spread_single_value.md
 extern const Rule rule{
     .name = "spread-single-value",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -79,6 +79,7 @@ extern const RulePage page;  // spread_uneven.md
 extern const Rule rule{
     .name = "spread-uneven",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -116,6 +116,8 @@ extern const RulePage page;  // stack_unplaceable.md
 extern const Rule rule{
     .name = "stack-unplaceable",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .on_layout = true,
     .wider = true,
     .page = page,

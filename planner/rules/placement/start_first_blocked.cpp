@@ -66,6 +66,7 @@ extern const RulePage page;  // start_first_blocked.md
 extern const Rule rule{
     .name = "start-first-blocked",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

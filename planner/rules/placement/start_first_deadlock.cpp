@@ -37,6 +37,7 @@ extern const RulePage page;  // start_first_deadlock.md
 extern const Rule rule{
     .name = "start-first-deadlock",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -86,6 +86,8 @@ extern const RulePage page;  // swarm_asked_on_worker.md
 extern const Rule rule{
     .name = "swarm-asked-on-worker",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .only_if = "clients reach {} only on the managers",
     .running = true,
     .page = page,
     .check = check,

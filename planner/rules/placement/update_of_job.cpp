@@ -31,6 +31,7 @@ extern const RulePage page;  // update_of_job.md
 extern const Rule rule{
     .name = "update-of-job",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

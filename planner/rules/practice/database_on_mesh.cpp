@@ -40,6 +40,7 @@ extern const RulePage page;  // database_on_mesh.md
 extern const Rule rule{
     .name = "database-on-mesh",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -34,6 +34,7 @@ extern const RulePage page;  // exporter_behind_mesh.md
 extern const Rule rule{
     .name = "exporter-behind-mesh",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

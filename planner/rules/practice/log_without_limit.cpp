@@ -28,6 +28,7 @@ extern const RulePage page;  // log_without_limit.md
 extern const Rule rule{
     .name = "log-without-limit",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -45,6 +45,7 @@ extern const RulePage page;  // manager_without_need.md
 extern const Rule rule{
     .name = "manager-without-need",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -38,6 +38,7 @@ extern const RulePage page;  // password_in_environment.md
 extern const Rule rule{
     .name = "password-in-environment",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -26,6 +26,7 @@ extern const RulePage page;  // start_first_unchecked.md
 extern const Rule rule{
     .name = "start-first-unchecked",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

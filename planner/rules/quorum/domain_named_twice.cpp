@@ -36,6 +36,7 @@ extern const RulePage page;  // domain_named_twice.md
 extern const Rule rule{
     .name = "domain-named-twice",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

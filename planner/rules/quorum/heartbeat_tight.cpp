@@ -40,6 +40,7 @@ extern const RulePage page;  // heartbeat_tight.md
 extern const Rule rule{
     .name = "heartbeat-tight",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -33,6 +33,7 @@ extern const RulePage page;  // manager_count_even.md
 extern const Rule rule{
     .name = "manager-count-even",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

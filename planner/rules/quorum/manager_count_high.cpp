@@ -38,6 +38,7 @@ extern const RulePage page;  // manager_count_high.md
 extern const Rule rule{
     .name = "manager-count-high",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

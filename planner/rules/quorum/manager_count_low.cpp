@@ -28,6 +28,7 @@ extern const RulePage page;  // manager_count_low.md
 extern const Rule rule{
     .name = "manager-count-low",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -50,6 +50,7 @@ extern const RulePage page;  // manager_too_far.md
 extern const Rule rule{
     .name = "manager-too-far",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -45,6 +45,7 @@ extern const RulePage page;  // manager_without_address.md
 extern const Rule rule{
     .name = "manager-without-address",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

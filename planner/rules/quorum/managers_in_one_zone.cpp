@@ -38,6 +38,7 @@ extern const RulePage page;  // managers_in_one_zone.md
 extern const Rule rule{
     .name = "managers-in-one-zone",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

@@ -26,6 +26,7 @@ extern const RulePage page;  // no_managers.md
 extern const Rule rule{
     .name = "no-managers",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

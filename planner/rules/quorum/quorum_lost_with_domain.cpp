@@ -93,6 +93,7 @@ extern const RulePage page;  // quorum_lost_with_domain.md
 extern const Rule rule{
     .name = "quorum-lost-with-domain",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

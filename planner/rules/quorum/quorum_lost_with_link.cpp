@@ -37,6 +37,7 @@ extern const RulePage page;  // quorum_lost_with_link.md
 extern const Rule rule{
     .name = "quorum-lost-with-link",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

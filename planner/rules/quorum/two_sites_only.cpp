@@ -48,6 +48,7 @@ extern const RulePage page;  // two_sites_only.md
 extern const Rule rule{
     .name = "two-sites-only",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .in_story = true,
     .page = page,
     .check = check,

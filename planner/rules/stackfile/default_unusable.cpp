@@ -36,6 +36,8 @@ extern const RulePage page;  // default_unusable.md
 extern const Rule rule{
     .name = "default-unusable",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "you set the variables whose default Docker refuses",
     .page = page,
     .check = check,
 };

@@ -36,6 +36,7 @@ extern const RulePage page;  // dependency_label_unusable.md
 extern const Rule rule{
     .name = "dependency-label-unusable",
     .severity = text::Severity::error,
+    .harm = model::Harm::none,
     .wider = true,
     .page = page,
     .check = check,

@@ -112,6 +112,7 @@ extern const RulePage page;  // dollar_unescaped.md
 extern const Rule rule{
     .name = "dollar-unescaped",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

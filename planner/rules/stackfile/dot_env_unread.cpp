@@ -28,6 +28,7 @@ extern const RulePage page;  // dot_env_unread.md
 extern const Rule rule{
     .name = "dot-env-unread",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -32,7 +32,8 @@ text::Finding finding(const std::string& path, const std::string& driver, const 
       .message = fmt::format("{}: Docker Engine itself has no driver {}: {}", path, text::shortened(driver), otherwise),
       .where = where,
       .help = meant.empty() ? "docker plugin ls on each node that may run them shows whether it is there and enabled"
-                            : fmt::format("did you mean {}?", meant)};
+                            : fmt::format("did you mean {}?", meant),
+      .bearing = {.things = {text::shortened(driver)}}};
 }
 
 /// Not made by the deploy: see cluster-volume-missing.
@@ -77,6 +78,8 @@ extern const RulePage page;  // driver_not_built_in.md
 extern const Rule rule{
     .name = "driver-not-built-in",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "every node has a plugin with the name {}",
     .page = page,
     .check = check,
 };

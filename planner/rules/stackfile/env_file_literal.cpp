@@ -39,6 +39,7 @@ extern const RulePage page;  // env_file_literal.md
 extern const Rule rule{
     .name = "env-file-literal",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

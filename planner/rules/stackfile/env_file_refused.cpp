@@ -32,6 +32,7 @@ extern const RulePage page;  // env_file_refused.md
 extern const Rule rule{
     .name = "env-file-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

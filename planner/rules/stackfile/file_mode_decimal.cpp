@@ -73,6 +73,7 @@ extern const RulePage page;  // file_mode_decimal.md
 extern const Rule rule{
     .name = "file-mode-decimal",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .mend = mend_mode,

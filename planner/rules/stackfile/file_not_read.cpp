@@ -43,6 +43,7 @@ extern const RulePage page;  // file_not_read.md
 extern const Rule rule{
     .name = "file-not-read",
     .severity = text::Severity::info,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -17,7 +17,8 @@ void check_objects(std::string_view section, const std::vector<stackfile::StackO
                                                  section, text::shortened(object.key), text::shortened(*object.file)),
                           .where = object.file.where,
                           .help = "put it there before you deploy; or create the object by hand and write external: "
-                                  "true"});
+                                  "true",
+                          .bearing = {.things = {text::shortened(*object.file)}}});
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
@@ -32,7 +33,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
            .where = file.where,
            .place = file.service,
            .help = "put it next to the stack file before you deploy; with -c - paths begin where docker "
-                   "runs"});
+                   "runs",
+           .bearing = {.things = {text::shortened(file.path)}}});
   check_objects("secrets", stack.secrets, findings);
   check_objects("configs", stack.configs, findings);
   return findings;
@@ -45,6 +47,9 @@ extern const RulePage page;  // file_not_there.md
 extern const Rule rule{
     .name = "file-not-there",
     .severity = text::Severity::info,
+    .harm = model::Harm::start,
+    .only_if = "you put {} in place before you deploy",
+    .on_keys = true,
     .page = page,
     .check = check,
 };

@@ -33,6 +33,7 @@ extern const RulePage page;  // image_missing.md
 extern const Rule rule{
     .name = "image-missing",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .wider = true,
     .page = page,

@@ -105,6 +105,7 @@ extern const RulePage page;  // name_refused.md
 extern const Rule rule{
     .name = "name-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .on_defaults = true,
     .page = page,

@@ -118,7 +118,9 @@ std::vector<text::Finding> check(const Facts& facts) {
          .file = change.file,
          .where = change.where,
          .place = change.path.substr(name, end - name),
-         .help = cure_of(need)});
+         .help = cure_of(need),
+         .bearing = {need == "deploy.placement.preferences" ? text::Bearing::Kind::none
+                                                            : text::Bearing::Kind::condition}});
   }
   return findings;
 }
@@ -130,6 +132,8 @@ extern const RulePage page;  // need_not_kept.md
 extern const Rule rule{
     .name = "need-not-kept",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} works without the settings that a Swarm service cannot have",
     .page = page,
     .check = check,
 };

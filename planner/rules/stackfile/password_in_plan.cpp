@@ -47,6 +47,7 @@ extern const RulePage page;  // password_in_plan.md
 extern const Rule rule{
     .name = "password-in-plan",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

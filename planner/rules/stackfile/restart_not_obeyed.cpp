@@ -54,6 +54,7 @@ extern const RulePage page;  // restart_not_obeyed.md
 extern const Rule rule{
     .name = "restart-not-obeyed",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .mend = mend_restart,

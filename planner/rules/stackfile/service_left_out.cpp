@@ -102,6 +102,8 @@ extern const RulePage page;  // service_left_out.md
 extern const Rule rule{
     .name = "service-left-out",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} works without the service that the plan leaves out",
     .page = page,
     .check = check,
 };

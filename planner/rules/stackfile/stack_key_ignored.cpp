@@ -52,6 +52,12 @@ bool is_harmless(const stackfile::StackFile& stack, const stackfile::StackTroubl
   });
 }
 
+bool may_be_needed(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
+  constexpr std::array<std::string_view, 3> kNeeded{"services.*.devices", "services.*.network_mode",
+                                                    "services.*.privileged"};
+  return std::ranges::count(kNeeded, trouble.pattern) > 0 && !is_harmless(stack, trouble);
+}
+
 /// Without a message for what tell_order reports.
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
   if (is_order(trouble) || needs_no_word(stack, trouble)) return {};
@@ -68,7 +74,8 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
   return {.severity = is_harmless(stack, trouble) ? text::Severity::info : text::Severity::warning,
           .message = fmt::format("{} has no effect: docker stack deploy {}", trouble.path,
                                  trouble.kind == Kind::ignored ? "silently ignores it" : "warns and leaves it out"),
-          .help = instead_of(trouble)};
+          .help = instead_of(trouble),
+          .bearing = {may_be_needed(stack, trouble) ? text::Bearing::Kind::condition : text::Bearing::Kind::none}};
 }
 
 /// One finding a file: compose files have depends_on in most services.
@@ -95,6 +102,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings = report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored}, word);
   std::erase_if(findings, [](const text::Finding& finding) { return finding.message.empty(); });
   tell_order(stack, findings);
+  for (text::Finding& finding : findings)
+    if (finding.bearing.kind == text::Bearing::Kind::by_severity) finding.bearing.kind = text::Bearing::Kind::none;
   return findings;
 }
 
@@ -105,6 +114,9 @@ extern const RulePage page;  // stack_key_ignored.md
 extern const Rule rule{
     .name = "stack-key-ignored",
     .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} works without the devices, privileges or network mode that deploy leaves out",
+    .on_keys = true,
     .page = page,
     .check = check,
     .mend = mend_ignored_key,

@@ -45,6 +45,7 @@ extern const RulePage page;  // stack_key_refused.md
 extern const Rule rule{
     .name = "stack-key-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

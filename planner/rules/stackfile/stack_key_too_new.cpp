@@ -26,6 +26,7 @@ extern const RulePage page;  // stack_key_too_new.md
 extern const Rule rule{
     .name = "stack-key-too-new",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

@@ -30,6 +30,7 @@ extern const RulePage page;  // stack_key_unknown.md
 extern const Rule rule{
     .name = "stack-key-unknown",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

@@ -38,6 +38,7 @@ extern const RulePage page;  // stack_refused.md
 extern const Rule rule{
     .name = "stack-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .on_defaults = true,
     .page = page,

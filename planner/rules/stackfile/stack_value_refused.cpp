@@ -29,6 +29,7 @@ extern const RulePage page;  // stack_value_refused.md
 extern const Rule rule{
     .name = "stack-value-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .on_defaults = true,
     .page = page,

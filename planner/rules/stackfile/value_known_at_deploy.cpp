@@ -36,6 +36,7 @@ extern const RulePage page;  // value_known_at_deploy.md
 extern const Rule rule{
     .name = "value-known-at-deploy",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

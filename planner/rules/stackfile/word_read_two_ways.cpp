@@ -66,6 +66,7 @@ extern const RulePage page;  // word_read_two_ways.md
 extern const Rule rule{
     .name = "word-read-two-ways",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
     .also = check_numbers,

@@ -51,6 +51,7 @@ extern const RulePage page;  // address_families_mixed.md
 extern const Rule rule{
     .name = "address-families-mixed",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
     .page = page,
     .check = check,
 };

@@ -31,6 +31,7 @@ extern const RulePage page;  // encryption_switched_on.md
 extern const Rule rule{
     .name = "encryption-switched-on",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

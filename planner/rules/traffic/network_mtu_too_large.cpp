@@ -107,6 +107,8 @@ extern const RulePage page;  // network_mtu_too_large.md
 extern const Rule rule{
     .name = "network-mtu-too-large",
     .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "no service sends packets that are larger than the links between the nodes carry",
     .on_layout = true,
     .wider = true,
     .page = page,

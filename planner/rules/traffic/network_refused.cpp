@@ -68,6 +68,7 @@ extern const RulePage page;  // network_refused.md
 extern const Rule rule{
     .name = "network-refused",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .page = page,
     .check = check,

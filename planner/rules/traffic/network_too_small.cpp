@@ -77,6 +77,8 @@ extern const RulePage page;  // network_too_small.md
 extern const Rule rule{
     .name = "network-too-small",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .judged = true,
     .page = page,
     .check = check_file,
     .also = check_judged,

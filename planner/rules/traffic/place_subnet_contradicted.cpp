@@ -72,6 +72,7 @@ extern const RulePage page;  // place_subnet_contradicted.md
 extern const Rule rule{
     .name = "place-subnet-contradicted",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -132,6 +132,7 @@ extern const RulePage page;  // port_clash.md
 extern const Rule rule{
     .name = "port-clash",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
     .refused = true,
     .wider = true,
     .page = page,

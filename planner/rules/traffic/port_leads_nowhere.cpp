@@ -71,13 +71,15 @@ void check_service(const yaml::YamlField& service, std::vector<text::Finding>& f
     std::optional<Nowhere> found = nowhere(port);
     const bool assumed = !found && has_default(port);
     if (assumed) found = nowhere(as_default(port));
-    if (found)
-      findings.push_back(
-          unless_set(assumed, {.message = fmt::format("services.{}: {}: docker stack deploy accepts it, and {}",
-                                                      text::shortened(service.key), found->words, found->end),
-                               .where = found->where,
-                               .place = text::shortened(service.key),
-                               .help = std::move(found->help)}));
+    if (!found) continue;
+    const bool others_answer = found->end == kUnheard && ports->value.items.size() > 1;
+    findings.push_back(unless_set(
+        assumed, {.message = fmt::format("services.{}: {}: docker stack deploy accepts it, and {}",
+                                         text::shortened(service.key), found->words, found->end),
+                  .where = found->where,
+                  .place = text::shortened(service.key),
+                  .help = std::move(found->help),
+                  .bearing = {others_answer ? text::Bearing::Kind::condition : text::Bearing::Kind::certain}}));
   }
 }
 
@@ -95,6 +97,8 @@ extern const RulePage page;  // port_leads_nowhere.md
 extern const Rule rule{
     .name = "port-leads-nowhere",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
+    .only_if = "no client needs the port of {} that leads nowhere",
     .page = page,
     .check = check,
 };

@@ -86,6 +86,7 @@ extern const RulePage page;  // port_misread.md
 extern const Rule rule{
     .name = "port-misread",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

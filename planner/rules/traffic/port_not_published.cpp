@@ -29,6 +29,8 @@ extern const RulePage page;  // port_not_published.md
 extern const Rule rule{
     .name = "port-not-published",
     .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "no client needs the ports of {} that are not published",
     .page = page,
     .check = check,
 };

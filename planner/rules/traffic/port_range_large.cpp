@@ -33,6 +33,7 @@ extern const RulePage page;  // port_range_large.md
 extern const Rule rule{
     .name = "port-range-large",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -60,7 +60,8 @@ text::Finding finding_of(const model::Service& service, const model::PortMapping
       .help = !taken.cure.empty() ? std::string(taken.cure)
               : *port.published < port.last_published()
                   ? fmt::format("leave {} out of the range, or publish another range", taken.port)
-                  : fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(*port.target, 1))};
+                  : fmt::format("publish another port, such as {}:{}", 10000 + taken.port, std::max(*port.target, 1)),
+      .bearing = {port.is_host() ? text::Bearing::Kind::by_severity : text::Bearing::Kind::condition}};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -87,6 +88,8 @@ extern const RulePage page;  // port_taken_from_host.md
 extern const Rule rule{
     .name = "port-taken-from-host",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
+    .only_if = "the nodes do not need the port of {} themselves",
     .running = true,
     .page = page,
     .check = check,

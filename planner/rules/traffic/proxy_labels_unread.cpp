@@ -8,18 +8,12 @@
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/service_words.hpp"
+#include "planner/rules/traefik_providers.hpp"
 
 namespace planner::rules::proxy_labels_unread {
 namespace {
 
 constexpr std::string_view kPrefix = "traefik.";
-
-bool is_route(std::string_view key) {
-  constexpr std::array<std::string_view, 3> routers{"traefik.http.routers.", "traefik.tcp.routers.",
-                                                    "traefik.udp.routers."};
-  return std::ranges::any_of(routers, [&](std::string_view known) { return key.starts_with(known); });
-}
 
 /// "tcp" of traefik.tcp.routers.api.rule.
 std::string protocol_of(std::string_view route) {
@@ -31,59 +25,68 @@ bool is_port(std::string_view key) {
   return key == "traefik.port" || key.find(".loadbalancer.server.") != std::string_view::npos;
 }
 
-/// With this provider Traefik reads the labels of containers, those on its own node.
-bool reads_containers(const stackfile::StackFile& stack) {
-  return std::ranges::any_of(stack.services, [](const model::Service& service) {
-    const std::vector<std::string> words = words_of(service);
-    const auto has = [&](std::string_view part) {
-      return std::ranges::any_of(
-          words, [&](const std::string& word) { return word.find(part) != word.npos && !word.ends_with("=false"); });
-    };
-    return (has("providers.docker") || has("providers_docker")) && !has("swarmmode");
-  });
+/// Without a Traefik in the files, its provider is not known. A service with a port of its own has other clients too.
+text::Bearing bearing_of(const model::Service& service, const TraefikProviders& traefik, std::string why) {
+  if (providers_of(service).services) return {text::Bearing::Kind::none};  // the route to its own dashboard
+  if (!traefik.services || traefik.containers || !service.ports.empty()) return {text::Bearing::Kind::condition};
+  return {text::Bearing::Kind::certain, std::move(why)};
 }
 
-std::vector<text::Finding> check(const ServiceInFile& in) {
-  const model::Service& service = in.service;
-  bool on_service = false, route = false, port = false, off = false;
-  const model::Pair* first = nullptr;
-  const std::vector<model::Pair> of_service = split_defaults(service.labels);
-  for (const model::Pair& label : of_service) {
+std::optional<text::Finding> without_port(const model::Service& service, const std::vector<model::Pair>& labels,
+                                          const TraefikProviders& traefik) {
+  const model::Pair* first = route_label(labels);
+  const auto gives_port = [](const model::Pair& label) {
     const std::string key = text::lower_case(*label.name);
-    if (!key.starts_with(kPrefix)) continue;
-    on_service = true;
-    if (key == "traefik.enable") off = text::lower_case(*label.value) == "false";
-    if (key == "traefik.enable" && text::lower_case(*label.value) == "true" && !route)
-      first = &label;  // it gets a default route
-    port = port || is_port(key);
-    if (!is_route(key)) continue;
-    if (!route) first = &label;
-    route = true;
+    return key.starts_with(kPrefix) && is_port(key);
+  };
+  if (first == nullptr || std::ranges::any_of(labels, gives_port)) return std::nullopt;
+  const bool route = is_traefik_route(text::lower_case(*first->name));
+  return text::Finding{
+      .severity = text::Severity::warning,
+      .message = fmt::format("services.{}: Traefik ignores this route, because no label gives the port of the "
+                             "service (\"port is missing\")",
+                             service.name),
+      .where = first->value.is_given() ? first->value.where : first->name.where,
+      .place = service.name,
+      .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
+                          route ? protocol_of(*first->name) : "http", service.name),
+      .bearing = bearing_of(service, traefik, "Traefik ignores its route, because no label gives its port")};
+}
+
+std::optional<text::Finding> on_containers(const model::Service& service, const yaml::YamlField& written,
+                                           const TraefikProviders& traefik) {
+  const std::vector<model::Pair> labels = split_defaults(stackfile::read_pairs(written.value.get("labels")));
+  const model::Pair* label = route_label(labels);
+  if (label == nullptr || traefik.containers) return std::nullopt;
+  return text::Finding{
+      .severity = text::Severity::warning,
+      .message = fmt::format("services.{}: these Traefik labels are on the containers, but in a Swarm Traefik reads "
+                             "the labels of the service: every request gets 404",
+                             service.name),
+      .where = label->value.is_given() ? label->value.where : label->name.where,
+      .place = service.name,
+      .help = "move the Traefik labels to deploy.labels",
+      .bearing = bearing_of(service, traefik,
+                            "its Traefik labels are on the containers, and Traefik reads those of the service, so "
+                            "every request gets 404")};
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  const auto is_for_traefik = [](const model::Pair& label) {
+    return text::lower_case(*label.name).starts_with(kPrefix);
+  };
+  const TraefikProviders traefik = providers_in(in.stack, in.files);
+  std::vector<text::Finding> findings;
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
+    const model::Service& service = in.stack.services[i];
+    const std::vector<model::Pair> labels = split_defaults(service.labels);
+    std::optional<text::Finding> finding =
+        std::ranges::any_of(labels, is_for_traefik)
+            ? without_port(service, labels, traefik)
+            : on_containers(service, stackfile::written_services(in.stack)[i], traefik);
+    if (finding) findings.push_back(std::move(*finding));
   }
-  if (on_service) {
-    if (first == nullptr || port || off) return {};
-    return {{.severity = text::Severity::warning,
-             .message = fmt::format("services.{}: Traefik ignores this route, because no label gives the port of the "
-                                    "service (\"port is missing\")",
-                                    service.name),
-             .where = first->value.is_given() ? first->value.where : first->name.where,
-             .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
-                                 route ? protocol_of(*first->name) : "http", service.name)}};
-  }
-  const std::vector<model::Pair> labels = split_defaults(stackfile::read_pairs(in.written.value.get("labels")));
-  const auto label = std::ranges::find_if(labels, [](const model::Pair& each) {
-    return is_route(text::lower_case(*each.name)) ||
-           (text::lower_case(*each.name) == "traefik.enable" && text::lower_case(*each.value) == "true");
-  });
-  if (label == labels.end() || reads_containers(in.stack) || std::ranges::any_of(in.files, reads_containers))
-    return {};
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format("services.{}: these Traefik labels are on the containers, but in a Swarm Traefik reads "
-                              "the labels of the service: every request gets 404",
-                              service.name),
-       .where = label->value.is_given() ? label->value.where : label->name.where,
-       .help = "move them to deploy.labels"}};
+  return findings;
 }
 
 }  // namespace
@@ -93,6 +96,8 @@ extern const RulePage page;  // proxy_labels_unread.md
 extern const Rule rule{
     .name = "proxy-labels-unread",
     .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "Traefik finds the route to {}, although its provider for Swarm does not",
     .page = page,
     .check = check,
 };

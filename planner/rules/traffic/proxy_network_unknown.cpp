@@ -58,6 +58,8 @@ extern const RulePage page;  // proxy_network_unknown.md
 extern const Rule rule{
     .name = "proxy-network-unknown",
     .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "Traefik happens to choose a network on which it reaches {}",
     .page = page,
     .check = check,
 };

@@ -9,6 +9,7 @@
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/rules/hazards.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::subnet_unusable {
@@ -105,8 +106,15 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const yaml::YamlField* networks = in.stack.root.find("networks");
   if (networks == nullptr) return findings;
   const docker::Holds strict = docker::holds_on_manager(kRefusesHostBits, in.layout.engines);
-  for (const yaml::YamlField& network : networks->value.entries)
+  std::size_t placed = 0;  // findings that have their network
+  const auto blame = [&](const std::string& network) {
+    for (; placed < findings.size(); ++placed)
+      findings[placed].bearing = {.things = {network}, .services = services_with(in.stack, "networks", network)};
+  };
+  for (const yaml::YamlField& network : networks->value.entries) {
     if (is_used(in.stack, network.key)) read_network(network, strict, known, findings);
+    blame(network.key);
+  }
   for (std::size_t i = 0; i < known.size(); ++i) {
     check_ingress(known[i], in, findings);
     for (std::size_t j = 0; j < i; ++j) {
@@ -118,6 +126,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
            .help = "ranges that do not overlap, or leave ipam out: Swarm then chooses free ones"});
       break;
     }
+    blame(known[i].network);
   }
   return findings;
 }
@@ -129,6 +138,8 @@ extern const RulePage page;  // subnet_unusable.md
 extern const Rule rule{
     .name = "subnet-unusable",
     .severity = text::Severity::error,
+    .harm = model::Harm::start,
+    .only_if = "the Swarm accepts the subnet of the network {}",
     .wider = true,
     .on_defaults = true,
     .page = page,

@@ -61,6 +61,7 @@ extern const RulePage page;  // tunnel_address_taken.md
 extern const Rule rule{
     .name = "tunnel-address-taken",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
     .page = page,
     .check = check,
 };

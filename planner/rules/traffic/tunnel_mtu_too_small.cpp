@@ -32,6 +32,7 @@ extern const RulePage page;  // tunnel_mtu_too_small.md
 extern const Rule rule{
     .name = "tunnel-mtu-too-small",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
     .page = page,
     .check = check,
 };

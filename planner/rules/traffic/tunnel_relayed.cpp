@@ -42,6 +42,7 @@ extern const RulePage page;  // tunnel_relayed.md
 extern const Rule rule{
     .name = "tunnel-relayed",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -67,6 +67,7 @@ extern const RulePage page;  // tunnel_without_address.md
 extern const Rule rule{
     .name = "tunnel-without-address",
     .severity = text::Severity::error,
+    .harm = model::Harm::reach,
     .page = page,
     .check = check,
 };

@@ -72,6 +72,7 @@ extern const RulePage page;  // zone_without_loadbalancer.md
 extern const Rule rule{
     .name = "zone-without-loadbalancer",
     .severity = text::Severity::warning,
+    .harm = model::Harm::none,
     .page = page,
     .check = check,
 };

@@ -1,0 +1,79 @@
+#include "planner/analysis/application/conditions.hpp"
+
+#include <algorithm>
+#include <map>
+#include <tuple>
+
+#include "planner/base/text/wording.hpp"
+
+namespace planner::application {
+namespace {
+
+/// If the server of the storage is a node of the layout, the judge counts its loss.
+std::vector<model::Condition> conditions_of(const Part& part) {
+  std::vector<model::Condition> conditions = part.conditions;
+  const bool judged = std::ranges::any_of(part.groups, [&](const Group& group) {
+    return !group.servers.empty() && group.servers.size() >= part.data.storage.size();
+  });
+  if (!part.data.storage.empty() && !judged)
+    conditions.push_back({"the storage behind {} outlives the loss", part.data.storage});
+  return conditions;
+}
+
+}  // namespace
+
+std::set<std::size_t> required_quorums(const Application& application) {
+  std::set<std::size_t> quorums;
+  for (const Part& part : application.parts)
+    if (part.kind == Kind::quorum && part.required) quorums.insert(*part.quorum);
+  return quorums;
+}
+
+bool counts_for_verdict(const Part& part, const std::set<std::size_t>& quorums) {
+  return part.required || (part.is_member() && quorums.contains(*part.quorum));
+}
+
+std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application) {
+  std::vector<OnlyIf> all;
+  std::set<std::pair<std::string, std::string>> known;
+  const auto add = [&](const std::string& part, const model::Condition& condition) {
+    if (known.emplace(part, clause_of(condition)).second) all.push_back({part, condition});
+  };
+  for (const model::Hazard& hazard : cluster.hazards)
+    if (hazard.service.empty()) add("", hazard.condition);
+  const std::set<std::size_t> quorums = required_quorums(application);
+  const bool on_hosts = cluster.control == model::Control::decentralized;  // they stand for their services
+  for (const Part& part : application.parts)
+    if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == Kind::service))
+      for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);
+  if (cluster.as_written)
+    for (const std::string& clause : cluster.as_written->conditions) add("", {clause});
+  std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });
+  return all;
+}
+
+std::string clause_of(const model::Condition& condition) {
+  std::string clause = condition.clause;
+  if (condition.things.empty()) return clause;
+  std::vector<std::string> things = condition.things;
+  std::ranges::sort(things);
+  things.erase(std::unique(things.begin(), things.end()), things.end());
+  return clause.replace(clause.rfind("{}"), 2, text::enumerate(things));
+}
+
+std::vector<std::string> clauses_of(const std::vector<OnlyIf>& conditions) {
+  std::vector<model::Condition> merged;
+  std::map<std::string_view, std::size_t> by_clause;
+  for (const auto& [part, condition] : conditions) {
+    const auto [found, fresh] = by_clause.try_emplace(condition.clause, merged.size());
+    if (fresh) merged.push_back({condition.clause});
+    std::vector<std::string>& things = merged[found->second].things;
+    things.insert(things.end(), condition.things.begin(), condition.things.end());
+  }
+  std::vector<std::string> clauses;
+  clauses.reserve(merged.size());
+  for (const model::Condition& condition : merged) clauses.push_back(clause_of(condition));
+  return clauses;
+}
+
+}  // namespace planner::application

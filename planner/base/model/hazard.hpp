@@ -1,0 +1,34 @@
+#pragma once
+// What a finding of `lint` does to a service. The rules find it, and the judge of the application reads it.
+#include <string>
+#include <vector>
+
+#include "planner/base/text/finding.hpp"
+
+namespace planner::model {
+
+enum class Harm {
+  unstated,  // no rule may leave it at this
+  none,
+  start,     // the service does not start, or cannot do its work
+  reach,     // its clients do not reach it
+  comeback,  // it does not come back whole after a loss
+};
+
+/// A promise holds only if this is so. Conditions with the same clause are told as one.
+struct Condition {
+  std::string clause;                    // "every node has {}"
+  std::vector<std::string> things = {};  // for its last {}
+};
+
+struct Hazard {
+  std::string rule;
+  std::string service;  // as in Cluster::services; empty: the whole application
+  Harm harm = Harm::none;
+  text::Bearing::Kind kind = text::Bearing::Kind::condition;  // or doubt, or certain
+  Condition condition = {};                                   // of a condition
+  std::string why = {};                                       // of the other kinds, a clause
+  std::string fix = {};                                       // empty for a hint
+};
+
+}  // namespace planner::model

@@ -1,0 +1,84 @@
+// Runs the rules that state a harm on the stack that is judged, whatever it was read from.
+#include "planner/commands/pipeline/find_hazards.hpp"
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "planner/input/stackfile/named_files.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/rules/hazards.hpp"
+#include "planner/rules/run_rules.hpp"
+
+namespace planner::pipeline {
+namespace {
+
+bool harms_running_service(const rules::Rule& rule) { return rules::informs_judge(rule) && rule.running; }
+
+bool harms_planned_service(const rules::Rule& rule) { return rules::informs_judge(rule) && !rule.on_layout; }
+
+/// A stack that was read from stack files lacks the keys that deploy refuses or ignores, so the files are asked.
+bool is_about_written_keys(const rules::Rule& rule) {
+  return rules::informs_judge(rule) && rules::needs_written_file(rule);
+}
+
+bool harms_written_service(const rules::Rule& rule) {
+  return rules::informs_judge(rule) && !is_about_written_keys(rule);
+}
+
+std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stackfile::Stack& stack) {
+  stackfile::StackFile file = stackfile::read_stack(std::move(stack.tree), "stack.yml");
+  file.planned = !cluster.live && !cluster.as_written;
+  // As in `lint`, the rules get no nodes that are made up, and none whose labels are not known.
+  const bool has_nodes = cluster.has_layout() && !cluster.topology.labels_unknown;
+  model::Cluster no_nodes;
+  no_nodes.shared = cluster.shared;
+  if (cluster.has_layout()) no_nodes.engines = cluster.engines;
+  capacity::StackOnLayout rooms;
+  if (has_nodes) rooms.rooms = capacity::rooms_of(cluster.topology, file.services);
+  const rules::FileAndLayout input{file, has_nodes ? &rooms : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
+  const rules::RuleFilter filter = cluster.as_written ? harms_written_service
+                                   : cluster.live     ? harms_running_service
+                                                      : harms_planned_service;
+  std::vector<text::Finding> findings = rules::run_rules({.files = {&input, 1}}, filter);
+  stack.tree = std::move(file.root);
+  return findings;
+}
+
+std::vector<text::Finding> findings_in_files(const model::InputFiles& inputs) {
+  std::vector<stackfile::StackFile> files;
+  for (const model::GivenStack& given : inputs.stacks)
+    if (std::optional<stackfile::StackFile> file = stackfile::read_stack_file(given.text, given.name).stack)
+      stackfile::look_up_sizes(files.emplace_back(std::move(*file)), inputs.size);
+  const model::Cluster no_nodes;
+  std::vector<rules::FileAndLayout> all;
+  all.reserve(files.size());
+  for (const stackfile::StackFile& file : files) all.push_back({file, nullptr, no_nodes, files});
+  return rules::run_rules({.files = all}, is_about_written_keys);
+}
+
+std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::Stack& stack) {
+  rules::Facts facts;
+  std::swap(facts.cluster, cluster);
+  std::swap(facts.stack, stack);
+  std::vector<text::Finding> findings = rules::run_rules({.facts = &facts}, rules::informs_judge);
+  std::swap(facts.cluster, cluster);
+  std::swap(facts.stack, stack);
+  return findings;
+}
+
+}  // namespace
+
+void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
+  if (std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
+  std::vector<text::Finding> findings;
+  if (cluster.as_written)
+    findings = findings_in_files(inputs);
+  else if (!cluster.live)
+    findings = findings_in_spec(cluster, stack);
+  if (cluster.control == model::Control::centralized)
+    std::ranges::move(findings_in_stack(cluster, stack), std::back_inserter(findings));
+  cluster.hazards = rules::hazards_of(findings, stack.services);
+}
+
+}  // namespace planner::pipeline

@@ -1,0 +1,12 @@
+#pragma once
+// Lets the judge of the application know what the rules know.
+#include "planner/base/model/cluster.hpp"
+#include "planner/base/model/input_files.hpp"
+#include "planner/input/stackfile/stack.hpp"
+
+namespace planner::pipeline {
+
+/// Sets Cluster::hazards. `stack` is that of the cluster; it is too large to copy, so it is borrowed and given back.
+void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
+
+}  // namespace planner::pipeline

@@ -1,0 +1,68 @@
+// Sources: the option acme.storage of Traefik's certificate resolvers, and the data and configuration directories of
+// Caddy's image.
+#include "planner/input/stackfile/proxy_certificates.hpp"
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+bool mentions(std::string_view text, std::string_view word) {
+  return text::lower_case(text).find(word) != std::string::npos;
+}
+
+/// The last name of the image, without its tag.
+std::string program_name(const model::Service& service) {
+  const std::string image = service.image->substr(service.image->rfind('/') + 1);
+  return text::lower_case(image.substr(0, image.find_first_of(":@")));
+}
+
+/// The files that its options and variables name as acme.storage.
+std::vector<std::string> acme_files(const model::Service& service) {
+  constexpr std::string_view kOption = "acme.storage=";
+  std::vector<std::string> files;
+  for (const model::Text& words : service.command) {
+    const std::string lower = text::lower_case(*words);
+    for (std::size_t at = lower.find(kOption); at != std::string::npos; at = lower.find(kOption, at + 1)) {
+      const std::size_t begin = std::min(words->find_first_not_of("\"'", at + kOption.size()), words->size());
+      files.push_back(words->substr(begin, words->find_first_of(" \n\"'", begin) - begin));
+    }
+  }
+  for (const model::Pair& variable : service.env)
+    if (mentions(*variable.name, "acme_storage")) files.push_back(*variable.value);
+  return files;
+}
+
+/// A volume for its whole configuration directory also has files that somebody has put there.
+bool is_acme_storage_of_traefik(const model::Service& service, const model::Mount& mount) {
+  if (catalogue::lies_under("/etc/traefik", *mount.target) && mount.type != "bind") return false;
+  const auto is_inside = [&](const std::string& file) {
+    return catalogue::lies_under(file.starts_with('/') ? file : "/" + file, *mount.target);
+  };
+  return std::ranges::any_of(acme_files(service), is_inside) || mentions(*mount.target, "acme") ||
+         mentions(*mount.target, "letsencrypt") || (mount.type != "bind" && mentions(*mount.source, "acme")) ||
+         (mount.type != "bind" && mentions(*mount.source, "letsencrypt"));
+}
+
+bool is_state_of_caddy(const model::Mount& mount) {
+  constexpr std::array<std::string_view, 6> kDirectories{"/data",         "/data/caddy",  "/config",
+                                                         "/config/caddy", "/root/.caddy", "/root/.local/share/caddy"};
+  return std::ranges::any_of(kDirectories, [&](std::string_view directory) {
+    return catalogue::lies_under(directory, *mount.target) && catalogue::lies_under(*mount.target, directory);
+  });
+}
+
+}  // namespace
+
+bool holds_only_certificates(const model::Service& service, const model::Mount& mount) {
+  const std::string program = program_name(service);
+  if (program.ends_with("traefik")) return is_acme_storage_of_traefik(service, mount);
+  const bool caddy = program.ends_with("caddy") || program.starts_with("caddy-");
+  return caddy && is_state_of_caddy(mount);
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,231 @@
+// The headlines on the parts that a single loss stops: which loss, and what then happens to the part.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/report/application_words.hpp"
+#include "planner/output/report/loss_survey.hpp"
+
+namespace planner::report {
+namespace {
+
+constexpr std::size_t kWeakHeadlines = 3;  // the Swarm has one in any case
+constexpr std::size_t kLostNodesNamed = 3;
+
+void add_weak_line(Section& section, std::string lead, const std::string& clause) {
+  section.blocks.emplace_back(Paragraph{clause + ".", std::move(lead), "", 0});
+}
+
+/// True if the headline can say which loss stops the part for certain.
+bool names_the_loss(const Survey& survey, const Weakness& weak) {
+  return !weak.hit.outcome.by_choice() &&
+         (weak.level != "node" || (weak.lost.size() <= kLostNodesNamed && has_node_names(survey, weak)));
+}
+
+bool is_node_of_part(const Survey& survey, const Weakness& weak) {
+  return stops_with_its_node(weak) && !names_the_loss(survey, weak);
+}
+
+std::string same_place(const Weakness& weak) {
+  return weak.level == "node" ? "on the same node" : "in the same " + weak.level;
+}
+
+bool comes_back_empty(const Weakness& weak) {
+  return weak.hit.part->restarts_empty && weak.hit.outcome.cause == application::Cause::data &&
+         !weak.hit.part->separate_data;
+}
+
+/// Services that stop for the same reason share a sentence.
+bool share_a_headline(const Weakness& a, const Weakness& b) {
+  const auto kind = [](const Weakness& each) {
+    const application::Part& part = *each.hit.part;
+    return std::tuple(each.level, each.hit.outcome.cause, comes_back_empty(each), part.separate_data,
+                      stops_with_its_node(each));
+  };
+  return a.hit.part->kind == application::Kind::service && b.hit.part->kind == application::Kind::service &&
+         kind(a) == kind(b);
+}
+
+std::string why_several_stop(const Weakness& first) {
+  if (first.hit.part->separate_data) return "each of their tasks has data that the others lack";
+  if (comes_back_empty(first)) return "Swarm starts them again without their data";
+  return why_services_stop(first.hit.outcome.cause);
+}
+
+void add_headline(const Survey& survey, const std::vector<const Weakness*>& group, Section& section) {
+  const Weakness& first = *group.front();
+  std::vector<std::string> names;
+  bool named = names_the_loss(survey, first);
+  for (const Weakness* each : group) {
+    names.push_back(loud_name(*each->hit.part));
+    named = named && each->lost == first.lost && !each->hit.outcome.by_choice();
+  }
+  const std::string why = group.size() == 1 ? why_it_stops(first.hit, same_place(first)) : why_several_stop(first);
+  if (named)
+    add_weak_line(section,
+                  fmt::format("LOSING {} STOPS {}:", any_of_names(first.lost, " OR "), any_of_names(names, " and ")),
+                  why);
+  else if (stops_with_its_node(first))
+    add_weak_line(section, fmt::format("LOSING THE NODE OF {} STOPS THAT SERVICE:", any_of_names(names, " or ")), why);
+  else
+    add_weak_line(
+        section, fmt::format("LOSING ONE {} CAN STOP {}:", text::upper(first.level), any_of_names(names, " or ")), why);
+}
+
+/// Swarm makes a volume where it is missing, but no directory for a bind mount.
+std::string how_it_comes_back(const application::Part& part) {
+  if (part.hazard) return part.hazard->why;
+  if (part.data.unmounted) return part.data.what + " and has no volume for its files";
+  if (part.data.staying.empty()) return "Swarm starts it on another node without its data";
+  if (part.data.path.empty()) return "Swarm starts it on another node with a new volume";
+  return fmt::format("Swarm starts it on another node that has the path {}, without the files in it", part.data.path);
+}
+
+/// What the loss does to the weakest part, as a clause.
+std::string what_happens_to(const Survey& survey, const Weakness& weak) {
+  const application::Part& part = *weak.hit.part;
+  const bool certain = names_the_loss(survey, weak) || is_node_of_part(survey, weak);
+  const std::string matters = why_it_matters(survey.facts.application, part);
+  const std::string and_matters = matters.empty() ? "" : ", and " + matters;
+  const bool own_data = !part.is_member() && weak.hit.outcome.cause == application::Cause::data;
+  if (own_data && part.separate_data)
+    return fmt::format(
+        "each task of {} keeps its own data ({}){}. The tasks see different data even now, and that of a lost node is "
+        "missing",
+        part.id, part.data.what, and_matters);
+  if (own_data && part.restarts_empty) return how_it_comes_back(part) + and_matters;
+  if (own_data && part.data.reach == stackfile::Reach::node)
+    return fmt::format("{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node", part.data.what,
+                       and_matters, part.held ? ". It waits until that node is back" : "");
+  return fmt::format("{} {}, because {}{}", part_name(part), certain ? "stops" : "can stop",
+                     why_it_stops(weak.hit, same_place(weak)), matters.empty() ? "" : "; " + matters);
+}
+
+/// The weakest part of the application, with the chain that makes it matter.
+void add_first_headline(const Survey& survey, const Weakness& weak, Section& section) {
+  const std::string& id = weak.hit.part->id;
+  const std::string loss = names_the_loss(survey, weak)    ? any_of_names(weak.lost, " OR ") + " STOPS"
+                           : is_node_of_part(survey, weak) ? fmt::format("THE NODE OF {} STOPS", id)
+                                                           : fmt::format("ONE {} CAN STOP", text::upper(weak.level));
+  const std::string empty = comes_back_empty(weak) ? fmt::format(", AND {} COMES BACK EMPTY", id) : "";
+  add_weak_line(section, fmt::format("LOSING {} THE APPLICATION{}:", loss, empty), what_happens_to(survey, weak));
+}
+
+/// True for the replicas of one service that a deploy puts on a node each, and of which one may be lost.
+bool is_apart_as_deployed(const Survey& survey, const Weakness& weak) {
+  const application::Part& part = *weak.hit.part;
+  if (part.kind != application::Kind::quorum || part.groups.size() != 1 || part.up <= part.needs || part.if_lost ||
+      part.always || !weak.hit.outcome.by_choice() || weak.hit.outcome.cause != application::Cause::too_few)
+    return false;
+  const application::Group& group = part.groups.front();
+  const auto has_spread = [&](const model::Service& service) {
+    return service.declared_name() == group.services.front() && !service.preferences.empty();
+  };
+  return group.services.size() == 1 && group.count == part.up && !group.room &&
+         std::ssize(application::most_on_spots(survey.facts.application, part)) >= part.up &&
+         std::ranges::none_of(survey.facts.stack.services, has_spread);
+}
+
+/// Returns false if that is not all that is weak.
+bool add_as_deployed(const Survey& survey, Section& section) {
+  const application::Verdict& verdict = survey.verdict;
+  const auto is_apart = [&](const Weakness& weak) { return is_apart_as_deployed(survey, weak); };
+  if (verdict.weaknesses.empty() || !verdict.levels.empty() || !verdict.stopped.empty() || !verdict.unchecked.empty() ||
+      !std::ranges::all_of(verdict.weaknesses, is_apart))
+    return false;
+  std::vector<std::string> names;
+  names.reserve(verdict.weaknesses.size());
+  for (const Weakness& weak : verdict.weaknesses) names.push_back(weak.hit.part->id);
+  add_weak_line(
+      section, "AFTER AN OUTAGE, LOSING ONE NODE CAN STOP THE APPLICATION:",
+      fmt::format("it survives as deployed, because Swarm starts the members of {} on different nodes. But while a "
+                  "node is away, two members can end up on one node, and they do not move back",
+                  any_of_names(names, " and ")));
+  return true;
+}
+
+/// The one question, with both answers.
+void add_shared_question(const Survey& survey, Section& section) {
+  const fixes::SharedFolders& shared = survey.facts.unless_shared;
+  std::vector<std::string> names, option;
+  names.reserve(survey.verdict.weaknesses.size());
+  for (const Weakness& weak : survey.verdict.weaknesses) names.push_back(weak.hit.part->id);
+  for (const std::string& path : shared.paths) option.insert(option.end(), {"--shared", path});
+  const bool one = names.size() == 1;
+  const std::string back =
+      shared.down_s > 0 ? fmt::format(", and is back within {:.0f} s", std::ceil(shared.down_s)) : "";
+  add_weak_line(
+      section, fmt::format("IT DEPENDS ON WHETHER ALL NODES SHARE {}.", text::enumerate(shared.paths)),
+      fmt::format(
+          "If they do, the application survives the loss of any {}{}. If they do not, it stops: {} {} back empty on "
+          "another node, or not at all if no other node has the directory",
+          largest_losses(survey), back, any_of_names(names, " and "), one ? "comes" : "come"));
+  std::ranges::move(condition_blocks("With shared storage, it survives only if", shared.conditions),
+                    std::back_inserter(section.blocks));
+  section.blocks.emplace_back(plain("The rest of this report is for local disks. If it is network storage, run:"));
+  section.blocks.emplace_back(
+      Command{fmt::format("swarmplan report {} {}", input_words(survey.facts), text::shell_command(option))});
+}
+
+}  // namespace
+
+bool stops_with_its_node(const Weakness& weak) {
+  const application::Part& part = *weak.hit.part;
+  const application::Cause cause = weak.hit.outcome.cause;
+  const bool stays = cause == application::Cause::pinned || cause == application::Cause::too_few ||
+                     (cause == application::Cause::data && part.data.reach == stackfile::Reach::node);
+  return weak.level == "node" && weak.hit.outcome.stops() && part.kind == application::Kind::service &&
+         !part.stands_for_all && (part.up == 1 || part.held) && !part.separate_data && stays;
+}
+
+bool has_node_names(const Survey& survey, const Weakness& weak) {
+  const model::Cluster& cluster = survey.facts.cluster;
+  if (cluster.has_layout()) return weak.hit.part->fatal_nodes.size() >= weak.lost.size();
+  return std::ranges::all_of(
+      weak.lost, [&](const std::string& name) { return std::ranges::binary_search(cluster.as_written->hosts, name); });
+}
+
+std::string largest_losses(const Survey& survey) {
+  std::vector<std::string> kinds{"node"};
+  for (const LevelLosses& level : survey.verdict.levels) {
+    if (survey.facts.cluster.topology.domains[level.domains.front().first].place)
+      kinds.front() = level.level;
+    else
+      kinds.push_back(level.level);
+  }
+  return "one " + text::join(kinds, " or ");
+}
+
+void add_weaknesses(const Survey& survey, Section& section) {
+  if (!survey.facts.unless_shared.paths.empty()) return add_shared_question(survey, section);
+  if (add_as_deployed(survey, section)) return;
+  std::vector<std::vector<const Weakness*>> groups;
+  const Weakness* first = nullptr;
+  for (const Weakness& each : survey.verdict.weaknesses) {
+    if (!each.hit.outcome.stops()) continue;
+    if (first == nullptr && each.hit.part->kind != application::Kind::swarm && has_application(survey.facts.cluster)) {
+      first = &each;
+      groups.push_back({first});
+      continue;
+    }
+    const auto group = std::ranges::find_if(
+        groups, [&](const auto& of) { return of.front() != first && share_a_headline(*of.front(), each); });
+    (group == groups.end() ? groups.emplace_back() : *group).push_back(&each);
+  }
+  std::vector<std::string> others;
+  for (std::size_t i = 0; i < groups.size(); ++i) {
+    if (groups[i].front() == first)
+      add_first_headline(survey, *groups[i].front(), section);
+    else if (i < kWeakHeadlines || groups[i].front()->hit.part->kind == application::Kind::swarm)
+      add_headline(survey, groups[i], section);
+    else
+      for (const Weakness* each : groups[i]) others.push_back(part_name(*each->hit.part));
+  }
+  if (!others.empty())
+    section.blocks.emplace_back(plain("A single loss can also stop " + any_of_names(others, " or ") + "."));
+}
+
+}  // namespace planner::report

@@ -1,0 +1,57 @@
+#include "planner/rules/traefik_providers.hpp"
+
+#include <algorithm>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/rules/service_words.hpp"
+
+namespace planner::rules {
+
+/// Version 3 has the provider swarm. In versions 1 and 2 it is an option of the provider docker.
+TraefikProviders providers_of(const model::Service& service) {
+  bool docker = false, swarm_mode = false, swarm = false;
+  for (std::string word : words_of(service)) {
+    std::ranges::replace(word, '_', '.');
+    const auto turns_on = [&](std::string_view option) {
+      const std::string whole = std::string(option) + "=false";
+      return word.find(option) != std::string::npos && !word.ends_with(whole);
+    };
+    docker = docker || turns_on("providers.docker");
+    swarm_mode = swarm_mode || turns_on("docker.swarmmode");
+    swarm = swarm || turns_on("providers.swarm");
+  }
+  return {swarm || swarm_mode, docker && !swarm_mode};
+}
+
+TraefikProviders providers_in(const stackfile::StackFile& stack, std::span<const stackfile::StackFile> others) {
+  TraefikProviders all;
+  const auto add = [&](const stackfile::StackFile& file) {
+    for (const model::Service& service : file.services) {
+      const TraefikProviders own = providers_of(service);
+      all = {all.services || own.services, all.containers || own.containers};
+    }
+  };
+  add(stack);
+  for (const stackfile::StackFile& file : others)
+    if (&file != &stack) add(file);
+  return all;
+}
+
+bool is_traefik_route(std::string_view key) {
+  return key.starts_with("traefik.http.routers.") || key.starts_with("traefik.tcp.routers.") ||
+         key.starts_with("traefik.udp.routers.");
+}
+
+const model::Pair* route_label(const std::vector<model::Pair>& labels) {
+  const model::Pair* route = nullptr;
+  const model::Pair* enabled = nullptr;  // it gets a default route
+  for (const model::Pair& label : labels) {
+    const std::string key = text::lower_case(*label.name), value = text::lower_case(*label.value);
+    if (key == "traefik.enable" && value == "false") return nullptr;
+    if (key == "traefik.enable" && value == "true") enabled = &label;
+    if (route == nullptr && is_traefik_route(key)) route = &label;
+  }
+  return route != nullptr ? route : enabled;
+}
+
+}  // namespace planner::rules

@@ -1,0 +1,100 @@
+// Traefik with the provider docker, which sees only the containers on its own node.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+#include "planner/rules/assumed.hpp"
+#include "planner/rules/rule.hpp"
+#include "planner/rules/service_constraints.hpp"
+#include "planner/rules/traefik_providers.hpp"
+
+namespace planner::rules::proxy_sees_one_node {
+namespace {
+
+/// A plan holds its services to the workers by a label.
+bool is_on_workers(const model::Service& service) {
+  return held_to_role(service, "worker") != nullptr ||
+         std::ranges::any_of(service.constraints,
+                             [](const model::Text& each) { return each == "node.labels.role == worker"; });
+}
+
+bool never_meet(const model::Service& one, const model::Service& other) {
+  return (held_to_role(one, "manager") != nullptr && is_on_workers(other)) ||
+         (held_to_role(other, "manager") != nullptr && is_on_workers(one));
+}
+
+/// True if each node that runs the proxy has a task of the service too, as far as the constraints show.
+bool always_meet(const model::Service& proxy, const model::Service& service) {
+  const auto proxy_has = [&](const model::Text& constraint) {
+    const std::optional<docker::Constraint> own = docker::parse_constraint(*constraint);
+    return std::ranges::any_of(proxy.constraints, [&](const model::Text& each) {
+      const std::optional<docker::Constraint> its = docker::parse_constraint(*each);
+      return own && its ? own->key == its->key && own->value == its->value && own->equal == its->equal
+                        : *each == *constraint;
+    });
+  };
+  if (service.is_global()) return std::ranges::all_of(service.constraints, proxy_has);
+  return std::ranges::any_of(service.constraints,
+                             [&](const model::Text& each) { return is_pin(each) && proxy_has(each); });
+}
+
+/// Why the proxy does not pass requests to the service; Kind::none if it does, or is not asked to.
+text::Bearing bearing_on(const model::Service& proxy, const model::Service& service, const yaml::YamlField& written) {
+  const bool on_service = route_label(split_defaults(service.labels)) != nullptr;
+  const bool on_containers = route_label(split_defaults(stackfile::read_pairs(written.value.get("labels")))) != nullptr;
+  const bool covered = on_service && providers_of(proxy).services;
+  if (&service == &proxy || covered || (!on_service && !on_containers) ||
+      (on_containers && always_meet(proxy, service)))
+    return {text::Bearing::Kind::none};
+  if (!service.ports.empty()) return {text::Bearing::Kind::condition};
+  const std::string sees = fmt::format(
+      "{} has the provider docker, which reads only the labels of the containers on its own node", proxy.name);
+  if (!on_containers) return {text::Bearing::Kind::certain, sees + ", and not deploy.labels"};
+  if (never_meet(proxy, service)) return {text::Bearing::Kind::certain, sees + ", and the two never share a node"};
+  return {text::Bearing::Kind::doubt, sees + ", so requests arrive only while Swarm happens to run both on one node"};
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  const std::vector<model::Service>& services = in.stack.services;
+  const auto proxy =
+      std::ranges::find_if(services, [](const model::Service& each) { return providers_of(each).containers; });
+  if (proxy == services.end() || in.layout.topology.nodes.size() == 1) return {};
+  const auto is_for_swarm = [&](const model::Service& each) { return &each != &*proxy && providers_of(each).services; };
+  if (std::ranges::any_of(services, is_for_swarm)) return {};
+  std::vector<text::Finding> findings;
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    text::Bearing bearing = bearing_on(*proxy, services[i], stackfile::written_services(in.stack)[i]);
+    if (bearing.kind == text::Bearing::Kind::none) continue;
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = fmt::format(
+             "services.{} has a route in {}, whose provider docker reads only the labels of the containers on "
+             "its own node: requests get 404 unless it finds one there",
+             services[i].name, proxy->name),
+         .where = proxy->where,
+         .place = services[i].name,
+         .help = fmt::format(
+             "run {} on a manager with --providers.swarm in place of --providers.docker (in Traefik 2, add "
+             "--providers.docker.swarmMode=true), and write the routes with their ports under deploy.labels",
+             proxy->name),
+         .bearing = std::move(bearing)});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // proxy_sees_one_node.md
+
+extern const Rule rule{
+    .name = "proxy-sees-one-node",
+    .severity = text::Severity::warning,
+    .harm = model::Harm::reach,
+    .only_if = "no client needs the route through Traefik to {}",
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::proxy_sees_one_node
