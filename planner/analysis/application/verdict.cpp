@@ -212,9 +212,13 @@ void Surveyor::order() {
   std::ranges::stable_sort(verdict_.weaknesses, {}, [&](const Weakness& each) {
     const Part& part = *each.hit.part;
     const bool by_placement = each.hit.outcome.by_choice() && part.needs < part.members;
+    // Others build on a quorum that votes, as they do on a database.
+    const Importance importance =
+        part.votes() && part.importance != Importance::cache ? Importance::database : part.importance;
     return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, Kind::quorum),
-                      part.importance == Importance::cache, by_placement, part.importance,
-                      -users[static_cast<std::size_t>(&part - application_.parts.data())], std::string_view(part.id));
+                      importance, part.is_member(), by_placement,
+                      -users[static_cast<std::size_t>(&part - application_.parts.data())], !part.votes(),
+                      std::string_view(part.id));
   });
   for (std::vector<const Part*>* parts : {&verdict_.stopped, &verdict_.unchecked})
     std::ranges::sort(*parts, {}, [](const Part* part) { return std::tie(part->kind, part->importance, part->id); });

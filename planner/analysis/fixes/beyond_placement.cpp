@@ -37,7 +37,8 @@ std::string on_store(const Asked& asked) {
       cache ? "Redis" : stackfile::database_served(asked.cluster().services[*asked.service]);
   const auto known = std::ranges::find(kReplicated, served, &std::pair<std::string_view, std::string_view>::first);
   const std::string words =
-      fmt::format("to keep the application up, {} needs standbys. Use a managed service, or replicate it {}", part.id,
+      fmt::format("to keep the application up, {} needs standbys. Use a managed {}, or replicate it {}", part.id,
+                  part.importance == application::Importance::database ? "database" : "service",
                   known == kReplicated.end() ? "as docs/data-quorums.md describes" : known->second);
   if (!cache) return words;
   return then(words,
@@ -170,6 +171,10 @@ void say_what_is_left(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   const bool own_data =
       asked.service && !part.is_member() && asked.cause != Cause::server && part.data.may_stay_behind();
+  if (part.hindered()) {
+    fix.rest = fmt::format("fix {}: {}", part.id, part.hazard->fix);
+    return;
+  }
   fix.rest = open_question(asked);
   if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
   if (own_data && part.hazard) fix.rest = then(fmt::format("fix {}: {}", part.id, part.hazard->fix), fix.rest);

@@ -39,6 +39,7 @@ struct Recipe {
 
 const std::vector<Recipe>& recipes() {
   static const std::vector<Recipe> kRecipes{
+      {{give_missing_labels}, true},
       {{let_restart}},
       {{keep_apart_in_place}},
       {{pin_members}, true},

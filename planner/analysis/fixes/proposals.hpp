@@ -42,6 +42,9 @@ bool keep_near_data(const Asked& asked, Fix& fix);
 /// For a part that recovers.
 bool add_replica(const Asked& asked, Fix& fix);
 
+// missing_labels.cpp
+bool give_missing_labels(const Asked& asked, Fix& fix);
+
 // quorum_proposals.cpp
 bool pin_members(const Asked& asked, Fix& fix);
 bool move_outside_members(const Asked& asked, Fix& fix);

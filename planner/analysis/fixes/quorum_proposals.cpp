@@ -25,6 +25,7 @@ struct MemberService {
   const application::Part* part = nullptr;
   std::vector<std::string> now = {};  // the nodes of its tasks, if they are known
   std::vector<std::string> nodes = {};
+  bool crowded = false;  // another member is on the same made-up node, because both ask for the same labels
 };
 
 bool can_be_placed(const Asked& asked) {
@@ -135,7 +136,8 @@ bool pin(const Asked& asked, const MemberService& member, bool by_name, Edit& ed
   const model::Service& service = asked.cluster().services[member.index];
   const bool picked = std::ranges::any_of(service.constraints, stackfile::picks_nodes);
   const bool apart = service.is_global() || member.part->members == 1 || service.max_per_node == 1;
-  if (picked && apart && std::ranges::is_permutation(member.now, member.nodes) && !member.part->leaves_data)
+  if (picked && apart && !member.crowded && std::ranges::is_permutation(member.now, member.nodes) &&
+      !member.part->leaves_data)
     return false;
   ServiceEdit& change = edit.services[member.index];
   for (const model::Text& each : service.constraints)
@@ -206,6 +208,9 @@ bool pin_members(const Asked& asked, Fix& fix) {
            std::ranges::any_of(cluster.services[each.index].constraints, stackfile::picks_nodes);
   };
   if (members.empty() || std::ranges::any_of(members, may_be_pinned)) return false;
+  for (MemberService& member : members)
+    member.crowded = !cluster.has_layout() && !member.now.empty() &&
+                     std::ranges::count(members, member.now, &MemberService::now) > 1;
   const QuorumRoom room = distribution::room_of_quorum(cluster, asked.now.application, asked.part);
   const std::optional<QuorumAdvice> seats = room.pools.empty() ? std::nullopt : best_seats(asked, room);
   if (!seats) return false;

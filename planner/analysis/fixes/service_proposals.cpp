@@ -210,7 +210,8 @@ bool keep_apart_in_place(const Asked& asked, Fix& fix) {
 bool add_replica(const Asked& asked, Fix& fix) {
   const model::Service* service = own_service(asked);
   if (service == nullptr || service->count() != 1 || service->is_global() || service->per_zone ||
-      service->replicas.has_variable() || asked.tasks_seen())
+      service->replicas.has_variable() || asked.tasks_seen() ||
+      std::ranges::any_of(service->ports, &model::PortMapping::is_host))
     return false;
   const model::ServiceRole& role = asked.cluster().roles[*asked.service];
   const stackfile::KeptData& data = asked.part.data;

@@ -108,6 +108,25 @@ bool siblings_name_each_other(const Siblings& siblings) {
   });
 }
 
+/// A database server with standbys that somebody has to promote: the input has nothing that would do it.
+bool is_primary_with_standbys(const Siblings& siblings) {
+  const auto is_plain = [](const NamedService* each) {
+    const ProgramSettings settings = settings_of(*each->service);
+    return !stackfile::database_served(*each->service).empty() &&
+           !contains_any(settings.image, {"mongo", "cockroach"}) &&
+           !contains_any(settings.image + " " + settings.text + " " + settings.files,
+                         {"repmgr", "patroni", "spilo", "failover", "pg_auto", "galera", "wsrep", "group"});
+  };
+  const auto is_primary = [](const NamedService* each) {
+    return contains_any(short_name(*each), {"primary", "master"});
+  };
+  return std::ranges::count_if(siblings, is_primary) == 1 && std::ranges::all_of(siblings, is_plain);
+}
+
+bool promotes_standbys(const NamedService& named) {
+  return contains_any(image_word(*named.service), {"pgpool", "maxscale", "orchestrator", "replication-manager"});
+}
+
 class Suspects {
  public:
   Suspects(std::span<const NamedService> services, const stackfile::DataPlaces& data,
@@ -188,8 +207,9 @@ void suspect_clusters(std::span<const NamedService> services, const stackfile::D
     if (suspects.is_free(*named.service) && !on_each_host)
       numbered[fmt::format("{} {} {}", named.stack, image_word(*named.service), stem_of(short_name(named)))].push_back(
           &named);
+  const bool may_fail_over = std::ranges::any_of(services, promotes_standbys);
   for (const auto& [key, siblings] : numbered)
-    if (siblings.size() > 1) suspects.look_at(siblings);
+    if (siblings.size() > 1 && (may_fail_over || !is_primary_with_standbys(siblings))) suspects.look_at(siblings);
   for (const NamedService& named : services) {
     const model::Service& service = *named.service;
     const bool several = on_each_host || service.is_global() || service.per_zone || service.count() > 1;

@@ -111,7 +111,7 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   for (const application::Part* part : parts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
     if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
-    if (fix == nullptr) continue;
+    if (fix == nullptr || part->hindered()) continue;
     if (fix->only_holds && !holding.words.empty()) advice.push_back(std::exchange(holding, {}));
     if (fix->only_copy && part->id != only_copies.front()) continue;
     const bool follows_others = !fix->gain.empty() && lines_of(facts, fix->edit).empty();
@@ -214,6 +214,7 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   std::set<std::pair<std::string, std::string>> fixed;  // rule and service
   for (const model::Hazard& hazard : survey.facts.cluster.hazards)
     if (hazard.kind != text::Bearing::Kind::condition) fixed.emplace(hazard.rule, hazard.service);
+  std::ptrdiff_t in_front = 0;
   std::set<std::pair<std::string, std::string>> shown;  // one error of each rule, but each service that runs nowhere
   for (const text::Finding& finding : findings) {
     const rules::Rule* rule = rules::find_rule(finding.rule);
@@ -221,10 +222,13 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
         fixed.contains({finding.rule, finding.place}))
       continue;
     const bool runs_nowhere = finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
+    // What keeps a service from starting comes before what would make it survive.
+    const bool first = rule != nullptr && rule->harm == model::Harm::start;
     if (shown.size() < kErrorsAtMost && shown.emplace(finding.rule, runs_nowhere ? finding.message : "").second)
-      fixes.push_back(
-          {fmt::format("Error {}: {}{}{}", finding.rule, finding.message, finding.message.ends_with('?') ? "" : ".",
-                       finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
+      fixes.insert(first ? fixes.begin() + in_front++ : fixes.end(),
+                   Advice{fmt::format("Error {}: {}{}{}", finding.rule, finding.message,
+                                      finding.message.ends_with('?') ? "" : ".",
+                                      finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
   }
   Section section{"What to change", {}, Purpose::changes};
   int number = 0;

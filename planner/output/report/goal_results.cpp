@@ -55,7 +55,8 @@ GoalResult application_result(const rules::Facts& facts, std::size_t index) {
     if (missed.goal == index) (missed.hit.outcome.stops() ? stopped : unknown).push_back(part_name(*missed.hit.part));
   if (!stopped.empty()) reasons.push_back("Such a loss can stop " + any_of_names(stopped, " and "));
   if (!unknown.empty()) reasons.push_back("That is not known for " + any_of_names(unknown, " and "));
-  return {"the application survives the loss of " + text::counted(count, level),
+  if (reasons.empty()) return {"survives the loss of " + text::counted(count, level), "", true, "the application "};
+  return {"keep the application working after the loss of " + text::counted(count, level),
           fmt::to_string(fmt::join(reasons, ". "))};
 }
 

@@ -35,7 +35,7 @@ std::string same_place(const Weakness& weak) {
 
 bool comes_back_empty(const Weakness& weak) {
   return weak.hit.part->restarts_empty && weak.hit.outcome.cause == application::Cause::data &&
-         !weak.hit.part->separate_data;
+         !weak.hit.part->separate_data && !weak.hit.part->is_member();
 }
 
 /// Services that stop for the same reason share a sentence.
@@ -78,7 +78,7 @@ void add_headline(const Survey& survey, const std::vector<const Weakness*>& grou
 /// Swarm makes a volume where it is missing, but no directory for a bind mount.
 std::string how_it_comes_back(const application::Part& part) {
   if (part.hazard) return part.hazard->why;
-  if (part.data.unmounted) return part.data.what + " and has no volume for its files";
+  if (part.data.unmounted) return "it is a database without a volume for its files";
   if (part.data.staying.empty()) return "Swarm starts it on another node without its data";
   if (part.data.path.empty()) return "Swarm starts it on another node with a new volume";
   return fmt::format("Swarm starts it on another node that has the path {}, without the files in it", part.data.path);
@@ -96,7 +96,8 @@ std::string what_happens_to(const Survey& survey, const Weakness& weak) {
         "each task of {} keeps its own data ({}){}. The tasks see different data even now, and that of a lost node is "
         "missing",
         part.id, part.data.what, and_matters);
-  if (own_data && part.restarts_empty) return how_it_comes_back(part) + and_matters;
+  if (own_data && part.restarts_empty)
+    return how_it_comes_back(part) + (part.hazard && !matters.empty() ? "; " + matters : and_matters);
   if (own_data && part.data.reach == stackfile::Reach::node)
     return fmt::format("{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node", part.data.what,
                        and_matters, part.held ? ". It waits until that node is back" : "");

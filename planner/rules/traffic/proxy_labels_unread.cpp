@@ -26,9 +26,11 @@ bool is_port(std::string_view key) {
 }
 
 /// Without a Traefik in the files, its provider is not known. A service with a port of its own has other clients too.
-text::Bearing bearing_of(const model::Service& service, const TraefikProviders& traefik, std::string why) {
+text::Bearing bearing_of(const model::Service& service, const TraefikProviders& traefik, std::string why,
+                         std::string condition) {
   if (providers_of(service).services) return {text::Bearing::Kind::none};  // the route to its own dashboard
-  if (!traefik.services || traefik.containers || !service.ports.empty()) return {text::Bearing::Kind::condition};
+  if (!traefik.services || traefik.containers || !service.ports.empty())
+    return {text::Bearing::Kind::condition, std::move(condition)};
   return {text::Bearing::Kind::certain, std::move(why)};
 }
 
@@ -50,7 +52,8 @@ std::optional<text::Finding> without_port(const model::Service& service, const s
       .place = service.name,
       .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
                           route ? protocol_of(*first->name) : "http", service.name),
-      .bearing = bearing_of(service, traefik, "Traefik ignores its route, because no label gives its port")};
+      .bearing = bearing_of(service, traefik, "Traefik ignores its route, because no label gives its port",
+                            "no client needs the route to {}, which lacks the label with the port")};
 }
 
 std::optional<text::Finding> on_containers(const model::Service& service, const yaml::YamlField& written,
@@ -68,7 +71,8 @@ std::optional<text::Finding> on_containers(const model::Service& service, const 
       .help = "move the Traefik labels to deploy.labels",
       .bearing = bearing_of(service, traefik,
                             "its Traefik labels are on the containers, and Traefik reads those of the service, so "
-                            "every request gets 404")};
+                            "every request gets 404",
+                            "Traefik reads the labels on the containers of {}, which it does only on its own node")};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -97,7 +101,7 @@ extern const Rule rule{
     .name = "proxy-labels-unread",
     .severity = text::Severity::warning,
     .harm = model::Harm::reach,
-    .only_if = "Traefik finds the route to {}, although its provider for Swarm does not",
+
     .page = page,
     .check = check,
 };

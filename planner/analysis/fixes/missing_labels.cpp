@@ -1,0 +1,89 @@
+// The proposal for a part that asks for labels which no node has yet: give them to nodes of the layout.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/model/node_labels.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::fixes {
+namespace {
+
+constexpr std::size_t kNodesForService = 3;
+
+std::vector<const model::Service*> services_of_part(const Asked& asked) {
+  const model::Cluster& cluster = asked.cluster();
+  if (asked.service) return {&cluster.services[*asked.service]};
+  std::vector<const model::Service*> services;
+  if (asked.part.kind != application::Kind::quorum) return services;
+  for (const model::Service& service : cluster.services)
+    if (std::ranges::count(cluster.quorums[*asked.part.quorum].services, service.name) > 0)
+      services.push_back(&service);
+  return services;
+}
+
+/// The user's own labels that the service asks for and that no node has. A plan sets those of places and roles.
+std::vector<NodeLabel> missing_labels_of(const Asked& asked, const model::Service& service) {
+  constexpr std::string_view kPrefix = "node.labels.";
+  std::vector<NodeLabel> labels;
+  for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints) {
+    if (!each.equal || !each.key.starts_with(kPrefix)) continue;
+    const std::string key = each.key.substr(kPrefix.size());
+    const auto has_it = [&](const model::Pool& pool) {
+      return docker::holds(each, docker::label_of(pool.labels, key));
+    };
+    const bool reserved = key == "role" || key == "group" || key == "region" || key == "zone" || key == "rack";
+    if (!reserved && std::ranges::none_of(asked.topology().pools, has_it)) labels.push_back({key, each.value, {}});
+  }
+  return labels;
+}
+
+/// The nodes that run tasks and lack the key: one of each place, then a second one of each, and so on. Workers come
+/// first.
+std::vector<std::string> nodes_without(const model::Topology& topology, const std::string& key) {
+  std::map<model::PlaceIndex, int> seen;
+  std::vector<std::tuple<bool, int, model::NodeIndex>> ranked;
+  for (const model::NodeIndex node : topology.nodes.indices()) {
+    const model::Pool& pool = topology.pools[topology.nodes[node].pool];
+    if (pool.in_swarm && !pool.down && pool.availability == model::Availability::active &&
+        pool.role != model::Role::loadbalancer && docker::label_of(pool.labels, key).empty())
+      ranked.emplace_back(pool.role != model::Role::worker, pool.role == model::Role::worker ? seen[pool.place]++ : 0,
+                          node);
+  }
+  std::ranges::sort(ranked);
+  std::vector<std::string> names;
+  names.reserve(ranked.size());
+  for (const auto& [manager, turn, node] : ranked) names.push_back(topology.nodes[node].id);
+  return names;
+}
+
+}  // namespace
+
+bool give_missing_labels(const Asked& asked, Fix& fix) {
+  if (!asked.cluster().has_layout() || asked.topology().labels_unknown || asked.tasks_seen() ||
+      asked.part.up == asked.part.members)
+    return false;
+  const bool moves = asked.service && !asked.part.data.may_stay_behind();
+  std::size_t next = 0;  // members take different nodes
+  std::vector<std::string> words;
+  for (const model::Service* service : services_of_part(asked)) {
+    const std::size_t count = std::max(at(service->count()), moves || service->is_global() ? kNodesForService : 1);
+    for (NodeLabel& label : missing_labels_of(asked, *service)) {
+      const std::vector<std::string> nodes = nodes_without(asked.topology(), label.key);
+      const auto same = [&](const NodeLabel& other) { return other.key == label.key && other.value == label.value; };
+      if (next >= nodes.size()) return false;
+      if (std::ranges::any_of(fix.edit.labels, same)) continue;
+      for (std::size_t i = next; i < std::min(next + count, nodes.size()); ++i) label.nodes.push_back(nodes[i]);
+      words.push_back(fmt::format("{}={} to {}", label.key, label.value, text::enumerate(label.nodes)));
+      fix.edit.labels.push_back(std::move(label));
+    }
+    next += count;
+  }
+  fix.words =
+      fmt::format("no node has what {} asks for: give the label {}", asked.part.id, text::join(words, ", and "));
+  return !words.empty();
+}
+
+}  // namespace planner::fixes
