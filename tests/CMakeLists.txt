@@ -122,6 +122,7 @@ add_oracle_test(NAME simulate_on_engines ENGINE COST 2000
   COMMAND ${SWARM}/simulate_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/simulate.toml)
 # Requests to a real application while each zone fails.
 add_oracle_test(NAME application_on_engines ENGINE COST 1000 COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME local_data_on_engines ENGINE COST 500 COMMAND ${SWARM}/local_data_on_engines $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME application_on_newer_engines NEWER SLOW drills COST 1000
   COMMAND ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 

@@ -156,8 +156,14 @@ bool service_may_stop(const DrawnApplication& drawn, const DrawnService& service
   if (service.replicas > 0 && !service.volume && !managers_stop(drawn, lost) &&
       left_of(hosts_for(drawn, service), lost) > 0)
     return false;
-  return std::ranges::any_of(all_placements(drawn, service),
-                             [&](const auto& placement) { return left_of(placement, lost) == 0; });
+  return std::ranges::any_of(all_placements(drawn, service), [&](const auto& placement) {
+    // Each task of a global service has its own volume, so all are needed, unless its siblings may be a cluster with
+    // it.
+    const auto keeps_data = [](const DrawnService& each) { return each.volume && !each.votes; };
+    const bool needs_all =
+        service.replicas == 0 && keeps_data(service) && std::ranges::count_if(drawn.services, keeps_data) == 1;
+    return left_of(placement, lost) < (needs_all ? left_of(placement, {}) : 1);
+  });
 }
 
 }  // namespace planner::test

@@ -104,7 +104,7 @@ TEST_CASE("the key that turns recovers into works is printed, and it does") {
   const Names files{"cluster.toml", "stack.yml"};
   {
     const GivenStack given(
-        "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 3}}\n  beat: {image: shop/beat:1}\n");
+        "  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 2}}\n  beat: {image: shop/beat:1}\n");
     const nlohmann::json fixes = GivenStack::application(files)["fixes"];
     REQUIRE(fixes.size() == 1);  // a scheduler may have to run alone
     CHECK(has(fixes[0].dump(), "spread: node.labels.zone"));
@@ -131,7 +131,7 @@ TEST_CASE("labels that no node has are given to the machines that are there") {
   const GivenStack given(etcd("e1", "db == 1") + etcd("e2", "db == 2") + etcd("e3", "db == 3"),
                          "[goals]\napplication = { zone = 1 }\n");
   const std::string words = GivenStack::words({"report", "cluster.toml"});
-  CHECK(has(words, "give the label db=1 to a1, and db=2 to b1, and db=3 to c1"));
+  CHECK(has(words, "give the label db=1 to a1, db=2 to b1, and db=3 to c1"));
   CHECK_FALSE(has(words, "more machines"));
 }
 

@@ -120,7 +120,7 @@ TEST_CASE("members that cannot take over, and clusters that only look like one, 
              {members("redis", kSix, shard) + "  init: {image: redis, command: 'redis-cli --cluster create a:1 b:1'}\n",
               "stops", "stops"}});
   const GivenStack given(members("kafka", kThree, kafka(", KAFKA_OFFSETS_TOPIC_REPLICATION_FACTOR: 3")));
-  CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds for kafka only if each topic has 3 copies"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds only if each topic has 3 copies"));
 }
 
 TEST_CASE("a store with some copies of each piece tolerates as many losses as one piece") {
@@ -153,7 +153,7 @@ TEST_CASE("a store with some copies of each piece tolerates as many losses as on
              {members("os", {"a2"}, kSearch + "}") + members("os", kTwo, kSearch + ", node.master: 'false'}", '2'),
               "stops", "stops"}});
   const GivenStack given(members("kafka", kThree, kafka("")));
-  CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds for kafka only if each topic has 3 copies"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds only if each topic has 3 copies"));
 }
 
 TEST_CASE("MinIO tolerates as many servers as real ones did") {
@@ -230,7 +230,7 @@ TEST_CASE("the settings that keep a cluster from forming are found, and their ha
     const GivenStack given(std::get<1>(each));
     CHECK_MESSAGE(has(run({"lint", "stack.yml"}).out, std::get<0>(each)) == std::get<2>(each), std::get<1>(each));
   }
-  check_all({{members("etcd", kThree, checked("etcdctl endpoint health")), "unknown", "unknown"}});
+  check_all({{members("etcd", kThree, checked("etcdctl endpoint health")), "stops", "stops"}});
   const GivenStack given("  db: {image: postgres, volumes: ['/mnt/gluster/db:/var/lib/postgresql']}\n");
   CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--cut", "fra.a:fra.b", "--cut", "fra.a:fra.c"}),
             "db MAY RUN TWICE"));

@@ -40,9 +40,10 @@ TEST_CASE("a stack file alone is judged for the loss of one node, without the ma
   CHECK(report["application"]["weakest"] == "db");
   CHECK(report["application"]["not_checked"][0]["id"] == "swarm");
   const std::string text = GivenStack::words({"report", "stack.yml"});
-  CHECK(has(text,
-            "LOSING db-node STOPS THE APPLICATION: db keeps its data there (it has the volume data), and web uses"));
-  CHECK(has(text, "Only db-node has db=true."));
+  CHECK(has(
+      text,
+      "LOSING THE NODE OF db STOPS THE APPLICATION: db keeps its data there (it has the volume data), and web uses"));
+  CHECK(has(text, "Only one node has db=true."));
   CHECK(has(text, "Not checked: the managers"));
   CHECK(run({"simulate", "stack.yml", "--fail", "db-node"}).code == 1);
   CHECK(run({"simulate", "stack.yml", "--fail", "worker-1"}).code == 0);

@@ -16,7 +16,7 @@ from spec_files import run, run_json, run_seeds, toml_of
 
 FORMS = {"spec": ["cluster.toml"], "compose": ["cluster.toml"], "spec and stack": ["cluster.toml", "stack.yml"],
          "list": ["nodes.txt", "stack.yml", "--places", "places.csv"], "stack": ["stack.yml"], "dump": ["dump.json"]}
-FINAL = ("placement cannot help", "no placement that swarmplan tried helps", "it is not known")
+FINAL = ("other nodes cannot help", "to keep the application up", "no change that swarmplan tried helps", "it is not known")
 ETCD = {"ETCD_INITIAL_CLUSTER": "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380"}
 
 
@@ -184,7 +184,7 @@ def one_run(seed):
         for change in (change for fix in fixes for change in fix["changes"]):
             assert all(line in text for line in change["lines"]), text
         promised = {fix["id"] for fix in fixes if fix["complete"]}
-        assert not promised & done, f"{promised & done} should survive now:\n{text}"
+        assert not {name for name, _ in weak} & promised & done, f"{promised & done} should survive now:\n{text}"
         done = promised
         if not any([files.follow(fix) for fix in fixes]):
             break

@@ -66,7 +66,7 @@ TEST_CASE("a label is not given to more nodes if a database would then start wit
                               "where = 'node.labels.front == true'\n";
   CHECK(lines_of(fix_of(with_db, "web")) == "[services.web]\nwhere = []\n");
   CHECK(fix_of(with_db, "db")["changes"].empty());
-  CHECK(says(fix_of(with_db, "db"), "placement cannot help db"));
+  CHECK(says(fix_of(with_db, "db"), "db needs standbys"));
   CHECK(says(fix_of(with_db, "db"), "\"PostgreSQL on three zones\""));
   CHECK(read_file(repository("docs/recipes.md")).find("## PostgreSQL on three zones") != std::string::npos);
 }
@@ -141,7 +141,7 @@ TEST_CASE("members that may use different roles get advice without lines") {
   for (const std::string name : {"x", "y", "z"})
     spec += fmt::format("[services.{}]\nimage = 'q:1'\nreplicas = 1\n{}\n", name,
                         name == "z" ? "on = 'manager'" : "where = 'node.hostname == eu-a-worker-1'");
-  CHECK(says(fix_of(spec, "q"), "no placement that swarmplan tried"));
+  CHECK(says(fix_of(spec, "q"), "no change that swarmplan tried"));
 }
 
 TEST_CASE("the lines keep a stack file deployable, and a proxy on the managers") {

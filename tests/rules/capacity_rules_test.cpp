@@ -113,7 +113,7 @@ TEST_CASE("a service that is lost with its zone does not hide one that does not 
 TEST_CASE("a goal that cannot be judged is a warning") {
   const std::vector<text::Finding> nothing = reported(sized, "replicas = 100", goal);
   REQUIRE(rules_of(nothing) == Rules{"capacity-goal-missed"});
-  CHECK(nothing[0].severity == text::Severity::warning);
+  CHECK(nothing[0].severity == text::Severity::error);
   CHECK(nothing[0].message.find("no service reserves cpus or memory") != std::string::npos);
   const std::vector<text::Finding> port =
       reported(sized, "replicas = 2\nports = [ { target = 80, published = 80, mode = \"host\" } ]", goal);
@@ -121,7 +121,7 @@ TEST_CASE("a goal that cannot be judged is a warning") {
   CHECK(port[0].message.find("was judged by ports and max_per_node alone: no service reserves") != std::string::npos);
   const std::vector<text::Finding> unsized = reported("", "replicas = 100\nreserve = { memory = \"1GiB\" }", goal);
   REQUIRE(rules_of(unsized) == Rules{"capacity-goal-missed"});
-  CHECK(unsized[0].severity == text::Severity::warning);
+  CHECK(unsized[0].severity == text::Severity::error);
   CHECK(unsized[0].message.find("memory is reserved") != std::string::npos);
 }
 

@@ -30,7 +30,7 @@ TEST_CASE("a round trip that light cannot make says so, and an unknown one is a 
   const std::vector<text::Finding> unknown =
       only(judge_spec(network("edge_rtt = \"7ms\"", "[\"fra\"]", "")), "edge-rtt-goal-missed");
   REQUIRE(unknown.size() == 1);
-  CHECK(unknown[0].severity == text::Severity::warning);
+  CHECK(unknown[0].severity == text::Severity::error);
   const std::string far =
       "[goals]\nedge_rtt = \"20ms\"\n[fra]\nlocation = { lat = 50, lon = 9 }\na = { loadbalancer = 1, services = 1 }\n"
       "[syd]\nlocation = { lat = -34, lon = 151 }\nkind = \"edge\"\nhome = [\"fra\"]\na = { loadbalancer = 1 }\n";

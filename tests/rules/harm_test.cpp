@@ -10,7 +10,7 @@ namespace planner::test::harm_test {
 namespace {
 
 /// What `report` promises for the files of an example. A layout comes first, and a spec names its own compose files.
-nlohmann::json promises_for(std::span<const text::SourceFile> files) {
+nlohmann::json promises_for(const rules::Rule& rule, std::span<const text::SourceFile> files) {
   const cli::test::TemporaryFolder folder;
   const cli::test::WorkingFolder working(folder.path);
   std::vector<std::string> layouts, stacks;
@@ -30,7 +30,10 @@ nlohmann::json promises_for(std::span<const text::SourceFile> files) {
   const cli::test::Outcome outcome = cli::test::run(arguments);
   if (outcome.code == 2) return {{"refused", true}};
   const nlohmann::json application = nlohmann::json::parse(outcome.out)["application"];
-  return {{"verdict", application["verdict"]}, {"only_if", application["only_if"]}};
+  // The judge's own facts may change one part of an application that stops in any case.
+  return {{"verdict", application["verdict"]},
+          {"only_if", application["only_if"]},
+          {"parts", rule.judged ? application["parts"] : nlohmann::json()}};
 }
 
 bool is_plain_promise(const nlohmann::json& promises) {
@@ -53,10 +56,10 @@ TEST_CASE("every rule states whether its finding can harm a service") {
 TEST_CASE("the bad example of a rule with a harm gets no plain promise, and another answer than the good one") {
   for (const rules::Rule* rule : rules::all_rules()) {
     if (rule->harm == model::Harm::none) continue;
-    const nlohmann::json bad = promises_for(rule->page.bad);
+    const nlohmann::json bad = promises_for(*rule, rule->page.bad);
     INFO(rule->name, ": ", bad.dump());
     CHECK_FALSE(is_plain_promise(bad));
-    CHECK(bad != promises_for(rule->page.good));
+    CHECK(bad != promises_for(*rule, rule->page.good));
   }
 }
 

@@ -304,8 +304,7 @@ TEST_CASE("the printed stack of every example on its own layout: all findings ap
       // also reported by lint on the spec itself
       {"capacity.toml", {"warning start-first-deadlock proxy"}},
       // a goal without a reservation; all workers have one image version, a declared domain
-      {"aws.toml",
-       {"info registry-login-missing api", "warning capacity-goal-missed ", "warning stack-unplaceable api"}},
+      {"aws.toml", {"info registry-login-missing api", "error capacity-goal-missed ", "warning stack-unplaceable api"}},
       // the database is pinned to a zone, but its volume to neither of the two nodes there; restart: on-failure:5
       {"compose/shop.toml",
        {"warning replica-not-replaced api", "warning stack-unplaceable db", "warning volume-left-behind db"}},

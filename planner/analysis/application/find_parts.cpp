@@ -264,7 +264,7 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
 /// Tasks that each have data of their own are all needed. What a tool does with its data is left open.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
   if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
-      cluster.control != model::Control::centralized)
+      !part.data.may_stay_behind() || cluster.control != model::Control::centralized)
     return;
   part.suspected.reset();
   part.if_lost.reset();

@@ -63,7 +63,7 @@ std::vector<std::string> nodes_without(const model::Topology& topology, const st
 
 bool give_missing_labels(const Asked& asked, Fix& fix) {
   if (!asked.cluster().has_layout() || asked.topology().labels_unknown || asked.tasks_seen() ||
-      asked.part.up == asked.part.members)
+      (asked.part.checked() && asked.part.up == asked.part.members))
     return false;
   const bool moves = asked.service && !asked.part.data.may_stay_behind();
   std::size_t next = 0;  // members take different nodes
@@ -81,8 +81,8 @@ bool give_missing_labels(const Asked& asked, Fix& fix) {
     }
     next += count;
   }
-  fix.words =
-      fmt::format("no node has what {} asks for: give the label {}", asked.part.id, text::join(words, ", and "));
+  fix.words = fmt::format("no node has what {} asks for: give the label {}", asked.part.id,
+                          text::join(words, words.size() > 2 ? ", and " : " and "));
   return !words.empty();
 }
 

@@ -35,6 +35,17 @@ bool leaves_data(const application::Part& part) {
          (part.tie == application::Tie::global && part.data.may_stay_behind());
 }
 
+/// What tells the judge that every task of a required service has data of its own.
+std::vector<model::DataQuorum> with_separate_data(const model::Cluster& cluster) {
+  std::set<std::string_view> required;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].optional == model::Optional::no) required.insert(cluster.services[i].name);
+  std::vector<model::DataQuorum> quorums;
+  for (const model::DataQuorum& quorum : cluster.quorums)
+    if (quorum.separate && required.contains(quorum.services.front())) quorums.push_back(quorum);
+  return quorums;
+}
+
 }  // namespace
 
 NodeStates::NodeStates(const model::Topology& topology) : topology_(topology) {
@@ -62,6 +73,7 @@ Workload::Workload(const Side& from, const Side& to, const Hosts& hosts)
     add_services(to);
   cluster_.services = services_of_->cluster.services;
   cluster_.network = from.cluster.network;
+  cluster_.quorums = with_separate_data(services_of_->cluster);
   parts();
   for (const Running& running : services_)
     if (!running.service->listed && leaves_data(*part_of_.at(running.service->declared_name())))

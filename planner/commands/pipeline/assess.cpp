@@ -188,6 +188,7 @@ void judge_fitting(rules::Facts& facts) {
   edges::follow_mesh(facts.endpoints, facts.mesh);
   facts.crossings = residency::judge_residency(facts.cluster, facts.stack);
   if (facts.quorum) facts.capacity = capacity::judge_capacity(facts.cluster, facts.stack);
+  add_hazards_of_tasks(facts);
   facts.application = failure::find_application(facts.cluster, facts.stack);
   facts.verdict = application::find_verdict(facts.cluster, facts.application);
 }

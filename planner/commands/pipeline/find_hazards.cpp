@@ -45,15 +45,32 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   return findings;
 }
 
-std::vector<text::Finding> findings_in_files(const model::InputFiles& inputs) {
+std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                             const model::InputFiles& inputs) {
   std::vector<stackfile::StackFile> files;
-  for (const model::GivenStack& given : inputs.stacks)
-    if (std::optional<stackfile::StackFile> file = stackfile::read_stack_file(given.text, given.name).stack)
-      stackfile::look_up_sizes(files.emplace_back(std::move(*file)), inputs.size);
-  const model::Cluster no_nodes;
+  for (const model::GivenStack& given : inputs.stacks) {
+    std::optional<stackfile::StackFile> file = stackfile::read_stack_file(given.text, given.name).stack;
+    if (!file) continue;
+    stackfile::look_up_sizes(*file, inputs.size);
+    stackfile::look_up_env_files(*file, inputs);
+    files.push_back(std::move(*file));
+  }
+  // Without the services, which would clash with themselves.
+  model::Cluster layout;
+  if (cluster.has_layout()) {
+    layout.engines = cluster.engines;
+    layout.network = cluster.network;
+    layout.links = cluster.links;
+    layout.topology = cluster.topology;
+  }
+  std::vector<capacity::StackOnLayout> judged(files.size());
   std::vector<rules::FileAndLayout> all;
   all.reserve(files.size());
-  for (const stackfile::StackFile& file : files) all.push_back({file, nullptr, no_nodes, files});
+  for (std::size_t i = 0; i < files.size(); ++i) {
+    judged[i].rooms.resize(files[i].services.size());
+    judged[i].stack.mtu = stack.mtu;
+    all.push_back({files[i], stack.mtu ? &judged[i] : nullptr, layout, files});
+  }
   return rules::run_rules({.files = all}, is_about_written_keys);
 }
 
@@ -70,15 +87,24 @@ std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::
 }  // namespace
 
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
-  if (std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
   std::vector<text::Finding> findings;
   if (cluster.as_written)
-    findings = findings_in_files(inputs);
+    findings = findings_in_files(cluster, stack, inputs);
   else if (!cluster.live)
     findings = findings_in_spec(cluster, stack);
-  if (cluster.control == model::Control::centralized)
+  if (cluster.control == model::Control::centralized &&
+      !std::ranges::all_of(cluster.services, &model::Service::placeholder))
     std::ranges::move(findings_in_stack(cluster, stack), std::back_inserter(findings));
   cluster.hazards = rules::hazards_of(findings, stack.services);
+}
+
+void add_hazards_of_tasks(rules::Facts& facts) {
+  const auto is_about_tasks = [](const rules::Rule& rule) {
+    return rules::informs_judge(rule) && (std::holds_alternative<rules::CheckOf<rules::JudgedStack>>(rule.check) ||
+                                          std::holds_alternative<rules::CheckOf<live::Dump>>(rule.check));
+  };
+  std::ranges::move(rules::hazards_of(rules::run_rules({.facts = &facts}, is_about_tasks), facts.stack.services),
+                    std::back_inserter(facts.cluster.hazards));
 }
 
 }  // namespace planner::pipeline

@@ -3,10 +3,15 @@
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/rules/facts.hpp"
 
 namespace planner::pipeline {
 
 /// Sets Cluster::hazards. `stack` is that of the cluster; it is too large to copy, so it is borrowed and given back.
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
+
+/// Adds those on tasks that are pending, which need Facts::capacity and Facts::dump. A simulation counts such tasks
+/// itself.
+void add_hazards_of_tasks(rules::Facts& facts);
 
 }  // namespace planner::pipeline

@@ -159,7 +159,10 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
   MountData data = bind ? of_path(*mount.source) : of_volume(mount);
   if (!data.path.empty() && !data.basis.empty() && catalogue::serves_network_storage(*service.image))
     data = {Reach::node, data.name, data.path};
-  if (*mount.read_only || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
+  const bool has_sockets =
+      !bind && mount.source->find("sock") != std::string::npos &&
+      (catalogue::lies_under(*mount.target, "/run") || catalogue::lies_under(*mount.target, "/var/run"));
+  if (*mount.read_only || has_sockets || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
   data.certificates = data.reach > Reach::all && holds_only_certificates(service, mount);
   if (data.certificates) data.reach = Reach::none;
   return data;

@@ -68,6 +68,7 @@ extern const Rule rule{
     .harm = model::Harm::start,
     .only_if = "you deploy with a docker client that is new enough for the file",
     .wider = true,
+    .on_keys = true,
     .page = page,
     .check = check,
 };

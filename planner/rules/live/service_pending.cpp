@@ -143,6 +143,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     else if (!service.is_job() && tasks.running + (ends(service) ? tasks.complete : 0) < service.count())
       findings.push_back(short_finding(service, tasks));
   }
+  for (text::Finding& finding : findings) finding.bearing.kind = text::Bearing::Kind::condition;
   return findings;
 }
 
@@ -154,7 +155,7 @@ extern const Rule rule{
     .name = "service-pending",
     .severity = text::Severity::error,
     .harm = model::Harm::start,
-    .judged = true,
+    .only_if = "the application can do without the tasks of {} that do not run",
     .page = page,
     .check = check,
 };

@@ -52,7 +52,7 @@ extern const Rule rule{
     .name = "replicas-do-not-fit-after-loss",
     .severity = text::Severity::warning,
     .harm = model::Harm::comeback,
-    .judged = true,
+    .only_if = "the tasks of {} that find room can carry the load",
     .page = page,
     .check = check,
 };

@@ -111,6 +111,7 @@ extern const Rule rule{
     .only_if = "no service sends packets that are larger than the links between the nodes carry",
     .on_layout = true,
     .wider = true,
+    .on_keys = true,
     .page = page,
     .check = check,
     .also = check_compose,
