@@ -98,7 +98,8 @@ TEST_CASE("a caret after the end of a line that fills the page stays on the page
 }
 
 TEST_CASE("many findings of one rule are folded, others are all printed") {
-  std::vector<text::Finding> findings(173, finding(1, 1, 1));
+  std::vector<text::Finding> findings;
+  for (int line = 1; line <= 173; ++line) findings.push_back(finding(line, 1, 1));
   findings.push_back(finding(2, 1, 1, "the last"));
   findings.back().rule = "other";
   const std::string out = findings::emit_lint_text(findings, {}, false);

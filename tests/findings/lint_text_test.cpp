@@ -30,6 +30,26 @@ TEST_CASE("the last line has the counts, or reports no findings") {
   CHECK(findings::emit_lint_text({}, {}, false).text() == "no findings\n");
 }
 
+TEST_CASE("fixes that differ only in their place are printed once, unless they are commands") {
+  const auto printed = [](const std::string& fix) {
+    std::vector<text::Finding> all;
+    for (const std::string place : {"ams", "lon"})
+      all.push_back({"a-rule",
+                     text::Severity::warning,
+                     place + " is alone",
+                     "a.toml",
+                     {static_cast<int>(all.size()) + 1, 1, 1},
+                     place,
+                     fix + place});
+    return findings::emit_findings_text(all, {}, false).text();
+  };
+  CHECK(printed("add a zone in ") ==
+        "a.toml:1:1: warning: ams is alone [a-rule]\n"
+        "a.toml:2:1: warning: the same for lon [a-rule]\n"
+        "  fix: add a zone in ams; the same for lon\n");
+  CHECK(printed("docker node rm ").ends_with("  fix: docker node rm lon\n"));
+}
+
 TEST_CASE("an unknown file, a missing line and an empty help print no lines") {
   text::Finding one = finding({9, 1, 1});
   one.help.clear();

@@ -10,6 +10,7 @@
 #include "planner/base/text/text_position.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/output/findings/excerpt.hpp"
+#include "planner/output/findings/same_fix.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::findings {
@@ -17,7 +18,7 @@ namespace {
 
 constexpr int kPageColumns = 118;
 constexpr std::size_t kMostOfText = 2000;  // of a name or a sentence: a hostile file may have endless words
-constexpr std::size_t kMostOfARule = 50;   // findings shown per rule
+constexpr std::size_t kMostOfARule = 50;   // positions shown per rule
 constexpr std::size_t kMostExcerpts = 100;
 
 constexpr char kBoldType[] = "\x1b[1m";
@@ -60,21 +61,26 @@ std::string broken(const std::string& text, std::optional<int> columns) {
   return columns ? fmt::format("{}", fmt::join(text::wrap(text, *columns - 2), "\n  ")) : text;
 }
 
-Terminal finding_text(const text::Finding& finding, const text::TextIndex* index, const Paint& paint,
-                      std::optional<int> columns) {
+Terminal position_text(const SharedPosition& position, const text::TextIndex* index, const Paint& paint,
+                       std::optional<int> columns) {
+  const text::Finding& finding = *position.findings.front();
   const std::string place = fmt::format("{}:{}:{}:", shown(finding.file), finding.where.line, finding.where.column);
   const std::string severity = fmt::format("{}:", text::name_of(finding.severity));
   const std::string start = place + " " + severity;
   const std::string head =
-      broken(fmt::format("{} {} [{}]", start, shown(finding.message), shown(finding.rule)), columns) + "\n";
+      broken(fmt::format("{} {} [{}]", start, shown(message_of(position)), shown(finding.rule)), columns) + "\n";
   Terminal text = head.starts_with(start)
                       ? paint(kBoldType, place) + " " + paint(colour_of(finding.severity), severity) +
                             terminal_lines(head.substr(start.size()))
                       : terminal_lines(head);
   if (index != nullptr) text += excerpt_text(finding, *index, paint, columns);
-  if (finding.help.empty()) return text;
-  const std::string fix = broken("fix: " + shown(finding.help), columns);
-  return text + Terminal("  {}{}\n", paint(kBoldType, "fix:"), terminal_lines(fix.substr(4)));
+  return text;
+}
+
+Terminal fix_line(const std::string& help, const Paint& paint, std::optional<int> columns) {
+  if (help.empty()) return "";
+  const std::string fix = broken("fix: " + shown(help), columns);
+  return Terminal("  {}{}\n", paint(kBoldType, "fix:"), terminal_lines(fix.substr(4)));
 }
 
 /// The first source of the rule on the web; empty if it has none.
@@ -100,6 +106,13 @@ std::string summary(std::span<const text::Finding> findings, int allowed) {
   return allowed == 0 ? text : fmt::format("{}; {} allowed by comments", text, allowed);
 }
 
+std::vector<SameFix> hints_last(std::vector<SameFix> gathered) {
+  std::stable_partition(gathered.begin(), gathered.end(), [](const SameFix& positions) {
+    return positions.front().findings.front()->severity != text::Severity::info;
+  });
+  return gathered;
+}
+
 /// Indexes each file when it is first needed.
 struct Indices {
   const text::Sources& sources;
@@ -121,19 +134,31 @@ struct Indices {
 Terminal emit_findings_text(std::span<const text::Finding> findings, const text::Sources& sources, bool colour,
                             std::optional<int> columns) {
   Indices indices{sources, {}};
-  std::map<std::string_view, std::size_t> of_rule;
-  std::size_t printed = 0;
+  const Paint paint{colour};
+  std::map<std::string_view, std::size_t> printed, left_out;  // by rule: positions, findings
+  std::size_t excerpts = 0;
   Terminal text;
-  for (const text::Finding& finding : findings) {
-    if (++of_rule[finding.rule] > kMostOfARule) continue;
-    const text::TextIndex* index = printed++ < kMostExcerpts ? indices.of(finding.file) : nullptr;
-    if (!text.empty()) text += "\n";
-    text += finding_text(finding, index, Paint{colour}, columns);
-    if (of_rule[finding.rule] == 1) text += link_line(finding.rule, Paint{colour});
+  for (const SameFix& positions : hints_last(gather_by_fix(findings))) {
+    const text::Finding& first = *positions.front().findings.front();
+    const bool hint = first.severity == text::Severity::info;
+    const std::size_t before = printed[first.rule];
+    if (!text.empty() && before < kMostOfARule) text += "\n";
+    for (const SharedPosition& position : positions) {
+      if (printed[first.rule] == kMostOfARule) {
+        left_out[first.rule] += position.findings.size();
+        continue;
+      }
+      ++printed[first.rule];
+      const bool quoted = (&position == &positions.front() && !hint) || first.severity == text::Severity::error;
+      const text::TextIndex* index =
+          quoted && excerpts++ < kMostExcerpts ? indices.of(position.findings.front()->file) : nullptr;
+      text += position_text(position, index, paint, columns);
+    }
+    if (before < kMostOfARule) text += fix_line(fix_of(positions), paint, columns);
+    if (before == 0 && !hint) text += link_line(first.rule, paint);
   }
-  for (const auto& [rule, count] : of_rule)
-    if (count > kMostOfARule)
-      text += Terminal("\nand {} more [{}]: --format json lists them\n", count - kMostOfARule, shown(rule));
+  for (const auto& [rule, count] : left_out)
+    text += Terminal("\nand {} more [{}]: --format json lists them\n", count, shown(rule));
   return text;
 }
 
