@@ -22,11 +22,16 @@ constexpr std::string_view kToolNames =
     "dozzle uptime-kuma netdata glances unsee prometheus alertmanager pushgateway cadvisor telegraf "
     "vmagent vmalert loki promtail jaeger zipkin opentelemetry-collector opentelemetry-collector-contrib logspout "
     "logspout-logstash filebeat metricbeat fluent-bit fluentd watchtower swarm-cronjob diun "
-    "docker-gc docker-gc-cron traefik-certs-dumper ";
+    "docker-gc docker-gc-cron traefik-certs-dumper restic resticker borgmatic ";
 constexpr std::string_view kToolPaths =
     " portainer/agent swarmpit/agent datadog/agent datadoghq/agent grafana/agent grafana/tempo timberio/vector "
     "redpandadata/console vectorized/console jaegertracing/all-in-one mher/flower grafana/alloy "
     "beats/heartbeat prymitive/karma lmierzwa/karma containrrr/shepherd mazzolino/shepherd ";
+constexpr std::string_view kRunnerNames = " gitlab-runner act_runner github-runner actions-runner forgejo-runner ";
+/// Tools whose configuration is often built into an image, and whose names are not ordinary words.
+constexpr std::string_view kOftenBuilt[] = {"prometheus", "alertmanager", "grafana",    "loki",
+                                            "promtail",   "kibana",       "telegraf",   "fluentd",
+                                            "fluent-bit", "filebeat",     "metricbeat", "pgadmin"};
 /// What exporters watch, and what backups save.
 constexpr std::string_view kWatched =
     " node docker dockerd swarm volume db blackbox snmp statsd jmx process redis postgres postgresql pg pgbouncer "
@@ -71,6 +76,19 @@ bool is_tool_image(std::string_view image) {
   if (name.starts_with(kSwarmprom)) name.remove_prefix(kSwarmprom.size());
   return names(kToolNames, name) || names(kToolPaths, owner_and_name(image)) ||
          (has_part_in(name, " exporter backup ") && has_part_in(name, kWatched) && !has_part_in(name, " with "));
+}
+
+bool is_runner_image(std::string_view image) {
+  return names(kRunnerNames, own_name(image)) || owner_and_name(image) == "forgejo/runner";
+}
+
+std::string_view tool_built_into(std::string_view image) {
+  const std::string name(own_name(image));
+  if (has_part_in(name, " to for from with and ")) return {};
+  for (const std::string_view tool : kOftenBuilt)
+    for (const std::string separator : {"-", "_", "."})
+      if (name.ends_with(separator + std::string(tool)) || name.starts_with(std::string(tool) + separator)) return tool;
+  return {};
 }
 
 }  // namespace planner::catalogue

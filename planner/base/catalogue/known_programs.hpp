@@ -13,4 +13,10 @@ bool is_tunnel_image(std::string_view image);
 /// A dashboard, an exporter, a log shipper, or a program that looks after the Swarm.
 bool is_tool_image(std::string_view image);
 
+/// A program that runs the CI jobs of a code host.
+bool is_runner_image(std::string_view image);
+
+/// "prometheus" for acme/shop-prometheus and acme/prometheus-shop; empty if the name does not suggest a known tool.
+std::string_view tool_built_into(std::string_view image);
+
 }  // namespace planner::catalogue

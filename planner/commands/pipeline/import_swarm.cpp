@@ -42,7 +42,8 @@ std::set<std::string> declare_optional(model::Cluster& running) {
     if (role.sealed != model::Sealed::no || !role.doubt.empty()) doubted.insert(service.name);
     const bool by_image = catalogue::is_tool_image(text::lower_case(*service.image));
     const model::Optional own = optional[service.name];
-    if (own == (by_image ? model::Optional::tool : model::Optional::no)) continue;
+    const bool by_other_signs = !by_image && role.optional == model::Optional::tool;  // the spec may have only some
+    if (!by_other_signs && own == (by_image ? model::Optional::tool : model::Optional::no)) continue;
     service.labels.insert(service.labels.begin(),
                           {std::string(model::kOptionalLabel), own == model::Optional::no ? "false" : "true"});
   }

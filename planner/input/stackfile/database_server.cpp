@@ -6,32 +6,11 @@
 #include <utility>
 #include <vector>
 
-#include "planner/base/catalogue/database_engines.hpp"
-#include "planner/base/docker/image_name.hpp"
-#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/database_product.hpp"
 
 namespace planner::stackfile {
 namespace {
-
-std::string_view product_of(const model::Service& service) {
-  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {{"percona", "MySQL"},
-                                                                        {"percona-server", "MySQL"},
-                                                                        {"mysql-server", "MySQL"},
-                                                                        {"pgvector", "PostgreSQL"},
-                                                                        {"postgis", "PostgreSQL"},
-                                                                        {"timescaledb", "PostgreSQL"},
-                                                                        {"timescaledb-ha", "PostgreSQL"}};
-  const std::optional<docker::ImageName> image =
-      docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
-  if (!image) return {};
-  const std::string_view name = std::string_view(image->path).substr(image->path.rfind('/') + 1);
-  for (const auto& [derived, product] : kDerived)
-    if (name == derived) return product;
-  if (name.starts_with("spilo") || name == "patroni" || name == "postgresql-repmgr") return "PostgreSQL";
-  const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
-  return engine == nullptr ? std::string_view() : engine->product;
-}
 
 bool is_one_of(std::string_view word, std::string_view list) {
   return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
@@ -88,7 +67,7 @@ bool is_client(const model::Service& service) {
 }  // namespace
 
 std::string_view database_served(const model::Service& service) {
-  const std::string_view product = product_of(service);
+  const std::string_view product = database_in_image(service);
   return product.empty() || is_client(service) ? std::string_view() : product;
 }
 

@@ -84,6 +84,12 @@ bool is_store(const model::Service& service) {
               {"redis-cli", "valkey-cli", "cqlsh", "gateway", "stolon-proxy", "stolon-sentinel"}));
 }
 
+bool must_write_alone(const model::Service& service) {
+  return is_store(service) || server_of(service) ||
+         contains_any(image_word(service),
+                      {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
+}
+
 /// Without a command the images start a server for development, which unseals itself.
 model::Sealed sealed_of(const model::Service& service) {
   const std::string image = image_word(service);
@@ -106,16 +112,18 @@ std::optional<Server> server_of(const model::Service& service) {
   std::optional<ProgramSettings> settings;
   for (const System& system : known_systems()) {
     const bool by_image = has_one_of(words, system.images);
-    if (!by_image && service.command.empty() && service.entrypoint.empty()) continue;
+    const bool by_keys = !system.own_keys.empty() && !service.env.empty();
+    if (!by_image && !by_keys && service.command.empty() && service.entrypoint.empty()) continue;
     if (!settings) settings = settings_of(service);
     const bool started = runs_one_of(*settings, system.servers);
-    if (!started && (!by_image || runs_one_of(*settings, system.clients))) continue;
+    const bool own_key = by_keys && settings->find_listed(system.own_keys) != nullptr;
+    if (!started && ((!by_image && !own_key) || runs_one_of(*settings, system.clients))) continue;
     // In an image of another name, only the first word of the command counts, and only if it names the system.
     const bool first = !settings->words.empty() && has_one_of(" " + settings->words.front() + " ", system.images);
     const bool unmistakable =
         settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
         (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);
-    if (!by_image && !first && !unmistakable) continue;
+    if (!by_image && !own_key && !first && !unmistakable) continue;
     std::optional<Seat> seat = system.read == nullptr ? Seat() : system.read(*settings, by_image ? image : "", name);
     if (!seat) continue;
     read_columns(system, *settings, *seat);

@@ -26,6 +26,11 @@ std::string with_last_number_as(std::string name, std::string_view other) {
   return name.replace(first, last + 1 - first, other);
 }
 
+/// "rs0"
+bool is_name_from_manual(const std::string& cluster) {
+  return contains_any(" rs replica replicaset replset dc ", {" " + stem_of(cluster) + " "});
+}
+
 std::vector<NamedService> named_of(const std::vector<Member>& servers) {
   std::vector<NamedService> named;
   for (const Member& server : servers) named.push_back(*server.named);
@@ -78,13 +83,14 @@ class Groups {
           if (first && *first != i) join_listed(*first, i, replica_set);
           if (!first) first = i;
           listed_.insert(i);
+          if (script) initiated_.insert(i);
         }
       }
   }
 
   /// With `by_name`, the name of a cluster is all that its servers know of each other.
   void join_siblings(bool by_name) {
-    std::map<std::string, std::vector<std::size_t>> unlisted;  // by the name of their cluster
+    std::map<std::string, std::vector<std::size_t>> namesakes;  // by the name of their cluster
     for (std::size_t i = 0; i < servers_.size(); ++i) {
       const Member& server = servers_[i];
       if (placed_.contains(i) || server.seat.listed == 1 || server.seat.sign.empty()) continue;
@@ -95,12 +101,9 @@ class Groups {
       // Sentinels that watch different hosts, or etcd members that list different ones, are not siblings.
       if (!server.seat.peers.empty() && (met_.contains(i) || is_replicated(i))) continue;
       meet(cluster + " like " + stem_of(short_name(*server.named)), i);
-      if (!server.seat.cluster.empty() && !listed_.contains(i) && !is_replicated(i)) unlisted[cluster].push_back(i);
+      if (!server.seat.cluster.empty()) namesakes[cluster].push_back(i);
     }
-    // Two with one name such as rs0 are more often two development instances than a cluster.
-    for (const auto& [cluster, servers] : unlisted)
-      if (servers.size() > 2 && std::ranges::none_of(servers, [&](std::size_t i) { return met_.contains(i); }))
-        for (const std::size_t i : servers) join(servers.front(), i);
+    for (const auto& [cluster, servers] : namesakes) join_namesakes(servers);
   }
 
   /// A server that a script of its own starts shows no settings. It belongs to its siblings if they are one cluster.
@@ -140,6 +143,24 @@ class Groups {
     return !service.is_global() && service.count() > 1;
   }
 
+  /// Servers that give their cluster the same name are one, unless they are several clusters already. But two servers
+  /// are more often two development instances, and one beside a complete rs0 is more often a database of its own.
+  void join_namesakes(const std::vector<std::size_t>& servers) {
+    std::vector<std::size_t> strays;
+    std::map<std::size_t, std::int64_t> clusters;  // their tasks, by root
+    for (const std::size_t i : servers) {
+      if (initiated_.contains(i) && met_.contains(i)) return;
+      if (met_.contains(i) || is_replicated(i))
+        clusters[root(i)] += servers_[i].named->service->count();
+      else if (!listed_.contains(i))
+        strays.push_back(i);
+    }
+    if (clusters.size() > 1 || (clusters.empty() && strays.size() < 3)) return;
+    const bool complete = !clusters.empty() && clusters.begin()->second % 2 == 1;
+    if (complete && is_name_from_manual(servers_[servers.front()].seat.cluster)) return;
+    for (const std::size_t i : strays) join(clusters.empty() ? strays.front() : clusters.begin()->first, i);
+  }
+
   bool is_scripted(std::size_t i) const {
     const ProgramSettings settings = settings_of(*servers_[i].named->service);
     return contains_any(settings.text + settings.files, {".sh", ".conf", ".json", ".hcl"});
@@ -175,9 +196,10 @@ class Groups {
   std::vector<std::string> clusters_;  // the name of each root's cluster
   ServiceNames names_;
   std::map<std::string, std::size_t> first_with_;
-  std::set<std::size_t> placed_;  // its own settings name a server
-  std::set<std::size_t> listed_;  // a connection string names it
-  std::set<std::size_t> met_;     // it was joined with another
+  std::set<std::size_t> placed_;     // its own settings name a server
+  std::set<std::size_t> listed_;     // a connection string names it
+  std::set<std::size_t> initiated_;  // a script names it as a member
+  std::set<std::size_t> met_;        // it was joined with another
 };
 
 void follow_lists(Groups& groups, const NamedService& named) {

@@ -14,6 +14,7 @@ struct NamedService {
   const model::Service* service = nullptr;
   std::string hostname = {};  // in lower case; may be a template
   std::string stack = {};     // of a running service: its short name is valid there
+  std::vector<model::Pair> container_labels = {};
 };
 
 struct Member {

@@ -102,6 +102,7 @@ constexpr System kSystems[] = {
      .rule = "Any one member, while its etcd, Consul or ZooKeeper has a quorum. Spilo is Patroni.",
      .without = "takes no writes",
      .source = "https://patroni.readthedocs.io/en/latest/faq.html",
+     .own_keys = "patroni_raft_partner_addrs patroni_raft_self_addr",
      .read = read::patroni,
      .voting = Voting::primary,
      .uses = "etcd,Consul,ZooKeeper",

@@ -67,9 +67,10 @@ struct System {
   std::string_view without;       // what happens without a quorum: "takes no writes"
   std::string_view source;        // of the rule
 
-  std::string_view peers = {};    // keys with the addresses of other members; each shows that it is in a cluster
-  std::string_view signs = {};    // further keys that show this
-  std::string_view cluster = {};  // keys with the name of its cluster
+  std::string_view peers = {};     // keys with the addresses of other members; each shows that it is in a cluster
+  std::string_view signs = {};     // further keys that show this
+  std::string_view cluster = {};   // keys with the name of its cluster
+  std::string_view own_keys = {};  // keys that only a server has, whatever the name of its image
   /// For settings that these columns cannot describe: see read_settings.hpp. The columns fill in what it leaves empty.
   std::optional<Seat> (*read)(const ProgramSettings& settings, std::string_view image, std::string_view name) = nullptr;
 
@@ -101,6 +102,9 @@ std::optional<Server> server_of(const model::Service& service);
 
 /// True for the server of a database, a cache or a queue, also if the table does not have its system.
 bool is_store(const model::Service& service);
+
+/// True for a program that is known to damage files that another task writes too.
+bool must_write_alone(const model::Service& service);
 
 /// Of a server of Vault or OpenBao.
 model::Sealed sealed_of(const model::Service& service);

@@ -44,7 +44,8 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
   constexpr std::string_view kOtherThings =
       " user username password pass passwd secret key token id type driver engine dialect adapter vendor client mode "
       "role env environment prefix schema bucket scope tag label labels queue queues profile profiles active namespace "
-      "realm group entrypoint entrypoints network format file dir path u a q c ";
+      "realm group entrypoint entrypoints network format file dir path u a q c users roles schemas buckets scopes "
+      "tags namespaces groups topics tables collections features modules plugins extensions paths ";
   const bool host = contains_any(setting.key, {"host", "server", "service_name", "dns"});
   if (ends_in_one_of(setting.key, kOtherThings) || (!host && ends_in_one_of(setting.key, " name dbname "))) return;
   const bool certain = host || !ends_in_one_of(setting.key, " db database databases connection backend d ");

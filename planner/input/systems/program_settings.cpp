@@ -94,7 +94,7 @@ bool ProgramSettings::runs(Words names) const {
 
 ProgramSettings settings_of(const model::Service& service) {
   ProgramSettings result;
-  result.image = plain_text(service.image);
+  result.image = stackfile::plain_image(service);
   if (result.image.starts_with("docker.io/")) result.image.erase(0, result.image.find('/') + 1);
   for (const auto* texts : {&service.entrypoint, &service.command})
     for (const model::Text& each : *texts) result.text += as_written(each) + " ";
@@ -122,12 +122,6 @@ ProgramSettings settings_of(const model::Service& service) {
 }
 
 std::string plain_text(const model::Text& text) { return text::lower_case(as_written(text)); }
-
-std::string image_word(const model::Service& service) {
-  std::string image = plain_text(service.image);
-  image.erase(0, image.rfind('/') + 1);
-  return image.substr(0, image.find_first_of(":@"));
-}
 
 std::vector<std::string> split_at(std::string_view text, std::string_view separators) {
   std::vector<std::string> parts;

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "planner/base/model/service.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::systems {
 
@@ -44,8 +45,7 @@ ProgramSettings settings_of(const model::Service& service);
 /// Variables are replaced by their defaults; one without a default becomes "$name".
 std::string plain_text(const model::Text& text);
 
-/// "etcd" for "quay.io/coreos/etcd:v3.5@sha256:…".
-std::string image_word(const model::Service& service);
+using stackfile::image_word;
 
 /// The parts between any of `separators`, without empty ones.
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);

@@ -44,7 +44,8 @@ int tolerated_by_pool(int drives, int servers, int parity) {
 }  // namespace
 
 Found patroni(const ProgramSettings& in, std::string_view image, std::string_view name) {
-  const Setting* sign = in.find({"patroni_scope", "patroni_name", "patroni_configuration"});
+  const Setting* sign = in.find({"patroni_scope", "patroni_name", "patroni_configuration", "patroni_raft_partner_addrs",
+                                 "patroni_raft_self_addr"});
   if (sign == nullptr && !in.runs({"patroni", "patroni.py"}) && !contains_any(image, {"patroni", "spilo"})) return {};
   Seat seat{.sign = sign != nullptr ? sign->written : "its name", .by_image = sign == nullptr && !in.runs({"patroni"})};
   seat.cluster = in.value({"scope"}) + in.value({"patroni_namespace"}) + in.value({"citus_group"});

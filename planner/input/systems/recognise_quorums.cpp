@@ -7,14 +7,15 @@
 #include <map>
 #include <set>
 
-#include "planner/base/docker/names.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/systems/count_members.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 #include "planner/input/systems/traps.hpp"
+#include "planner/input/systems/unusable_labels.hpp"
 
 namespace planner::systems {
 namespace {
@@ -35,22 +36,45 @@ std::string evidence_of(const Member& member) {
 }
 
 /// The name of its only service, else what their names have in common, else that of its system.
-std::string id_of(const model::DataQuorum& quorum, const Seat& seat, std::string_view suffix,
-                  const std::set<std::string>& taken) {
-  std::string id = quorum.services.size() == 1 ? quorum.services.front() : stem_of(quorum.services.front());
-  const auto shares = [&](const std::string& service) { return service.starts_with(id); };
-  if (id.empty() || !std::ranges::all_of(quorum.services, shares))
-    id = text::lower_case(quorum.system.starts_with("Redis C") ? "redis-cluster"
+std::string natural_id(const model::DataQuorum& quorum) {
+  if (quorum.services.size() == 1) return quorum.services.front();
+  const auto [first, last] = std::ranges::minmax(quorum.services);  // all others begin with what both begin with
+  std::set<std::string> shared;
+  for (const std::string& service : quorum.services)
+    if (std::string stem = stem_of(service); !stem.empty() && first.starts_with(stem) && last.starts_with(stem))
+      shared.insert(std::move(stem));
+  if (!shared.empty()) return *shared.rbegin();
+  return text::lower_case(quorum.system.starts_with("Redis C") ? "redis-cluster"
                           : quorum.system.starts_with("MySQL") ? "mysql"
                                                                : split_at(quorum.system, " ").back());
+}
+
+/// `id`, or a longer one if that is taken.
+std::string free_id(std::string id, const std::vector<Member>& group, std::string_view suffix,
+                    const std::set<std::string>& taken) {
   if (taken.contains(id) && !suffix.empty()) id += fmt::format("-{}", suffix);
+  std::string cluster;  // the servers that name it agree
+  for (const Member& member : group) cluster = std::max(cluster, member.seat.cluster);
   const auto is_plain = [](char c) { return text::is_ascii_alnum(c) || c == '-' || c == '_'; };
-  if (taken.contains(id) && !seat.cluster.empty() && std::ranges::all_of(seat.cluster, is_plain))
-    id += "-" + text::shortened(seat.cluster);
+  if (taken.contains(id) && !cluster.empty() && std::ranges::all_of(cluster, is_plain))
+    id += "-" + text::shortened(cluster);
   std::string free = id;
   for (std::size_t i = 2; taken.contains(free); i = std::max(i + 1, taken.size() / 2))
     free = fmt::format("{}-{}", id, i);
   return free;
+}
+
+/// Of two clusters that would have the same id the first gets it, so the order must not be that of the file.
+std::vector<std::vector<Member>> sorted_by_name(std::vector<std::vector<Member>> groups) {
+  const auto name_of = [](const Member& member) { return std::string_view(member.named->service->name); };
+  std::multimap<std::string_view, std::vector<Member>> by_name;
+  for (std::vector<Member>& group : groups) {
+    const std::string_view least = name_of(*std::ranges::min_element(group, {}, name_of));
+    by_name.emplace(least, std::move(group));
+  }
+  groups.clear();
+  for (auto& [name, group] : by_name) groups.push_back(std::move(group));
+  return groups;
 }
 
 /// The servers of each system, in the order of the table.
@@ -92,21 +116,18 @@ void add_labelled(std::span<const NamedService> services, std::vector<model::Dat
   for (const NamedService& each : services) {
     const model::Service& service = *each.service;
     const std::string name(service.label(model::kQuorumLabel));
-    const bool usable =
-        docker::is_service_name(name) && name != "swarm" && name != "entry" && name != "database" && name != "storage";
-    const std::string id = usable ? stackfile::deployed_name(each.stack, name) : "quorum-of-" + service.name;
-    if (name.empty() || named.contains(service.name) || ids.contains(id)) continue;
+    const std::string id = stackfile::deployed_name(each.stack, name);
+    if (!is_quorum_name(name) || named.contains(service.name) || ids.contains(id)) continue;
     const auto [found, fresh] = known.emplace(id, declared.size());
     model::DataQuorum& quorum = fresh ? declared.emplace_back() : declared[found->second];
     if (fresh) quorum.where = service.where;
     quorum.id = id;
     quorum.services.push_back(service.name);
     const std::string_view needs = service.label(model::kNeedsLabel);
-    if (!usable || (!needs.empty() && (number_in(needs) < 1 || !std::ranges::all_of(needs, text::is_digit)))) {
+    if (!needs.empty() && !is_member_count(needs)) {
       quorum.assumed = quorum.suspected = true;
-      quorum.evidence = fmt::format("the label {} of {} has the unusable value \"{}\"",
-                                    usable ? model::kNeedsLabel : model::kQuorumLabel, service.name,
-                                    text::shortened(usable ? needs : name));
+      quorum.evidence = fmt::format("the label {} of {} has the unusable value \"{}\"", model::kNeedsLabel,
+                                    service.name, text::shortened(needs));
     }
     if (quorum.suspected || number_in(needs) > quorum.needs.value_or(0))
       quorum.needs = quorum.suspected ? 1 : number_in(needs);
@@ -117,7 +138,9 @@ void add_labelled(std::span<const NamedService> services, std::vector<model::Dat
 class Recogniser {
  public:
   Recogniser(std::span<const NamedService> services, std::set<std::string> ids)
-      : services_(services), names_(services), ids_(std::move(ids)) {}
+      : services_(services), names_(services), ids_(std::move(ids)) {
+    for (const NamedService& named : services) service_names_.insert(named.service->name);
+  }
 
   void add(const System& system, std::vector<Member> group, const std::vector<model::DataQuorum>& declared);
   std::multimap<const NamedService*, model::DataQuorum> take() { return std::move(assumed_); }
@@ -131,10 +154,12 @@ class Recogniser {
   std::vector<std::string> used_by(const System& system, const std::vector<Member>& group) const;
   bool watches(const std::vector<Member>& sentinels, const std::vector<Member>& servers) const;
   int shard_copies(const std::string& stack);
+  std::string new_id(const model::DataQuorum& quorum, const std::vector<Member>& group, std::string_view suffix);
 
   std::span<const NamedService> services_;
   ServiceNames names_;
   std::set<std::string> ids_;
+  std::set<std::string_view> service_names_;
   std::set<std::string> watched_;  // the Sentinels that have servers already
   std::map<std::pair<std::string_view, std::string>, std::vector<Cluster>> clusters_;  // by system and stack
   std::map<std::string, int> shard_copies_;                                            // by stack
@@ -176,6 +201,15 @@ int Recogniser::shard_copies(const std::string& stack) {
   return found->second;
 }
 
+/// A cluster may have the name of one of its servers, but not that of another service, such as the proxy before it.
+std::string Recogniser::new_id(const model::DataQuorum& quorum, const std::vector<Member>& group,
+                               std::string_view suffix) {
+  std::string id = natural_id(quorum);
+  const auto has_id = [&](const Member& member) { return member.named->service->name == id; };
+  while (service_names_.contains(id) && std::ranges::none_of(group, has_id)) id += "-cluster";
+  return *ids_.insert(free_id(std::move(id), group, suffix, ids_)).first;
+}
+
 void Recogniser::add(const System& system, std::vector<Member> group, const std::vector<model::DataQuorum>& declared) {
   const Member* shown = proof_of(group);
   if (shown == nullptr) return;
@@ -197,7 +231,7 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
     quorum.system = system.name;
     quorum.assumed = true;
     quorum.evidence = evidence_of(*shown);
-    quorum.id = *ids_.insert(id_of(quorum, shown->seat, &quorum == &counted[0].quorum ? "" : suffix, ids_)).first;
+    quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? "" : suffix);
     quorum.uses = used;
     if (quorum.doubt.empty()) quorum.doubt = trap;
   }
@@ -216,7 +250,8 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
 }  // namespace
 
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack) {
-  return {&service, plain_text(docker::read_text(keys.get("hostname"))), std::move(stack)};
+  return {&service, plain_text(docker::read_text(keys.get("hostname"))), std::move(stack),
+          stackfile::read_pairs(keys.get("labels"))};
 }
 
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,
@@ -230,7 +265,8 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
   }
   Recogniser recogniser(services, std::move(ids));
   for (auto& [system, servers] : servers_among(services))
-    for (std::vector<Member>& group : group_servers(std::move(servers), services, system->voting == Voting::primary))
+    for (std::vector<Member>& group :
+         sorted_by_name(group_servers(std::move(servers), services, system->voting == Voting::primary)))
       if (!is_declared(group, *system, by_service)) recogniser.add(*system, std::move(group), declared);
   for (auto& [first, quorum] : recogniser.take()) declared.push_back(std::move(quorum));
   return declared;

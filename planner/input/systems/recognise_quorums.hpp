@@ -9,7 +9,7 @@
 
 namespace planner::systems {
 
-/// `keys` is a mapping that may have `hostname`.
+/// `keys` is a mapping that may have `hostname` and `labels`.
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack = {});
 
 /// Returns `declared` and the quorums that labels declare, each with its system if that is recognised, and then the

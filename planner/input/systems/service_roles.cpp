@@ -13,6 +13,9 @@
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/named_hosts.hpp"
+#include "planner/input/systems/side_services.hpp"
+#include "planner/input/systems/store_hosts.hpp"
+#include "planner/input/systems/unusable_labels.hpp"
 
 namespace planner::systems {
 namespace {
@@ -25,55 +28,31 @@ const model::Pair* label_named(const model::Service& service, std::string_view k
   return found == service.labels.end() ? nullptr : &*found;
 }
 
-/// A restart policy alone does not show it: many servers have on-failure, and some have none.
-bool runs_once(const model::Service& service, const std::string& name) {
-  const bool never = service.restart_condition() == "none";
-  if (!service.ports.empty() || (!never && service.restart_condition() != "on-failure")) return false;
-  constexpr std::string_view kChores =
-      " migrate migration migrations migrator init initdb initializer initialize create createbucket createbuckets "
-      "setup flyway liquibase configurator ";
-  constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
-  const auto is_chore = [&](const std::string& word) {
-    return contains_any(kChores, {" " + word + " "}) || (never && contains_any(kChoresIfNever, {" " + word + " "}));
-  };
-  std::string words = name + " " + image_word(service);
-  // A server may migrate its database before it starts, so only a command that is nothing else counts.
-  if (const ProgramSettings settings = settings_of(service);
-      never && service.volumes.empty() && !contains_any(settings.command, {"&&", ";"}))
-    for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
-  return std::ranges::any_of(split_at(words, " -_.0123456789"), is_chore);
-}
-
-/// True if its labels, or a variable for nginx-proxy, ask a proxy of this image for requests.
-bool asks_for_requests(const model::Service& service, const std::string& proxy) {
-  const auto has_label = [&](std::string_view prefix) {
-    return std::ranges::any_of(service.labels, [&](const model::Pair& each) { return each.name->starts_with(prefix); });
-  };
-  if (proxy == "traefik") return has_label("traefik.") && text::lower_case(service.label("traefik.enable")) != "false";
-  if (proxy == "caddy-docker-proxy") return has_label("caddy");
-  if (proxy == "docker-flow-proxy") return has_label("com.df.port");
-  return proxy == "nginx-proxy" &&
-         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "VIRTUAL_HOST"; });
-}
-
 class RoleFinder {
  public:
   RoleFinder(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums)
-      : services_(services), names_(services) {
+      : services_(services), names_(services), store_hosts_(services, names_) {
     for (const model::DataQuorum& quorum : quorums) {
       quorums_.insert(quorum.id);
       bystanders_.insert(quorum.bystanders.begin(), quorum.bystanders.end());
       for (const std::string& name : quorum.suspected ? std::vector<std::string>() : quorum.services)
         members_.emplace(name, &quorum);
+      if (!quorum.assumed) declared_.insert(quorum.services.begin(), quorum.services.end());
     }
     for (const NamedService& named : services) roles_.of.push_back(role_of(named));
+    mark_side_services(services, roles_.of);
+    for (std::size_t i = 0; i < services.size(); ++i)
+      if (model::ServiceRole& role = roles_.of[i];
+          bystanders_.contains(services[i].service->name) && !role.published && role.optional == model::Optional::no)
+        role.optional = model::Optional::tool;
   }
 
   Roles find() {
     for (std::size_t i = 0; i < services_.size(); ++i) {
       const model::Service& service = *services_[i].service;
-      follow_optional(service, roles_.of[i]);
-      check_labels(service);
+      if (const model::Pair* label = label_named(service, model::kOptionalLabel))
+        roles_.of[i].optional = plain_text(label->value) == "true" ? model::Optional::declared : model::Optional::no;
+      check_labels(i);
       if (service.uses)
         follow_uses(i, *service.uses, "uses", roles_.in_spec);
       else if (const model::Pair* label = label_named(service, model::kUsesLabel))
@@ -88,8 +67,7 @@ class RoleFinder {
  private:
   model::ServiceRole role_of(const NamedService& named) const;
   static std::vector<model::Text> names_in(const model::Pair& label);
-  void check_labels(const model::Service& service);
-  void follow_optional(const model::Service& service, model::ServiceRole& role);
+  void check_labels(std::size_t service);
   void follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
                    std::vector<text::Finding>& errors);
   std::string nearest_name(std::string_view name);
@@ -100,7 +78,9 @@ class RoleFinder {
 
   std::span<const NamedService> services_;
   ServiceNames names_;
+  StoreHosts store_hosts_;
   std::set<std::string> quorums_, bystanders_;
+  std::set<std::string> declared_;  // the members of declared quorums
   std::map<std::string, const model::DataQuorum*> members_;
   std::map<std::string, std::vector<std::size_t>> routed_;  // by the image of a proxy
   std::size_t suggested_ = 0;
@@ -109,21 +89,15 @@ class RoleFinder {
 
 model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
   const model::Service& service = *named.service;
-  const std::string image = plain_text(service.image);
+  const std::string image = stackfile::plain_image(service);
   const auto is_host = [](const model::Attachment& network) { return network.name == "host"; };
   model::ServiceRole role;
   if (service.placeholder) return role;
   role.proxy = catalogue::is_proxy_image(image);
   role.published = !service.ports.empty() || catalogue::is_tunnel_image(image) ||
                    (role.proxy && std::ranges::any_of(service.networks, is_host));
-  const bool member = members_.contains(service.name);
-  role.store = member || is_store(service);
+  role.store = members_.contains(service.name) || is_store(service);
   role.sealed = sealed_of(service);
-  const std::optional<Server> server = service.restart ? server_of(service) : std::nullopt;
-  const bool serves = role.store || (server && !server->seat.sign.empty());
-  if (!serves && catalogue::is_tool_image(image)) role.optional = model::Optional::tool;
-  if (bystanders_.contains(service.name) && !role.published) role.optional = model::Optional::tool;
-  if (service.is_job() || (!serves && runs_once(service, short_name(named)))) role.optional = model::Optional::job;
   return role;
 }
 
@@ -134,33 +108,14 @@ std::vector<model::Text> RoleFinder::names_in(const model::Pair& label) {
   return names;
 }
 
-void RoleFinder::follow_optional(const model::Service& service, model::ServiceRole& role) {
-  const model::Pair* label = label_named(service, model::kOptionalLabel);
-  if (label == nullptr) return;
-  const std::string value = plain_text(label->value);
-  role.optional = value == "true" ? model::Optional::declared : model::Optional::no;
-  if (value == "true" || value == "false" || value.starts_with('$')) return;
-  roles_.in_label.push_back(
-      {.message = fmt::format("services.{}.deploy.labels.{} is \"{}\", so the service counts as required", service.name,
-                              model::kOptionalLabel, text::shortened(*label->value)),
-       .where = label->name.where,
-       .place = service.name,
-       .help = "write \"true\" or \"false\""});
-}
-
-void RoleFinder::check_labels(const model::Service& service) {
-  constexpr std::string_view kKeys[] = {model::kUsesLabel, model::kOptionalLabel, model::kDataLabel,
-                                        model::kQuorumLabel, model::kNeedsLabel};
-  for (const model::Pair& label : service.labels) {
-    if (!label.name->starts_with("swarmplan.") || std::ranges::count(kKeys, *label.name) > 0) continue;
-    const std::string_view meant = text::nearest(*label.name, kKeys);
-    if (!meant.empty() && text::edit_distance(meant, *label.name) <= 2)
-      roles_.in_label.push_back(
-          {.message = fmt::format("services.{}.deploy.labels: swarmplan has no label {}, and ignores it", service.name,
-                                  text::shortened(*label.name)),
-           .where = label.name.where,
-           .place = service.name,
-           .help = fmt::format("write {}", meant)});
+void RoleFinder::check_labels(std::size_t service) {
+  const NamedService& named = services_[service];
+  model::ServiceRole& role = roles_.of[service];
+  for (UnusableLabel& label : unusable_labels(named, declared_.contains(named.service->name))) {
+    if (!label.finding.message.empty()) roles_.in_label.push_back(std::move(label.finding));
+    if (label.doubt.empty()) continue;
+    role.doubt = std::move(label.doubt);
+    if (role.optional != model::Optional::declared) role.optional = model::Optional::no;
   }
 }
 
@@ -209,7 +164,8 @@ void RoleFinder::infer_uses(std::size_t user) {
       if (roles_.of[other].optional != model::Optional::job)
         (front && !roles_.of[other].store ? routed : used).insert(other);
   std::set<const std::size_t*> followed;  // many services may share an alias
-  for (const HostWord& word : host_words_of(settings_of(*named.service))) {
+  for (const HostWord& word :
+       is_store(*named.service) ? store_hosts_.of(named) : host_words_of(settings_of(*named.service))) {
     const std::span<const std::size_t> found = names_.resolve(word.name, named.stack);
     if (found.empty() || (!word.certain && !roles_.of[found.front()].store) || !followed.insert(found.data()).second)
       continue;

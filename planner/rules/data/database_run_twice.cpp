@@ -5,17 +5,20 @@
 #include <array>
 
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
 
 namespace planner::rules::database_run_twice {
 namespace {
 
-/// Settings of a group of servers: replication mode, replica set, Galera.
+/// Settings or the image of a group of servers: replication mode, replica set, Galera.
 bool replicates(const model::Service& service) {
   constexpr std::array<std::string_view, 8> signs{"galera", "replica", "replset", "repmgr",
                                                   "wsrep",  "cluster", "patroni", "spilo"};
-  return std::ranges::any_of(words_of(service), [&](const std::string& word) {
+  std::vector<std::string> words = words_of(service);
+  words.push_back(stackfile::image_word(service));
+  return std::ranges::any_of(words, [&](const std::string& word) {
     return std::ranges::any_of(signs, [&](std::string_view sign) { return word.find(sign) != std::string::npos; });
   });
 }

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/base/docker/image_name.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::database_on_mesh {
@@ -15,8 +15,7 @@ bool is_database(const model::Service& service) {
       "cassandra", "clickhouse-server", "couchdb",    "elasticsearch", "influxdb",    "mariadb", "memcached",
       "mongo",     "mongodb",           "mysql",      "neo4j",         "opensearch",  "percona", "pgvector",
       "postgis",   "postgres",          "postgresql", "redis",         "timescaledb", "valkey"};
-  const auto image = docker::parse_image_name(service.image.value_or(""));
-  return image && std::ranges::find(databases, image->path.substr(image->path.rfind('/') + 1)) != databases.end();
+  return std::ranges::find(databases, stackfile::image_word(service)) != databases.end();
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

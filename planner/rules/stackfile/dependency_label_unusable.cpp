@@ -1,22 +1,23 @@
-// The labels swarmplan.uses and swarmplan.optional with a value that cannot be followed.
+// Labels of swarmplan that have no effect, and names in swarmplan.uses that do not exist.
 #include <algorithm>
 #include <set>
 
 #include "planner/input/systems/service_roles.hpp"
+#include "planner/input/systems/unusable_labels.hpp"
 #include "planner/rules/quorum_members.hpp"
 
 namespace planner::rules::dependency_label_unusable {
 namespace {
 
-bool has_such_label(const model::Service& service) {
-  return std::ranges::any_of(service.labels,
-                             [](const model::Pair& each) { return each.name->starts_with("swarmplan."); });
+bool has_such_label(const systems::NamedService& named) {
+  return std::ranges::any_of(named.service->labels, systems::is_for_swarmplan) ||
+         std::ranges::any_of(named.container_labels, systems::is_for_swarmplan);
 }
 
 /// The names may also be those of the other files, and of the layout.
 std::vector<text::Finding> check(const FileAndLayout& in) {
-  if (std::ranges::none_of(in.stack.services, has_such_label)) return {};
   std::vector<systems::NamedService> services = named_services(in.stack);
+  if (std::ranges::none_of(services, has_such_label)) return {};
   std::set<std::string_view> own;
   for (const model::Service& service : in.stack.services) own.insert(service.name);
   for (const stackfile::StackFile& file : in.files)

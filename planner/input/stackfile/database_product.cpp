@@ -1,0 +1,124 @@
+// The name of a public image is enough. An own image needs more, because applications have the name of their database
+// in theirs (zabbix-server-mysql), and get its variables from an env file that all services share.
+#include "planner/input/stackfile/database_product.hpp"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+/// Lists have a space on both sides of each word.
+struct DatabaseSigns {
+  std::string_view product;
+  std::string_view words;      // in the name of an image
+  std::string_view variables;  // that its public image reads at the first start
+  std::string_view folder;     // of its data
+};
+
+constexpr DatabaseSigns kDatabaseSigns[] = {
+    {"PostgreSQL", " postgres postgresql postgis pgvector timescaledb patroni ",
+     " POSTGRES_PASSWORD POSTGRES_PASSWORD_FILE POSTGRES_HOST_AUTH_METHOD PGDATA ", "/var/lib/postgresql"},
+    {"MariaDB", " mariadb ", " MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_FILE MARIADB_RANDOM_ROOT_PASSWORD ",
+     "/var/lib/mysql"},
+    {"MySQL", " mysql percona ",
+     " MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_RANDOM_ROOT_PASSWORD MYSQL_ALLOW_EMPTY_PASSWORD ",
+     "/var/lib/mysql"},
+    {"MongoDB", " mongo mongodb ", " MONGO_INITDB_ROOT_PASSWORD MONGO_INITDB_ROOT_PASSWORD_FILE ", "/data/db"},
+};
+
+/// Programs that work beside a database, some of them on its files.
+constexpr std::string_view kBesideDatabase =
+    " backup backups dump restore exporter init setup seed migrate migrations client cli admin ui "
+    "proxy router pgbouncer haproxy wait for pgbackrest barman wal xtrabackup upgrade cron ";
+constexpr std::string_view kOfAnyServer =
+    " custom server db database master slave primary replica standby ha raft swarm docker alpine ";
+
+using NameWords = std::vector<std::string>;
+
+NameWords words_in_name(std::string_view name) {
+  NameWords words;
+  for (std::size_t begin = 0, end = 0; begin < name.size(); begin = end + 1) {
+    end = std::min(name.find_first_of("-_.0123456789", begin), name.size());
+    if (end > begin) words.push_back(text::lower_case(name.substr(begin, end - begin)));
+  }
+  return words;
+}
+
+bool is_among(const std::string& word, std::string_view list) {
+  return list.find(" " + word + " ") != std::string_view::npos;
+}
+
+bool any_among(const NameWords& words, std::string_view list) {
+  return std::ranges::any_of(words, [&](const std::string& word) { return is_among(word, list); });
+}
+
+std::string_view of_public_image(std::string_view name) {
+  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {{"percona", "MySQL"},
+                                                                        {"percona-server", "MySQL"},
+                                                                        {"mysql-server", "MySQL"},
+                                                                        {"pgvector", "PostgreSQL"},
+                                                                        {"postgis", "PostgreSQL"},
+                                                                        {"timescaledb", "PostgreSQL"},
+                                                                        {"timescaledb-ha", "PostgreSQL"}};
+  for (const auto& [derived, product] : kDerived)
+    if (name == derived) return product;
+  if (name.starts_with("spilo") || name == "patroni" || name == "postgresql-repmgr") return "PostgreSQL";
+  const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
+  return engine == nullptr ? std::string_view() : engine->product;
+}
+
+/// It writes to the folder of the database, and its image or a variable names that database too.
+bool keeps_files_of(const DatabaseSigns& signs, const model::Service& service, const NameWords& image) {
+  const auto is_folder = [&](const model::Mount& mount) {
+    return !*mount.read_only && catalogue::lies_under(*mount.target, signs.folder);
+  };
+  const auto is_sign = [&](const model::Pair& variable) { return is_among(*variable.name, signs.variables); };
+  return std::ranges::any_of(service.volumes, is_folder) &&
+         (any_among(image, signs.words) || std::ranges::any_of(service.env, is_sign));
+}
+
+/// "shop-postgres" and "postgres-custom", but not "postgres-meta".
+bool is_named_after(const DatabaseSigns& signs, const NameWords& image) {
+  const auto is_other = [&](const std::string& word) {
+    return !is_among(word, signs.words) && !is_among(word, kOfAnyServer);
+  };
+  if (image.size() == 2 && is_among(image.back(), signs.words)) return true;
+  return any_among(image, signs.words) && std::ranges::none_of(image, is_other);
+}
+
+/// It is told where a server is, or it answers on a port of the web.
+bool looks_like_application(const model::Service& service) {
+  const auto names_server = [](const model::Pair& variable) {
+    return any_among(words_in_name(*variable.name), " host hostname addr url uri dsn server ") &&
+           variable.name != "POSTGRES_HOST_AUTH_METHOD" && variable.name != "MYSQL_ROOT_HOST";
+  };
+  const auto is_web = [](const model::PortMapping& port) {
+    return port.target == 80 || port.target == 443 || port.target == 3000 || port.target == 8080;
+  };
+  const auto is_route = [](const model::Pair& label) { return label.name->starts_with("traefik.http."); };
+  return std::ranges::any_of(service.env, names_server) || std::ranges::any_of(service.ports, is_web) ||
+         std::ranges::any_of(service.labels, is_route);
+}
+
+}  // namespace
+
+std::string_view database_in_image(const model::Service& service) {
+  const std::string name = image_word(service);
+  if (const std::string_view product = of_public_image(name); !product.empty()) return product;
+  const NameWords image = name.starts_with('$') ? NameWords() : words_in_name(name);
+  if (any_among(image, kBesideDatabase) || any_among(words_in_name(service.name), kBesideDatabase)) return {};
+  for (const DatabaseSigns& signs : kDatabaseSigns)
+    if (keeps_files_of(signs, service, image) || (is_named_after(signs, image) && !looks_like_application(service)))
+      return signs.product;
+  return {};
+}
+
+}  // namespace planner::stackfile

@@ -1,0 +1,13 @@
+#pragma once
+// Says which database is in the image of a service.
+#include <string_view>
+
+#include "planner/base/model/service.hpp"
+
+namespace planner::stackfile {
+
+/// "PostgreSQL", also for an image of the user's own that is built on it; empty if nothing shows a database. The
+/// command of the service may still start a client: see database_served.
+std::string_view database_in_image(const model::Service& service);
+
+}  // namespace planner::stackfile

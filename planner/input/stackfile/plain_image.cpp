@@ -1,0 +1,47 @@
+// The text need not be a valid name: a variable that is not set leaves "/postgres:" behind, which still shows the
+// program that is meant.
+#include "planner/input/stackfile/plain_image.hpp"
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+bool is_joined_to_name(const docker::Template& parts, std::size_t variable) {
+  const auto literal = [&](std::size_t i) {
+    return i < parts.size() && parts[i].name.empty() ? std::string_view(parts[i].text) : std::string_view();
+  };
+  const std::string_view before = variable == 0 ? "" : literal(variable - 1), after = literal(variable + 1);
+  return (!before.empty() && text::is_ascii_alnum(before.back())) ||
+         (!after.empty() && text::is_ascii_alnum(after.front()));
+}
+
+std::string without_variables(const docker::Template& parts) {
+  std::string image;
+  for (std::size_t i = 0; i < parts.size(); ++i) {
+    if (parts[i].name.empty())
+      image += parts[i].text;
+    else if (parts[i].operation.ends_with('-'))
+      image += without_variables(parts[i].word);
+    else if (!is_joined_to_name(parts, i))
+      image += "$" + parts[i].name;
+  }
+  return image;
+}
+
+}  // namespace
+
+std::string plain_image(const model::Service& service) {
+  const bool open = service.image.how() == model::Given::at_deploy;
+  const std::optional<docker::Template> parts = open ? docker::parse_template(*service.image) : std::nullopt;
+  return text::lower_case(parts ? without_variables(*parts) : *service.image);
+}
+
+std::string image_word(const model::Service& service) {
+  std::string image = plain_image(service);
+  image.erase(0, image.rfind('/') + 1);
+  return image.substr(0, image.find_first_of(":@"));
+}
+
+}  // namespace planner::stackfile

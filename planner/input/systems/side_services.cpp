@@ -1,0 +1,154 @@
+// A service that is wrongly taken for a job or a tool hides a real stop. So one sign is never enough, except a known
+// image, and any sign of a server outweighs the others.
+#include "planner/input/systems/side_services.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/catalogue/known_programs.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::systems {
+namespace {
+
+constexpr std::string_view kBetweenWords = " -_.0123456789";
+
+bool has_word_among(std::string_view text, std::string_view list) {
+  return std::ranges::any_of(split_at(text, kBetweenWords),
+                             [&](const std::string& word) { return contains_any(list, {" " + word + " "}); });
+}
+
+/// Also if the labels are those of its containers.
+bool asks_any_proxy(const NamedService& named) {
+  const model::Service of_containers{.labels = named.container_labels};
+  return std::ranges::any_of(
+      std::array{"traefik", "caddy-docker-proxy", "docker-flow-proxy", "nginx-proxy"}, [&](const char* proxy) {
+        return asks_for_requests(*named.service, proxy) || asks_for_requests(of_containers, proxy);
+      });
+}
+
+bool takes_requests(const NamedService& named) { return !named.service->ports.empty() || asks_any_proxy(named); }
+
+/// A job may have a check that waits for the file that it writes.
+bool has_check_of_server(const model::Service& service) {
+  if (!service.healthcheck || service.healthcheck->test.empty() || service.healthcheck->test.front() == "NONE")
+    return false;
+  std::string check;
+  for (const model::Text& word : service.healthcheck->test) check += plain_text(word) + " ";
+  return !contains_any(check, {"[ -f ", "[ -e ", "test -f ", "test -e "});
+}
+
+/// The services that mount each volume, counted.
+using VolumeUsers = std::map<std::pair<std::string_view, std::string_view>, int>;  // by stack and name
+
+VolumeUsers count_volume_users(std::span<const NamedService> services) {
+  VolumeUsers users;
+  for (const NamedService& named : services) {
+    std::set<std::string_view> own;
+    for (const model::Mount& mount : named.service->volumes)
+      if (own.insert(*mount.source).second) ++users[{named.stack, *mount.source}];
+  }
+  return users;
+}
+
+/// A job prepares the volumes of other services.
+bool has_volume_of_its_own(const NamedService& named, const VolumeUsers& users) {
+  return std::ranges::any_of(named.service->volumes, [&](const model::Mount& mount) {
+    const bool named_volume = mount.type == "volume" && mount.source && !mount.source->empty();
+    return named_volume && !*mount.read_only && !catalogue::holds_no_data("", *mount.target) &&
+           users.at({named.stack, *mount.source}) == 1;
+  });
+}
+
+/// A restart policy alone does not show it: many servers have on-failure, and some have none.
+bool runs_once(const NamedService& named, const VolumeUsers& users) {
+  constexpr std::string_view kChores =
+      " migrate migration migrations migrator init initdb initializer initialize create createbucket createbuckets "
+      "setup flyway liquibase configurator ";
+  constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
+  const model::Service& service = *named.service;
+  const bool never = service.restart_condition() == "none";
+  if (!never && service.restart_condition() != "on-failure") return false;
+  if (takes_requests(named) || has_check_of_server(service) || has_volume_of_its_own(named, users)) return false;
+  std::string words = short_name(named) + " " + image_word(service);
+  // A server may migrate its database before it starts, so only a command that is nothing else counts.
+  if (const ProgramSettings settings = settings_of(service);
+      never && service.volumes.empty() && !contains_any(settings.command, {"&&", ";"}))
+    for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
+  return has_word_among(words, kChores) || (never && has_word_among(words, kChoresIfNever));
+}
+
+/// Two of three signs: its name, a program that dumps a database, and an image that holds no application.
+bool makes_backups(const NamedService& named) {
+  constexpr std::string_view kStockImages =
+      " postgres postgresql postgis pgvector timescaledb mysql mariadb percona mongo mongodb redis valkey alpine "
+      "busybox debian ubuntu ";
+  const model::Service& service = *named.service;
+  const bool by_name = has_word_among(short_name(named), " backup backups ");
+  const bool stock = contains_any(kStockImages, {" " + image_word(service) + " "});
+  if ((!by_name && !stock) || takes_requests(named)) return false;
+  return (by_name && stock) ||
+         contains_any(settings_of(service).command, {"pg_dump", "mysqldump", "mariadb-dump", "mongodump"});
+}
+
+/// The image acme/shop-prometheus, if the name of the service or a mount says Prometheus too.
+bool is_own_build_of_tool(const NamedService& named) {
+  const std::string_view tool = catalogue::tool_built_into(stackfile::plain_image(*named.service));
+  const std::string name = stem_of(short_name(named));
+  if (tool.empty() || !name.ends_with(tool)) return false;
+  return name == tool || contains_any(settings_of(*named.service).files, {"/" + std::string(tool)});
+}
+
+bool is_clustered_server(const model::Service& service) {
+  const std::optional<Server> server = service.restart ? server_of(service) : std::nullopt;
+  return server && !server->seat.sign.empty();
+}
+
+/// True if a service that is no tool, store or proxy gets requests, itself or through a proxy.
+bool serves_application(std::span<const NamedService> services, const std::vector<model::ServiceRole>& roles) {
+  const bool has_proxy =
+      std::ranges::any_of(roles, [](const model::ServiceRole& role) { return role.proxy && role.published; });
+  for (std::size_t i = 0; i < services.size(); ++i)
+    if (roles[i].optional == model::Optional::no && !roles[i].store && !roles[i].proxy &&
+        (has_proxy || takes_requests(services[i])))
+      return true;
+  return false;
+}
+
+}  // namespace
+
+bool asks_for_requests(const model::Service& service, const std::string& proxy) {
+  const auto has_label = [&](std::string_view prefix) {
+    return std::ranges::any_of(service.labels, [&](const model::Pair& each) { return each.name->starts_with(prefix); });
+  };
+  if (proxy == "traefik") return has_label("traefik.") && text::lower_case(service.label("traefik.enable")) != "false";
+  if (proxy == "caddy-docker-proxy") return has_label("caddy");
+  if (proxy == "docker-flow-proxy") return has_label("com.df.port");
+  return proxy == "nginx-proxy" &&
+         std::ranges::any_of(service.env, [](const model::Pair& each) { return each.name == "VIRTUAL_HOST"; });
+}
+
+void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {
+  const VolumeUsers users = count_volume_users(services);
+  std::vector<std::size_t> beside_application;  // these may be the purpose of a stack that has no other
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    const model::Service& service = *services[i].service;
+    if (service.placeholder) continue;
+    const std::string image = stackfile::plain_image(service);
+    const bool serves = roles[i].store || is_clustered_server(service);
+    if (service.is_job() || (!serves && runs_once(services[i], users))) {
+      roles[i].optional = model::Optional::job;
+    } else if (!serves && (catalogue::is_tool_image(image) || makes_backups(services[i]))) {
+      roles[i].optional = model::Optional::tool;
+    } else if (!serves && (catalogue::is_runner_image(image) || is_own_build_of_tool(services[i]))) {
+      roles[i].optional = model::Optional::tool;
+      beside_application.push_back(i);
+    }
+  }
+  if (beside_application.empty() || serves_application(services, roles)) return;
+  for (const std::size_t i : beside_application) roles[i].optional = model::Optional::no;
+}
+
+}  // namespace planner::systems
