@@ -81,8 +81,12 @@ bool contradict(const Asked& a, const Asked& b) {
 bool is_pin(const model::Text& text) {
   if (!text) return true;
   const std::optional<docker::Constraint> constraint = docker::parse_constraint(*text);
-  return constraint && constraint->equal && !constraint->key.ends_with("role") &&
-         constraint->key.find("platform") == std::string::npos;
+  if (!constraint || !constraint->equal || constraint->key.find("platform") != std::string::npos) return false;
+  if (!constraint->key.ends_with("role")) return true;
+  // Many nodes have the label role=worker, but role=db is a label like any other.
+  constexpr std::array<std::string_view, 5> kRolesOfMany{"manager", "master", "worker", "loadbalancer", "service"};
+  return key_of(*constraint) != "node.role" &&
+         std::ranges::count(kRolesOfMany, text::lower_case(constraint->value)) == 0;
 }
 
 bool is_pinned(const model::Service& service) { return std::ranges::any_of(service.constraints, is_pin); }

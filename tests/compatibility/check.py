@@ -11,7 +11,8 @@ from observe import copy_of, new_facts, observe  # noqa: E402
 
 CORRECTED = [line for line in Path(__file__).with_name("corrected.txt").read_text(encoding="utf-8").splitlines()
              if line and not line.startswith("#")]
-NEW_CODES = dict(line.rsplit(": exit ", 1) for line in CORRECTED if " $ " in line)
+NEW_CODES = dict(line.rsplit(": exit ", 1) for line in CORRECTED if " $ " in line and ": exit " in line)
+EMPTY_LISTS = dict(line.rsplit(": empty ", 1) for line in CORRECTED if " $ " in line and ": empty " in line)
 
 
 def is_corrected(subject, word):
@@ -53,6 +54,8 @@ def main():
             for line, promised in read_promises(promises):
                 if code := NEW_CODES.get(f"{promises.parent.name} $ {line}"):
                     promised["exit"] = {code}
+                if subject := EMPTY_LISTS.get(f"{promises.parent.name} $ {line}"):
+                    del promised[subject]
                 broken = broken_promises(binary, line, promised, folder)
                 for sentence in broken:
                     print(f"{promises.parent.name}: swarmplan {line}: {sentence}")

@@ -225,7 +225,7 @@ TEST_CASE("a local volume of a service that may move on this layout; not if only
   CHECK(moves[1].find("9 warning volume-left-behind: services.api keeps data in a volume of one node") == 0);
   const Lines stays = reported(three_zones(), constrained("          - node.hostname == fra-a-worker-1\n", volume));
   REQUIRE(stays.size() == 1);
-  CHECK(stays[0].find("hostname-pinned") != std::string::npos);
+  CHECK(stays[0].find("application-lost-with-domain") != std::string::npos);
 }
 
 TEST_CASE("a CPU limit above the CPUs of every node") {

@@ -10,11 +10,14 @@
 namespace planner::rules::single_writer_runs_twice {
 namespace {
 
-/// Programs that are known to damage files that another task writes too.
-bool must_write_alone(const model::Service& service) {
-  return systems::is_store(service) || systems::server_of(service) ||
-         systems::contains_any(systems::image_word(service),
-                               {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
+/// Folders of a web application whose files are written once, each under a name of its own.
+bool holds_uploads(const model::Mount& mount) {
+  constexpr std::string_view kWords =
+      " upload uploads media attachments files images photos avatars static assets public storage www html ";
+  const std::string path = systems::plain_text(mount.target);
+  return std::ranges::any_of(systems::split_at(path, "/-_."), [&](const std::string& word) {
+    return systems::contains_any(kWords, {" " + word + " "});
+  });
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {
@@ -28,21 +31,25 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     if (room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service)) continue;
     const bool stated = stackfile::stated_reach(service) == stackfile::Reach::all;
+    const bool alone = systems::must_write_alone(service);
     const auto shared = std::ranges::find_if(service.volumes, [&](const model::Mount& mount) {
+      if (!alone && holds_uploads(mount)) return false;
       const stackfile::Reach reach = places.of(service, mount).reach;
       return reach == stackfile::Reach::all || (stated && reach != stackfile::Reach::none);
     });
     if (shared == service.volumes.end()) continue;
     findings.push_back(
-        {.severity = must_write_alone(service) ? text::Severity::warning : text::Severity::info,
+        {.severity = alone ? text::Severity::warning : text::Severity::info,
          .message = fmt::format("services.{} has one replica and writes to {}, which all nodes reach: if its node is "
                                 "cut off from the managers, Swarm starts a second task while the first still runs, and "
                                 "both write the same files",
                                 service.name, places.of(service, *shared).name),
          .where = shared->where,
          .place = service.name,
-         .help =
-             "pin it to one node, use storage that only one node can attach, or let the program replicate its data"});
+         .help = alone ? "pin it to one node, use storage that only one node can attach, or let the program replicate "
+                         "its data"
+                       : "if it keeps a database there, such as SQLite, move that to a database server; uploads and "
+                         "other files that are written once need nothing"});
   }
   return findings;
 }

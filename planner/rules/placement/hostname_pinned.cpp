@@ -1,7 +1,10 @@
-// A service that may run only on one named machine.
+// A service that may run only on one named machine, although it has nothing there.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/docker/constraint.hpp"
+#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_constraints.hpp"
@@ -23,15 +26,35 @@ text::Finding finding_of(const model::Service& service, const model::Text& entry
               "node.labels.KEY == VALUE"};
 }
 
-std::vector<text::Finding> check(const ServiceInFile& in) {
-  if (in.room != nullptr && in.room->known && in.room->nodes == 0) return {};  // stack-unplaceable reports it
-  // With a list of nodes, which shows no labels, a report advises host names.
-  if (in.layout.topology.labels_unknown && may_be_member(in.service, in.layout)) return {};
+/// It has data there, also data that it only reads, or it is a store that must not run twice on shared storage.
+bool belongs_on_one_node(const FileAndLayout& in, const stackfile::DataPlaces& places, const model::Service& service) {
+  if (may_be_member(service, in.layout)) return true;
+  const stackfile::KeptData data = places.of(service);
+  if (data.may_stay_behind() || (data.reach == stackfile::Reach::all && systems::must_write_alone(service)))
+    return true;
+  return !states_no_data_stays(in, service) && std::ranges::any_of(service.volumes, [&](model::Mount mount) {
+    mount.read_only = {};
+    return places.of(service, mount).reach > stackfile::Reach::all;
+  });
+}
+
+/// An id is reported in any case, because the same machine gets a new one when it joins again.
+std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
-  for (const model::Text& entry : in.service.constraints)
-    if (names_one_node(entry)) findings.push_back(finding_of(in.service, entry));
-  if (!findings.empty() && may_be_member(in.service, in.layout))
-    for (text::Finding& finding : findings) finding.help += ", with a different value for each member of its cluster";
+  const stackfile::DataPlaces places = data_places(in);
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
+    const model::Service& service = in.stack.services[i];
+    const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
+    if (room != nullptr && room->known && room->nodes == 0) continue;  // stack-unplaceable reports it
+    for (const model::Text& entry : service.constraints) {
+      if (!names_one_node(entry)) continue;
+      if (docker::parse_constraint(*entry)->key == "node.hostname" && belongs_on_one_node(in, places, service))
+        continue;
+      findings.push_back(finding_of(service, entry));
+      if (may_be_member(service, in.layout))
+        findings.back().help += ", with a different value for each member of its cluster";
+    }
+  }
   return findings;
 }
 
