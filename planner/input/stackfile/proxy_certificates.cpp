@@ -7,18 +7,13 @@
 
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::stackfile {
 namespace {
 
 bool mentions(std::string_view text, std::string_view word) {
   return text::lower_case(text).find(word) != std::string::npos;
-}
-
-/// The last name of the image, without its tag.
-std::string program_name(const model::Service& service) {
-  const std::string image = service.image->substr(service.image->rfind('/') + 1);
-  return text::lower_case(image.substr(0, image.find_first_of(":@")));
 }
 
 /// The files that its options and variables name as acme.storage.
@@ -59,7 +54,7 @@ bool is_state_of_caddy(const model::Mount& mount) {
 }  // namespace
 
 bool holds_only_certificates(const model::Service& service, const model::Mount& mount) {
-  const std::string program = program_name(service);
+  const std::string program = image_word(service);
   if (program.ends_with("traefik")) return is_acme_storage_of_traefik(service, mount);
   const bool caddy = program.ends_with("caddy") || program.starts_with("caddy-");
   return caddy && is_state_of_caddy(mount);

@@ -13,6 +13,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 #include "planner/input/systems/traps.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::systems {
 namespace {
@@ -27,7 +28,7 @@ bool has_mount_of_slot(const model::Service& service, const stackfile::DataPlace
 
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
   if (service.listed) return false;  // the judge doubts these in any case
-  if (catalogue::is_proxy_image(plain_text(service.image)) &&
+  if (catalogue::is_proxy_image(stackfile::plain_image(service)) &&
       !contains_any(image_word(service), {"nginx", "openresty"}))
     return false;  // each task gets its own certificates
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))

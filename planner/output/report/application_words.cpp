@@ -28,10 +28,11 @@ std::vector<std::string> required_names(const std::vector<const Part*>& parts) {
 
 template <class Indices>
 std::vector<std::string> required_names(const Application& application, const Indices& indices) {
-  std::vector<const Part*> parts;
-  parts.reserve(indices.size());
-  for (const std::size_t index : indices) parts.push_back(&application.parts[index]);
-  return required_names(parts);
+  std::vector<std::string> names;
+  for (const std::size_t index : indices)
+    if (const Part& part = application.parts[index]; part.required)
+      names.push_back(part.is_member() ? "the member " + part.id : part_name(part));  // its cluster may have its name
+  return names;
 }
 
 std::string all_of_names(std::vector<std::string> names) {
