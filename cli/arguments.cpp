@@ -269,7 +269,7 @@ Colour colour_asked(const std::vector<std::string>& arguments) {
 /// Gives the default spec to a command that has one, if no input is named; returns whether it did. An empty argument
 /// counts as named: a script with an unset variable must not get another spec.
 bool take_default_spec(const CLI::App& command, Arguments& arguments) {
-  for (const char* name : {"SPEC", "PATH", "--compose-file", "--live", "--context"})
+  for (const char* name : {"SPEC", "PATH", "--compose-file", "--stack", "--live", "--context"})
     if (const CLI::Option* input = command.get_option_no_throw(name); input != nullptr && input->count() > 0)
       return false;
   if (auto* plan = std::get_if<PlanArguments>(&arguments))
@@ -292,13 +292,14 @@ std::string missing_input(const Arguments& arguments) {
   return std::visit(
       [](const auto& command) -> std::string {
         if constexpr (requires { command.swarm.live, command.paths; }) {
-          return command.swarm.asked() || !command.paths.empty() || !command.merged.empty() ? "" : "PATH";
+          const bool has_files = !command.paths.empty() || !command.merged.empty() || !command.swarm.stacks.empty();
+          return command.swarm.asked() || has_files ? "" : "PATH";
         } else if constexpr (requires { command.swarm.live, command.dump; }) {
           return command.swarm.asked() || !command.dump.empty() ? "" : "DUMP or --live";
         } else if constexpr (requires { command.swarm.live, command.to; }) {
           return "";  // the command says how its two files go with --live
         } else if constexpr (requires { command.swarm.live; }) {
-          return command.swarm.asked() || !command.spec.empty() ? "" : "SPEC";
+          return command.swarm.asked() || !command.spec.empty() || !command.swarm.stacks.empty() ? "" : "SPEC";
         } else if constexpr (requires { command.from_live; }) {
           return !command.spec.empty() || !command.from_live.empty() ? "" : "SPEC";
         } else {

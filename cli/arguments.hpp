@@ -41,6 +41,7 @@ struct LiveArguments {
   bool live = false;
   std::string context;             // of the docker client; empty: its current one
   std::vector<std::string> parts;  // further files of the same dump
+  std::vector<std::string> stacks = {};  // "NAME=FILE": stack files that are judged with it
 
   bool asked() const { return live || !context.empty(); }
 };
@@ -77,6 +78,7 @@ struct LintArguments {
   std::string write_baseline;                // a file
   std::string root;                          // as in PlanArguments; empty: the repositories of the paths
   FailOn fail_on = FailOn::error;
+  VariableArguments variables;
 };
 
 struct SimulateArguments {

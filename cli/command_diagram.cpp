@@ -23,6 +23,7 @@ std::string diagram_format(const DiagramArguments& arguments) {
 ExitCode command(const DiagramArguments& arguments, Streams& streams) {
   std::vector<std::string> named = arguments.swarm.parts;
   named.push_back(arguments.spec);
+  for (const FileOfStack& each : files_of_stacks(arguments.swarm)) named.push_back(each.file);
   for (const std::string& each : named)
     if (std::error_code ignored; std::filesystem::equivalent(each, arguments.out, ignored))
       throw Error(ExitCode::bad_input, shown_name(each) + ": -o names the input itself. Nothing was written");

@@ -16,6 +16,7 @@
 #include "cli/console/patience.hpp"
 #include "cli/input_text.hpp"
 #include "cli/input_files.hpp"
+#include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
 #include "cli/one_file.hpp"
 #include "cli/today.hpp"
@@ -74,12 +75,13 @@ struct Reading {
     note(path, "left alone: " + why);
     if (!path.ends_with(".git/")) left.push_back(path);
   }
-  void read(const std::string& path, std::vector<std::string>& names) {
+  /// With `once`, a file that is known by another name is left out.
+  void read(const std::string& path, std::vector<std::string>& names, bool once = true) {
     const std::string name = shown_name(path);
     if (sources.contains(name) && std::ranges::find(names, name) != names.end()) return;
     std::error_code missing;
     const fs::path real = fs::canonical(path, missing);
-    if (!missing && !sources.contains(name) && !known.emplace(real, name).second) return;
+    if (!missing && !sources.contains(name) && !known.emplace(real, name).second && once) return;
     try {
       refuse_link_out(path, root);
       if (rewrites) undo_interrupted_write(path);
@@ -121,16 +123,23 @@ bool is_folder(const std::string& path) {
   return path != "-" && fs::is_directory(path, failed);
 }
 
+/// The files and folders that are to be judged.
+std::vector<std::string> named_paths(const LintArguments& arguments) {
+  std::vector<std::string> paths = arguments.paths;
+  paths.insert(paths.end(), arguments.merged.begin(), arguments.merged.end());
+  for (const FileOfStack& named : files_of_stacks(arguments.swarm)) paths.push_back(named.file);
+  return paths;
+}
+
 /// No bounds if one of the paths is in no repository.
 Bounds repositories_of(const LintArguments& arguments) {
   Bounds bounds{{}, "the repository"};
   std::error_code failed;
-  for (const auto* paths : {&arguments.paths, &arguments.merged})
-    for (const std::string& path : *paths) {
-      fs::path at = repository_of(fs::weakly_canonical(path == "-" ? "." : path, failed));
-      if (at.empty()) return {};
-      bounds.folders.push_back(std::move(at));
-    }
+  for (const std::string& path : named_paths(arguments)) {
+    fs::path at = repository_of(fs::weakly_canonical(path == "-" ? "." : path, failed));
+    if (at.empty()) return {};
+    bounds.folders.push_back(std::move(at));
+  }
   return bounds;
 }
 
@@ -138,10 +147,9 @@ Bounds repositories_of(const LintArguments& arguments) {
 void check_fixes(const LintArguments& arguments) {
   const char* option = arguments.diff ? "--diff" : arguments.fix ? "--fix" : nullptr;
   if (option == nullptr) return;
-  for (const auto* paths : {&arguments.paths, &arguments.merged})
-    if (std::ranges::find(*paths, "-") != paths->end())
-      throw Error(ExitCode::bad_input,
-                  fmt::format("{}: standard input is not a file that could be changed; name the file", option));
+  if (std::ranges::count(named_paths(arguments), "-") > 0)
+    throw Error(ExitCode::bad_input,
+                fmt::format("{}: standard input is not a file that could be changed; name the file", option));
   if (!arguments.diff) return;
   if (!arguments.write_baseline.empty())
     throw Error(ExitCode::bad_input, "--diff: prints changes and writes no baseline; leave --write-baseline out");
@@ -153,7 +161,8 @@ void check_fixes(const LintArguments& arguments) {
 std::set<std::string> inputs_of(const LintArguments& arguments, const LintSettings& settings,
                                 const planner::lint::Linted& linted, const planner::text::Sources& named_by_files) {
   std::set<std::string> inputs{arguments.baseline, settings.config, arguments.places.file};
-  for (const auto* paths : {&arguments.paths, &arguments.merged}) inputs.insert(paths->begin(), paths->end());
+  for (const std::string& path : named_paths(arguments)) inputs.insert(path);
+  inputs.insert(arguments.variables.env_files.begin(), arguments.variables.env_files.end());
   for (const planner::lint::FoundFile& file : linted.found)
     if (!file.left_alone) inputs.insert(file.file);
   for (const auto& [file, text] : named_by_files) inputs.insert(file);
@@ -172,6 +181,9 @@ Reading read_named(const LintArguments& arguments, Streams& streams) {
   }
   for (const std::string& path : arguments.merged) reading.read(path, input.merged);
   if (reading.unreadable) input.merged.clear();  // the others are not the deployment
+  for (const FileOfStack& named : files_of_stacks(arguments.swarm))
+    reading.read(named.file, planner::lint::files_of_stack(input.stacks, named.stack), false);
+  if (reading.unreadable) input.stacks.clear();
   for (const std::string& path : arguments.paths)
     if (!is_folder(path)) reading.read(path, input.order);
   for (const std::string& path : arguments.paths)
@@ -199,7 +211,7 @@ struct Linter {
 
   /// Reads the files that specs and stack files name again, because --fix may have changed them.
   planner::lint::Linted judge_afresh() {
-    files = input_files(named_by_files, {}, arguments.places, bounds, reading.texts());
+    files = input_files(named_by_files, arguments.variables, arguments.places, bounds, reading.texts());
     return judge(reading.sources);
   }
 
@@ -210,7 +222,8 @@ struct Linter {
       take_known(arguments.baseline, {sources, reading.folders}, fresh.findings, streams);
       return fresh;
     };
-    const planner::lint::MendOptions options{arguments.unsafe, arguments.merged.size() > 1, reading.input.today};
+    const bool merged = arguments.merged.size() > 1 || arguments.swarm.stacks.size() > reading.input.stacks.size();
+    const planner::lint::MendOptions options{arguments.unsafe, merged, reading.input.today};
     take_known(arguments.baseline, {reading.sources, reading.folders}, linted.findings, streams);
     Fixes fixes = find_fixes(reading.sources, std::move(linted), options, judge_new);
     spare_pasted_files(fixes, reading.forms, streams);
@@ -250,7 +263,8 @@ struct Linter {
   bool account_for_files(const planner::lint::Linted& linted) {
     for (const planner::lint::FoundFile& file : linted.found)
       reading.note(file.file, (file.left_alone ? "left alone: " : "") + file.words);
-    const bool judged = !reading.input.order.empty() || !reading.input.merged.empty() || !settings.findings.empty() ||
+    const bool judged = !reading.input.order.empty() || !reading.input.merged.empty() ||
+                        !reading.input.stacks.empty() || !settings.findings.empty() ||
                         !std::ranges::all_of(linted.found, &planner::lint::FoundFile::left_alone);
     if (!judged && !reading.folders.empty())
       reading.complain(

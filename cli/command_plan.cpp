@@ -7,6 +7,7 @@
 #include "cli/console/colours.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "cli/judged_input.hpp"
 #include "cli/output_files.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/commands/pipeline/plan.hpp"
@@ -88,6 +89,7 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   const std::string text = read_text(arguments.spec, streams);
   planner::text::Sources read;
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
+  inputs.typed.variables = typed_options({}, arguments.variables);
   inputs.spec_from_plan = spec_folder_from(arguments.directory, arguments.spec);
   const planner::pipeline::Planned planned =
       planner::pipeline::plan(text, file, inputs, streams.columns_out.value_or(planner::text::kPageWidth));

@@ -1,31 +1,55 @@
 // report: prints what the layout survives.
+#include <algorithm>
+
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/judged_input.hpp"
+#include "cli/lint_steps.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/plan.hpp"
 
 namespace cli {
 namespace {
 
-/// What `lint` finds in the same files. Several stack files are one deployment.
-std::vector<planner::text::Finding> lint_stacks(const JudgedInput& input, const planner::text::Sources& sources,
-                                                planner::model::InputFiles files) {
-  planner::lint::LintInput asked;
-  if (input.layout.name != input.stacks.front().name) asked.order.push_back(input.layout.name);
-  for (const planner::model::GivenStack& stack : std::exchange(files.stacks, {}))
-    (input.stacks.size() == 1 ? asked.order : asked.merged).push_back(stack.name);
-  return planner::lint::lint(sources, asked, files).findings;
+/// The same input for `lint`. Several stack files without a stack name are one deployment.
+planner::lint::LintInput lint_input_of(const JudgedInput& input) {
+  planner::lint::LintInput asked{.as_saved = input.as_saved};
+  if (input.stacks.empty() || input.layout.name != input.stacks.front().name) asked.order.push_back(input.layout.name);
+  const bool merged = std::ranges::count(input.stacks, "", &planner::model::GivenStack::stack) > 1;
+  for (const planner::model::GivenStack& file : input.stacks)
+    if (file.stack.empty())
+      (merged ? asked.merged : asked.order).push_back(file.name);
+    else
+      planner::lint::files_of_stack(asked.stacks, file.stack).push_back(file.name);
+  return asked;
+}
+
+/// A report counts the findings of all default rules, whatever [lint] says.
+bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sources& sources, Streams& streams) {
+  LintArguments plain;
+  plain.quiet = true;
+  try {
+    const LintSettings settings = read_settings(plain, sources, input, streams);
+    return !settings.choices.empty() || settings.config_invalid;
+  } catch (const Error&) {  // there is a file, and it cannot be read
+    return true;
+  }
 }
 
 ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) {
   planner::text::Sources read;
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");
   const std::string emitter = "report-" + arguments.format + (details ? "-details" : "");
-  const planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
+  planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
+  const planner::lint::LintInput asked = lint_input_of(input);
+  if (has_lint_settings(asked, read, streams)) files.typed.lint = " --no-config";
   std::vector<planner::text::Finding> linted;
-  // On a copy of `read`, because `files` adds to the original.
-  if (!input.stacks.empty()) linted = lint_stacks(input, planner::text::Sources(read), files);
+  if (!input.stacks.empty()) {
+    planner::model::InputFiles of_lint = files;
+    of_lint.stacks.clear();
+    // On a copy of `read`, because `files` adds to the original.
+    linted = planner::lint::lint(planner::text::Sources(read), asked, of_lint).findings;
+  }
   const planner::pipeline::Printed printed =
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
                                streams.columns_out.value_or(planner::text::kPageWidth), std::move(linted));

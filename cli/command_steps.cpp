@@ -18,6 +18,7 @@ std::string typed_again(std::vector<std::string> words, const LiveArguments& swa
     if (!value.empty()) words.insert(words.end(), {option, value});
   };
   words.insert(words.end(), swarm.parts.begin(), swarm.parts.end());
+  for (const std::string& stack : swarm.stacks) add("--stack", stack);
   if (swarm.live) words.emplace_back("--live");
   add("--context", swarm.context);
   std::erase(words, "");

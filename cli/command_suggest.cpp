@@ -11,7 +11,8 @@ namespace cli {
 ExitCode command(const SuggestArguments& arguments, Streams& streams) {
   std::optional<Input> before;
   if (arguments.write) {
-    if (arguments.spec == "-" || arguments.swarm.asked() || !arguments.swarm.parts.empty())
+    if (arguments.spec == "-" || arguments.swarm.asked() || !arguments.swarm.parts.empty() ||
+        !arguments.swarm.stacks.empty())
       throw Error(ExitCode::bad_input,
                   "--write needs a spec in a file, and no other file; --format toml prints the suggested spec");
     undo_interrupted_write(arguments.spec);

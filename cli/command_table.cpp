@@ -84,12 +84,19 @@ void add_variables(Options& options, VariableArguments& variables) {
       {"--env-file",
        &variables.env_files,
        "FILE",
-       "Read values for variables in compose files from FILE; repeatable, later files win. Without this option and "
-       "--interpolate, variables stay in the stack until deploy time",
+       "Read values for variables in stack files and compose files from FILE; repeatable, later files win. Without "
+       "this option and --interpolate, variables stay in the stack until deploy time",
        {.several = true}});
   options.push_back(
       {"--interpolate", &variables.from_environment, "",
-       "Read values for variables in compose files from the environment; takes precedence over --env-file"});
+       "Read values for variables in stack files and compose files from the environment; takes precedence over "
+       "--env-file"});
+}
+
+void add_named_stacks(Options& options, LiveArguments& swarm) {
+  options.push_back({"--stack", &swarm.stacks, "NAME=FILE",
+                     "FILE is a stack file of the stack NAME, whose services are called NAME_service; repeatable, for "
+                     "more stacks or for more files of one"});
 }
 
 /// For the commands that give a verdict, after add_layout.
@@ -97,8 +104,10 @@ void add_stack_files(Options& options, LiveArguments& swarm, VariableArguments& 
   options.front().help =
       "A stack file, a spec of the layout in TOML, or a running Swarm, as docker node ls, docker node inspect or "
       "swarmplan snapshot prints it; - reads standard input";
+  options.front().more.required = false;  // --stack may take its place
   if (options.size() == 1) add_parts(options, swarm);
   options.back().help = "Stack files, which are judged as they are written, and further files of the same dump";
+  add_named_stacks(options, swarm);
   add_variables(options, variables);
 }
 
@@ -149,6 +158,8 @@ void add_lint(Options& options, Arguments& arguments) {
   options.push_back(
       {"-c,--compose-file", &lint.merged, "FILE",
        "A stack file of one deployment, merged as docker stack deploy -c merges them; repeatable, later files win"});
+  add_named_stacks(options, lint.swarm);
+  add_variables(options, lint.variables);
   options.push_back({"--select",
                      &lint.select,
                      "RULE",
@@ -486,6 +497,7 @@ constexpr Example kPlan[] = {{"plan cluster.toml", "write every file to ./plan",
 constexpr Example kReport[] = {
     {"report cluster.toml", "what the layout survives", 14},
     {"report nodes.txt stack.yml", "a stack file, alone or after the output of docker node ls", 0},
+    {"report --stack edge=traefik.yml --stack shop=stack.yml", "separate stacks that work together", 0},
     {"report cluster.toml --details", "also latency, links, capacity and the steps for an outage", 0},
     {"report cluster.toml --format json", "the same for programs", 0},
     {"report cluster.toml --format html >report.html", "a page on which a click fails a place", 0},

@@ -107,7 +107,8 @@ void add_rules(const OptionDescription& option, const Value& value, const char* 
 void add_value(const OptionDescription& option, const Value& value, const Typed& typed, const ReadFile& read,
                Collector& collector) {
   const std::string& takes = option.value;
-  const bool names_file = takes.ends_with("[=FILE]") && value.typed.find('=') != std::string::npos;
+  const bool names_file =
+      (takes.ends_with("[=FILE]") || takes == "NAME=FILE") && value.typed.find('=') != std::string::npos;
   if (!option.choices.empty() && !names_file) {
     for (const std::string& choice : option.choices) collector.add(value.before + choice);
   } else if (takes == "RULE") {

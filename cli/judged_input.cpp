@@ -5,21 +5,53 @@
 #include "cli/commands.hpp"
 #include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
+#include "planner/base/docker/names.hpp"
 #include "planner/base/text/shell_word.hpp"
 
 namespace cli {
 namespace {
 
 /// Of the kinds that are told by their content, only a stack file is wanted as one and refused as a layout. If the
-/// content does not tell, the name of a `further` file does.
-bool is_stack_file(const std::string& name, const std::string& text, bool further) {
+/// content does not tell, the name of one of `several` files does.
+bool is_stack_file(const std::string& name, const std::string& text, bool several) {
   using planner::intake::refuse_kind;
   using planner::intake::Wanted;
-  const bool named = further && planner::intake::kind_of(name, text) == planner::intake::FileKind::stack;
+  const bool named = several && planner::intake::kind_of(name, text) == planner::intake::FileKind::stack;
   return (named || refuse_kind(text, name, Wanted::layout)) && !refuse_kind(text, name, Wanted::stack);
 }
 
+Input read_judged_file(const std::string& name, Streams& streams) {
+  Input file = open_input(name, streams.in);
+  tell_notes(name, file.form, streams);
+  if (planner::intake::kind_of(name, file.text) == planner::intake::FileKind::stack &&
+      file.text.find_first_not_of(" \t\r\n") == std::string::npos)
+    throw Error(ExitCode::bad_input, Message("{}: is empty; a stack file lists its services below services:", name));
+  return file;
+}
+
+void add_stack_file(JudgedInput& input, const FileOfStack& named, Input file) {
+  if (auto refused = planner::intake::refused_as_saved(file.form, shown_name(named.file)))
+    input.as_saved.push_back(std::move(*refused));
+  input.stacks.push_back({shown_name(named.file), std::move(file.text), named.stack});
+}
+
 }  // namespace
+
+std::vector<FileOfStack> files_of_stacks(const LiveArguments& swarm) {
+  std::vector<FileOfStack> files;
+  for (const std::string& value : swarm.stacks) {
+    const std::size_t equals = value.find('=');
+    if (equals == std::string::npos || equals == 0 || equals + 1 == value.size())
+      throw Error(ExitCode::bad_input, Message("--stack {}: write NAME=FILE, such as shop=stack.yml", value));
+    files.push_back({value.substr(0, equals), value.substr(equals + 1)});
+    if (!planner::docker::is_service_name(files.back().stack + "_a"))
+      throw Error(ExitCode::bad_input,
+                  Message("--stack {}: the name of a stack starts with a letter or a digit, and has at most 61 "
+                          "letters, digits, - and _",
+                          value));
+  }
+  return files;
+}
 
 std::string typed_options(const planner::model::PlaceLabels& places, const VariableArguments& variables) {
   std::string typed;
@@ -51,21 +83,26 @@ planner::model::InputFiles JudgedInput::files(planner::text::Sources& read, cons
 JudgedInput read_judged_input(const std::string& first, const LiveArguments& swarm, Streams& streams) {
   JudgedInput input;
   if (!swarm.context.empty()) input.typed.context = " " + planner::text::shell_command({"--context", swarm.context});
-  if (swarm.asked()) input.layout = read_layout(first, swarm, streams);
-  if (swarm.asked()) return input;
-  std::vector<std::string> names{first};
-  names.insert(names.end(), swarm.parts.begin(), swarm.parts.end());
+  const std::vector<FileOfStack> of_stacks = files_of_stacks(swarm);
+  std::vector<std::string> names = swarm.parts;
+  if (swarm.asked())
+    input.layout = read_layout(first, swarm, streams);
+  else if (!first.empty() || of_stacks.empty())
+    names.insert(names.begin(), first);
   std::vector<NamedInput> parts;
   for (const std::string& name : names) {
-    std::string text = read_text(name, streams);
-    if (planner::intake::kind_of(name, text) == planner::intake::FileKind::stack &&
-        text.find_first_not_of(" \t\r\n") == std::string::npos)
-      throw Error(ExitCode::bad_input, Message("{}: is empty; a stack file lists its services below services:", name));
-    if (is_stack_file(name, text, name != first))
-      input.stacks.push_back({shown_name(name), std::move(text)});
+    Input file = read_judged_file(name, streams);
+    if (is_stack_file(name, file.text, names.size() > 1))
+      add_stack_file(input, {"", name}, std::move(file));
     else
-      parts.push_back({name, std::move(text)});
+      parts.push_back({name, std::move(file.text)});
   }
+  for (const FileOfStack& named : of_stacks) {
+    Input file = read_judged_file(named.file, streams);
+    require_kind(named.file, file.text, planner::intake::Wanted::stack, "--stack");
+    add_stack_file(input, named, std::move(file));
+  }
+  if (swarm.asked()) return input;
   input.layout.name = parts.empty() ? input.stacks.front().name : shown_name(parts.front().name);
   for (std::size_t i = 1; i < parts.size(); ++i) input.typed.parts += " " + planner::text::shell_word(parts[i].name);
   if (!parts.empty()) input.layout.text = join_parts(std::move(parts));

@@ -256,6 +256,11 @@ add_oracle_test(NAME lint_published_schemas SLOW tools
 add_oracle_test(NAME same_reading CLIENT
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compose/same_reading.py $<TARGET_FILE:swarmplan> 100)
 
+# Reports on random stack files with override files: in another order, and as the client merges them.
+set(SAME_REPORT ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compose/same_report.py $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME same_report_in_any_order COMMAND ${SAME_REPORT} order 100)
+add_oracle_test(NAME same_report_on_client CLIENT COMMAND ${SAME_REPORT} client 500)
+
 # Stacks made of compose files before it.
 add_oracle_test(NAME compose_on_client CLIENT COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compose/on_client.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/golden)

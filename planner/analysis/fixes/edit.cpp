@@ -4,6 +4,7 @@
 #include <set>
 
 #include "planner/base/model/edit_topology.hpp"
+#include "planner/base/model/service_origin.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 #include "planner/input/stackfile/spread_labels.hpp"
 
@@ -110,9 +111,7 @@ model::Cluster edited(model::Cluster cluster, const Edit& edit) {
 }
 
 int file_of(const model::Cluster& cluster, const model::Service& service) {
-  const yaml::YamlValue* services = cluster.compose_source.root.get("services");
-  const yaml::YamlField* field = services == nullptr ? nullptr : services->find(service.name);
-  return field == nullptr ? 0 : field->where.file;
+  return model::origin_of(cluster, service).file;
 }
 
 }  // namespace planner::fixes

@@ -127,10 +127,11 @@ inline constexpr std::string_view kUnknownStack = "STACK";
 /// Stack files that are judged as they are written, without what a plan would add to them.
 struct AsWritten {
   std::vector<std::string> files;         // as the user named them
-  std::string stack;                      // its name in the Swarm; kUnknownStack if the input does not show it
+  std::string stack;                      // in the Swarm; kUnknownStack if not shown; empty with --stack
   bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
   std::vector<std::string> assumed = {};  // sentences on what the input cannot show
   std::vector<std::string> conditions = {};  // clauses on those of it that may well be otherwise
+  std::vector<std::string> stacks = {};      // by file: GivenStack::stack. The services of one are called NAME_service
 };
 
 struct Cluster {

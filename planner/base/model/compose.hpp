@@ -38,6 +38,7 @@ struct ComposeSource {
   std::vector<LeftOutService> left_out{};
   /// What each service host gets a copy of: the path relative to the spec, and the path next to compose.yml.
   std::vector<std::pair<std::string, std::string>> copied{};
+  std::vector<std::string> empty_variables{};  // of stack files: those that got no value and have no default; sorted
 };
 
 /// Variables that Compose reads from the .env file next to the compose files, and `docker stack deploy` does not.

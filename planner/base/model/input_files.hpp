@@ -49,6 +49,7 @@ using Variables = std::map<std::string, std::string, std::less<>>;
 struct GivenStack {
   std::string name;  // for messages
   std::string text;
+  std::string stack = {};  // the NAME of --stack; empty without it
 };
 
 /// The command line, for the commands that the output offers. Each text is quoted, and has a space in front.
@@ -57,6 +58,7 @@ struct Typed {
   std::string context = {};
   std::string places = {};     // the options that gave PlaceLabels, and --root
   std::string variables = {};  // those that gave Variables
+  std::string lint = {};       // what `lint` needs in addition, to give the findings of a report
 };
 
 struct InputFiles {

@@ -55,6 +55,11 @@ std::string_view Service::label(std::string_view key) const {
   return found == labels.rend() ? std::string_view() : *found->value;
 }
 
+std::string_view Service::stack() const {
+  const std::string_view stack = label(kStackLabel);
+  return name.starts_with(std::string(stack) + "_") ? stack : std::string_view();
+}
+
 const Resources& Service::reserved() const {
   static const Resources kNothing;
   return reserve ? *reserve : kNothing;

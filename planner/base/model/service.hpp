@@ -159,6 +159,8 @@ struct Service {
   std::vector<std::string> spread() const;
   /// The value of a label of the service; empty if it has none.
   std::string_view label(std::string_view key) const;
+  /// The NAME of a service that is called NAME_service because several stacks are judged together; else empty.
+  std::string_view stack() const;
 
   // Each of these is empty if the part that holds it is missing.
   const Resources& reserved() const;
@@ -171,6 +173,9 @@ inline constexpr std::string_view kUsesLabel = "swarmplan.uses", kOptionalLabel 
 inline constexpr std::string_view kQuorumLabel = "swarmplan.quorum", kNeedsLabel = "swarmplan.needs";
 inline constexpr std::string_view kDataLabel = "swarmplan.data";
 inline constexpr std::string_view kDataValues[] = {"node", "zone", "region", "all", "disposable"};
+
+/// The label with which `docker stack deploy` marks the services of a stack.
+inline constexpr std::string_view kStackLabel = "com.docker.stack.namespace";
 
 /// The value of `deploy.mode`.
 std::string mode_of(bool global, bool job);

@@ -55,6 +55,7 @@ struct Reader {
   std::string today{};
   StackJudge layouts;
   std::vector<stackfile::StackFile> stacks{};  // those that were named
+  std::vector<SeparateStack> separate{};       // those of --stack
   std::vector<std::string> used{};             // compose files of the specs
   std::string spec{};                          // the name of the last valid one
   std::optional<live::Dump> dump{};            // the last one
@@ -79,7 +80,10 @@ struct Reader {
       }
     }
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
-    for (stackfile::StackReading& reading : readings) read_stack(std::move(reading));
+    for (stackfile::StackReading& reading : readings) {
+      if (reading.stack && inputs.variables) reading = with_values(std::move(*reading.stack), *inputs.variables);
+      if (accept(reading)) stacks.push_back(std::move(*reading.stack));
+    }
     return stack_names;
   }
   /// Returns whether the file clearly is something else than its name says. YAML that parses is not invalid.
@@ -95,6 +99,7 @@ struct Reader {
   void report_as_saved(const LintInput& input, const std::vector<std::string>& named) {
     std::set<std::string_view> deployed(named.begin(), named.end());
     deployed.insert(input.merged.begin(), input.merged.end());
+    for (const StackFiles& given : input.stacks) deployed.insert(given.files.begin(), given.files.end());
     for (const FoundFile& file : linted.found)
       if (!file.left_alone && intake::kind_of(file.file, "") == intake::FileKind::stack &&
           std::ranges::find(used, file.file) == used.end())
@@ -143,13 +148,24 @@ struct Reader {
     if (!assessed.report) return std::nullopt;
     return std::move(assessed.report->facts.cluster);
   }
-  void read_stack(stackfile::StackReading reading) {
+  /// Takes the findings of a reading, and looks at the files that its stack names. Returns whether it has a stack.
+  bool accept(stackfile::StackReading& reading, const std::vector<std::string>& merged = {}) {
     linted.invalid = linted.invalid || !reading.stack;
     append(linted.findings, std::move(reading.findings));
-    if (!reading.stack) return;
+    if (!reading.stack) return false;
     stackfile::look_up_sizes(*reading.stack, inputs.size);
-    append(linted.findings, stackfile::look_up_env_files(*reading.stack, inputs));
-    stacks.push_back(std::move(*reading.stack));
+    std::vector<text::Finding> of_env_files = stackfile::look_up_env_files(*reading.stack, inputs);
+    name_origins(of_env_files, merged);
+    append(linted.findings, std::move(of_env_files));
+    return true;
+  }
+  void read_merged(const text::Sources& sources, const LintInput& input) {
+    if (!input.merged.empty())
+      if (auto reading = merge_stacks(sources, input.merged, inputs.variables); accept(reading, input.merged))
+        stacks.push_back(std::move(*reading.stack));
+    for (const StackFiles& given : input.stacks)
+      if (auto reading = merge_stacks(sources, given.files, inputs.variables); accept(reading, given.files))
+        separate.push_back({given, std::move(*reading.stack)});
   }
   void compare_nodes() {
     const model::Cluster& layout = *layouts.layout_of(spec);
@@ -167,17 +183,28 @@ struct Reader {
     std::set<std::string> services;
     for (const stackfile::StackFile& stack : stacks)
       for (const model::Service& service : stack.services) services.insert(service.name);
-    if (services.empty() || dump->tasks.empty()) return;
+    if ((services.empty() && separate.empty()) || dump->tasks.empty()) return;
     const std::string stack = live::stack_with(*dump, services);
-    pipeline::Opened rest = pipeline::open_dump(live::with_free_resources(*dump, stack, services), inputs);
+    std::set<std::string> replaced;
+    for (const std::string& name : services) replaced.insert(stack + "_" + name);
+    for (const SeparateStack& each : separate)
+      for (const model::Service& service : each.merged.services) replaced.insert(each.given.stack + "_" + service.name);
+    pipeline::Opened rest = pipeline::open_dump(live::with_free_resources(*dump, replaced), inputs);
     if (rest.cluster) running = std::move(rest.cluster);
     linted.looked_at.push_back(
         fmt::format("The stack files were judged as {}, on the resources that other tasks have not reserved.",
-                    stack.empty() ? "a new stack" : "an update of the stack " + text::visible_text(stack)));
+                    !separate.empty() ? "the stacks that --stack names"
+                    : stack.empty()   ? "a new stack"
+                                      : "an update of the stack " + text::visible_text(stack)));
   }
 };
 
 }  // namespace
+
+std::vector<std::string>& files_of_stack(std::vector<StackFiles>& stacks, const std::string& stack) {
+  const auto found = std::ranges::find(stacks, stack, &StackFiles::stack);
+  return found != stacks.end() ? found->files : stacks.emplace_back(StackFiles{stack, {}}).files;
+}
 
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
   Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input, inputs.places.shared)};
@@ -187,7 +214,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   for (const std::string& name : found.specs) reader.read_spec(name, sources.find(name)->second);
   for (const std::string& name : found.dumps)
     reader.read_dump(name, (found.joined.contains(name) ? found.joined : sources).find(name)->second);
-  if (!input.merged.empty()) reader.read_stack(merge_stacks(sources, input.merged));
+  reader.read_merged(sources, input);
   const live::NodeSource source = reader.dump ? reader.dump->nodes.back().source : live::NodeSource::inspect;
   if (reader.dump && reader.dumps == 1 && reader.specs == 1 && !reader.spec.empty() &&
       source <= live::NodeSource::node_ls)
@@ -198,11 +225,13 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   }
   if (reader.dump && reader.dumps == 1 && reader.specs == 0) reader.take_reserved();
   if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
-  for (rules::Checked& checked : reader.layouts.check({&reader.stacks, 1})) append(reader.linted, std::move(checked));
+  for (rules::Checked& checked : check_side_by_side(reader.layouts, reader.stacks, reader.separate))
+    append(reader.linted, std::move(checked));
   name_origins(reader.linted.findings, input.merged);
   live::name_files(reader.linted.findings, live::files_in(joined.text, joined.name));
   for (const auto& [name, text] : found.joined) live::name_files(reader.linted.findings, live::files_in(text, name));
   if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout
+  for (const StackFiles& given : input.stacks) stack_names.push_back(given.files.front());
   for (std::string& name :
        found.judge_services(std::move(reader.stacks), reader.used, inputs, reader.layouts, input.today, reader.linted))
     stack_names.push_back(std::move(name));
@@ -212,6 +241,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
     reader.linted.looked_at.push_back(std::move(line));
   std::vector<std::string> all = input.order;
   all.insert(all.end(), input.merged.begin(), input.merged.end());
+  for (const StackFiles& given : input.stacks) all.insert(all.end(), given.files.begin(), given.files.end());
   all.insert(all.end(), input.found.begin(), input.found.end());
   std::map<std::string_view, std::size_t> ranks;
   for (const std::string& name : all) ranks.emplace(name, ranks.size());

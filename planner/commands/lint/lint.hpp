@@ -25,6 +25,12 @@ struct Linted {
   int allowed = 0;                      // findings that comments silence
 };
 
+/// The files of one stack, as --stack gives them.
+struct StackFiles {
+  std::string stack;
+  std::vector<std::string> files;  // later ones win
+};
+
 struct LintInput {
   /// With exactly one spec, or with one dump and no spec, all stack files are judged on its layout too. With several
   /// specs, each on the only one in its folder or in the nearest folder above. Stack files of this list are one
@@ -32,6 +38,8 @@ struct LintInput {
   std::vector<std::string> order{};
   /// Stack files that are one deployment, after all others: they are judged as docker merges them.
   std::vector<std::string> merged{};
+  /// Further deployments. Each is judged by itself, but its ports and labels may meet the services of the others.
+  std::vector<StackFiles> stacks{};
   /// Files of folders, which may be anything. Those of one folder may be one deployment. Compose files that no spec and
   /// no Swarm uses are judged as such: what Swarm would refuse is no mistake in them.
   std::vector<std::string> found{};
@@ -41,6 +49,9 @@ struct LintInput {
   /// What Docker refuses in the way that files are saved. Reported for those that are judged as they are deployed.
   std::vector<text::Finding> as_saved{};
 };
+
+/// The files of a stack in `stacks`, which gets the stack if it is new.
+std::vector<std::string>& files_of_stack(std::vector<StackFiles>& stacks, const std::string& stack);
 
 /// Each file that `input` names is in `sources`.
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs = {});

@@ -86,6 +86,9 @@ struct FolderReader {
     }
     words[name].words = (compose ? "a compose file: " : "a stack file: ") + recognized.why;
     linted.as_compose += compose ? 1 : 0;
+    if (!compose && inputs.variables) reading = with_values(std::move(*reading.stack), *inputs.variables);
+    linted.invalid = linted.invalid || !reading.stack;
+    if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
     folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
   }
 
@@ -120,7 +123,8 @@ struct FolderReader {
 
   void merge(std::vector<Found>& found, std::size_t base, std::size_t more) {
     const std::vector<std::string> both{found[base].names.front(), found[more].names.front()};
-    stackfile::StackReading merged = merge_stacks(sources, both);
+    stackfile::StackReading merged = found[more].compose ? merge_stacks(sources, both, std::nullopt, MergedBy::compose)
+                                                         : merge_stacks(sources, both, inputs.variables);
     if (!merged.stack) return;
     words.at(both[1]).words += "; merged into " + both[0];
     if (found[base].compose && !found[more].compose) --linted.as_compose;

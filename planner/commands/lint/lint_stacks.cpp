@@ -25,13 +25,27 @@ const model::Cluster* StackJudge::layout_of(const std::string& file) const {
   return layout == layouts_.end() ? nullptr : &layout->second;
 }
 
+rules::FileAndLayout StackJudge::on_layout(const stackfile::StackFile& stack,
+                                           std::span<const stackfile::StackFile> deployment) const {
+  const model::Cluster* layout = layout_of(stack.file);
+  return {stack, nullptr, layout == nullptr ? none_ : *layout, deployment};
+}
+
 std::vector<rules::Checked> StackJudge::check(std::span<const std::vector<stackfile::StackFile>> deployments) const {
   std::vector<rules::FileAndLayout> files;
   for (const std::vector<stackfile::StackFile>& deployment : deployments)
-    for (const stackfile::StackFile& stack : deployment) {
-      const model::Cluster* layout = layout_of(stack.file);
-      files.push_back({stack, nullptr, layout == nullptr ? none_ : *layout, deployment});
-    }
+    for (const stackfile::StackFile& stack : deployment) files.push_back(on_layout(stack, deployment));
+  return check_each(files);
+}
+
+std::vector<rules::Checked> StackJudge::check(std::span<const stackfile::StackFile> some,
+                                              std::span<const stackfile::StackFile> deployment) const {
+  std::vector<rules::FileAndLayout> files;
+  for (const stackfile::StackFile& stack : some) files.push_back(on_layout(stack, deployment));
+  return check_each(files);
+}
+
+std::vector<rules::Checked> StackJudge::check_each(const std::vector<rules::FileAndLayout>& files) const {
   std::vector<rules::Checked> checked(files.size());
   on_all_cores(files.size(), [&](std::size_t i) {
     rules::FileAndLayout in = files[i];

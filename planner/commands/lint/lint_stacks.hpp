@@ -34,10 +34,18 @@ class StackJudge {
   /// One result for each file, in their order. The files of one deployment may refer to each other.
   std::vector<rules::Checked> check(std::span<const std::vector<stackfile::StackFile>> deployments) const;
 
+  /// The same for some of the files of one deployment.
+  std::vector<rules::Checked> check(std::span<const stackfile::StackFile> some,
+                                    std::span<const stackfile::StackFile> deployment) const;
+
   /// A line that names those of the stack files that have no layout although there are several specs; else empty.
   std::string without_layout(std::vector<std::string> files) const;
 
  private:
+  rules::FileAndLayout on_layout(const stackfile::StackFile& stack,
+                                 std::span<const stackfile::StackFile> deployment) const;
+  std::vector<rules::Checked> check_each(const std::vector<rules::FileAndLayout>& files) const;
+
   const LintInput& input_;
   model::Cluster none_;             // the layout of a file that has none
   std::vector<std::string> specs_;  // paths from the working folder
@@ -45,9 +53,26 @@ class StackJudge {
   std::optional<model::Cluster> running_;
 };
 
+/// The stack file as deploy reads it with these variables. Passwords stay variables, so that no finding shows one.
+stackfile::StackReading with_values(stackfile::StackFile file, const model::Variables& variables);
+
+/// Whose rules merge the files.
+enum class MergedBy { deploy, compose };
+
 /// `names` lists the files, each of which is in `sources`. Later files win. Every position in the result has the file
 /// index of its origin: 1 for the first name. Returns no stack if a file cannot be read.
-stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names);
+stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names,
+                                     const std::optional<model::Variables>& variables, MergedBy by = MergedBy::deploy);
+
+/// A stack of --stack, merged.
+struct SeparateStack {
+  const StackFiles& given;
+  stackfile::StackFile merged;
+};
+
+/// Judges the files without a stack name as one deployment, and each of the other stacks as one of its own.
+std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vector<stackfile::StackFile>& unnamed,
+                                               std::vector<SeparateStack>& stacks);
 
 /// Gives each finding on the merged stack the name of the file that it is in.
 void name_origins(std::vector<text::Finding>& findings, const std::vector<std::string>& names);

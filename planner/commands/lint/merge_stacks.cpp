@@ -1,10 +1,13 @@
 // The stack files of one deployment, as `docker stack deploy -c A -c B` merges them.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 #include <utility>
 
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/input/compose/merge_as_deploy.hpp"
 #include "planner/input/compose/steps.hpp"
 
 namespace planner::lint {
@@ -15,59 +18,68 @@ std::string merged_name(const std::vector<std::string>& names) {
   return names.front().substr(0, names.front().rfind('/') + 1) + "(merged)";
 }
 
-/// Docker merges these by name, whether they are written as a list or as a mapping.
-void list_by_name(yaml::YamlValue& map, std::string_view key) {
-  yaml::YamlValue* value = yaml::value_in(map, key);
-  if (value == nullptr || !value->is_sequence()) return;
-  if (!std::ranges::all_of(value->items, &yaml::YamlValue::is_scalar)) return;
-  yaml::YamlValue named = yaml::new_mapping(*value);
-  for (const yaml::YamlValue& item : value->items) {
-    const std::size_t equals = std::min(item.text.find('='), item.text.size());
-    yaml::YamlValue entry = yaml::new_text(item.text.substr(std::min(equals + 1, item.text.size())), item);
-    if (equals == item.text.size()) entry.kind = yaml::YamlValue::Kind::null;
-    yaml::set(named, item.text.substr(0, equals), std::move(entry));
-  }
-  *value = std::move(named);
+/// Gives every position the index of the file.
+void mark_origin(stackfile::StackFile& file, int index) {
+  yaml::mark_file(file.root, index);
+  for (text::Finding& finding : file.refused) finding.where.file = index;
+  for (text::Allowance& allowance : file.allowances) allowance.where.file = index;
+  for (stackfile::StackTrouble& trouble : file.troubles) trouble.where.file = index;
 }
 
-void settle_lists(yaml::YamlValue& root) {
-  yaml::YamlValue* services = yaml::value_in(root, "services");
-  if (services == nullptr) return;
-  for (yaml::YamlField& service : services->entries) {
-    for (const std::string_view key : {"environment", "labels", "networks", "sysctls"})
-      list_by_name(service.value, key);
-    if (yaml::YamlValue* deploy = yaml::value_in(service.value, "deploy")) list_by_name(*deploy, "labels");
+/// A file without a version has the newest.
+void check_version(stackfile::StackFile& file, const stackfile::StackFile& first) {
+  if (file.version == first.version) return;
+  const auto words = [](const stackfile::StackFile& each) {
+    return each.version_where ? fmt::format("the version 3.{}", each.version) : std::string("no version");
+  };
+  file.refused.push_back({.message = fmt::format("this file has {}, and {} has {}: docker stack deploy refuses to "
+                                                 "merge them",
+                                                 words(file), first.file, words(first)),
+                          .where = file.version_where.value_or(text::SourceRange{.line = 1}),
+                          .help = "write the same version in all files of the stack"});
+}
+
+/// With `has_values`, only the single files show what is wrong with their dollar signs.
+stackfile::StackFile merge_files(std::vector<stackfile::StackFile> files, const std::string& name, bool has_values,
+                                 MergedBy by) {
+  yaml::YamlValue root = std::move(files.front().root);
+  std::vector<stackfile::StackTrouble> lost;
+  for (stackfile::StackFile& file : std::span(files).subspan(1))
+    if (by == MergedBy::compose)
+      compose::merge_compose(root, std::move(file.root));
+    else
+      std::ranges::move(compose::merge_as_deploy(root, std::move(file.root)), std::back_inserter(lost));
+  stackfile::StackFile whole = stackfile::read_stack(std::move(root), name);
+  if (has_values) std::erase_if(whole.troubles, stackfile::is_about_dollar);
+  std::ranges::move(lost, std::back_inserter(whole.troubles));
+  whole.refused.clear();
+  for (stackfile::StackFile& file : files) {
+    std::ranges::move(file.refused, std::back_inserter(whole.refused));
+    std::ranges::move(file.allowances, std::back_inserter(whole.allowances));
+    for (stackfile::StackTrouble& trouble : file.troubles)
+      if (is_about_text(trouble) || (has_values && is_about_dollar(trouble)))
+        whole.troubles.push_back(std::move(trouble));
   }
+  return whole;
 }
 
 }  // namespace
 
-stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names) {
-  std::vector<text::Finding> findings, refused;
-  std::vector<text::Allowance> allowances;
-  std::optional<yaml::YamlValue> whole;
-  int index = 0;
+stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names,
+                                     const std::optional<model::Variables>& variables, MergedBy by) {
+  std::vector<text::Finding> findings;
+  std::vector<stackfile::StackFile> files;
   for (const std::string& name : names) {
-    ++index;
     stackfile::StackReading reading = stackfile::read_stack_file(sources.find(name)->second, name);
+    if (reading.stack && variables) reading = with_values(std::move(*reading.stack), *variables);
     std::ranges::move(reading.findings, std::back_inserter(findings));
     if (!reading.stack) continue;
-    for (text::Finding& finding : reading.stack->refused) finding.where.file = index;
-    for (text::Allowance& allowance : reading.stack->allowances) allowance.where.file = index;
-    std::ranges::move(reading.stack->refused, std::back_inserter(refused));
-    std::ranges::move(reading.stack->allowances, std::back_inserter(allowances));
-    yaml::mark_file(reading.stack->root, index);
-    settle_lists(reading.stack->root);
-    if (whole)
-      compose::merge_compose(*whole, std::move(reading.stack->root));
-    else
-      whole = std::move(reading.stack->root);
+    files.push_back(std::move(*reading.stack));
+    if (by == MergedBy::deploy) check_version(files.back(), files.front());
+    mark_origin(files.back(), static_cast<int>(files.size()));
   }
-  if (!findings.empty() || !whole) return {std::nullopt, std::move(findings)};
-  stackfile::StackFile stack = stackfile::read_stack(std::move(*whole), merged_name(names));
-  if (!refused.empty()) stack.refused = std::move(refused);
-  stack.allowances = std::move(allowances);
-  return {std::move(stack), {}};
+  if (!findings.empty() || files.empty()) return {std::nullopt, std::move(findings)};
+  return {merge_files(std::move(files), merged_name(names), variables.has_value(), by), {}};
 }
 
 void name_origins(std::vector<text::Finding>& findings, const std::vector<std::string>& names) {

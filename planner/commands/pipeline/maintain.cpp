@@ -79,6 +79,12 @@ changes::Maintained plan_order(const migration::Side& layout) {
 
 /// A script needs the real nodes, and must spare all that runs on them.
 std::optional<text::Finding> refuse_script(const Opened& opened, std::string_view file) {
+  if (const std::optional<model::AsWritten>& written = opened.cluster->as_written;
+      written && written->stack.empty() && std::ranges::count(written->stacks, "") > 0)
+    return text::Finding{.rule = "invalid-value",
+                         .message = "a script for several stacks needs the name of each of them",
+                         .file = std::string(file),
+                         .help = "give every stack file with --stack NAME=FILE"};
   if (opened.cluster->has_layout() && opened.left_out.empty()) return std::nullopt;
   const bool alone = !opened.cluster->has_layout();
   return text::Finding{

@@ -6,27 +6,32 @@
 #include <map>
 #include <set>
 
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/commands/pipeline/open_values.hpp"
 #include "planner/input/compose/read_compose.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/live/free_resources.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/input/stackfile/eligible_nodes.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::pipeline {
 namespace {
 
-/// Returns the errors. Paths in the files begin next to the first one.
-std::vector<text::Finding> read_stacks(model::Cluster& cluster, model::InputFiles inputs) {
+/// Returns the errors.
+std::vector<text::Finding> read_given_stacks(model::Cluster& cluster, model::InputFiles inputs) {
   model::AsWritten& written = cluster.as_written.emplace(model::AsWritten{{}, std::string(model::kUnknownStack)});
   std::map<std::string, std::string> texts;
   cluster.compose.clear();
   for (model::GivenStack& stack : inputs.stacks) {
     written.files.push_back(stack.name);
+    written.stacks.push_back(stack.stack);
+    if (!stack.stack.empty()) written.stack.clear();
     cluster.compose.push_back({stack.name, {}});
     texts.emplace(text::path_from("", stack.name), std::move(stack.text));
   }
@@ -55,8 +60,30 @@ std::set<std::string> names_of(const std::vector<model::Service>& services) {
   return names;
 }
 
-void follow_spec(const std::vector<model::Service>& of_spec, Opened& opened) {
+/// A spec calls a service as its file does. That is the service of the stack with the spec's name, or else the only
+/// one.
+void use_deployed_names(std::vector<model::Service>& of_spec, model::Cluster& cluster) {
+  const std::set<std::string> names = names_of(cluster.services);
+  std::multimap<std::string, std::string> by_key;
+  for (const model::Service& service : cluster.services)
+    if (!service.stack().empty()) by_key.emplace(model::origin_of(cluster, service).key, service.name);
+  const auto deployed = [&](const std::string& name) {
+    if (names.contains(name) || !by_key.contains(name)) return name;
+    if (std::string own = stackfile::deployed_name(cluster.name, name); names.contains(own)) return own;
+    return by_key.count(name) == 1 ? by_key.find(name)->second : name;
+  };
+  for (model::DataQuorum& quorum : cluster.quorums)
+    for (std::string& name : quorum.services) name = deployed(name);
+  for (model::Service& service : of_spec) {
+    service.name = deployed(service.name);
+    if (service.uses)
+      for (model::Text& name : *service.uses) name = {deployed(*name), name.where};
+  }
+}
+
+void follow_spec(std::vector<model::Service> of_spec, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
+  use_deployed_names(of_spec, cluster);
   std::map<std::string_view, model::Service*> by_name;
   for (model::Service& service : cluster.services) by_name.emplace(service.name, &service);
   std::set<std::string> absent;
@@ -75,7 +102,7 @@ void follow_spec(const std::vector<model::Service>& of_spec, Opened& opened) {
     for (const model::Pair& label : declared.labels)
       if (label.name->starts_with("swarmplan.")) found->second->labels.insert(found->second->labels.begin(), label);
   }
-  cluster.as_written->stack = cluster.name;
+  if (cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = cluster.name;
 }
 
 /// A layout knows its nodes by their names.
@@ -89,16 +116,20 @@ void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
 /// The stack gets the room that the other tasks have not reserved, as in `lint`.
 void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
-  const std::set<std::string> names = names_of(cluster.services);
-  const std::string stack = live::stack_with(dump, names);
-  if (!stack.empty()) cluster.as_written->stack = stack;
+  std::set<std::string> replaced, unnamed;  // the services of stacks with and without --stack
+  for (const model::Service& service : cluster.services)
+    (service.stack().empty() ? unnamed : replaced).insert(service.name);
+  const std::string stack = live::stack_with(dump, unnamed);
+  if (!stack.empty() && cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = stack;
+  for (const std::string& name : unnamed)
+    if (!stack.empty()) replaced.insert(stackfile::deployed_name(stack, name));
   for (const live::DumpedService& service : dump.services)
-    if (const std::size_t prefix = stack.empty() ? service.name.find('_') + 1 : stack.size() + 1;
-        (!stack.empty() && !service.name.starts_with(stack + "_")) || !names.contains(service.name.substr(prefix)))
+    if (!replaced.contains(service.name) &&
+        !(stack.empty() && unnamed.contains(service.name.substr(service.name.find('_') + 1))))
       opened.left_out.push_back(service.name);
   name_hosts(dump, cluster.services);
   if (!dump.tasks.empty()) {
-    const live::Dump rest = live::with_free_resources(dump, stack, names);
+    const live::Dump rest = live::with_free_resources(dump, replaced);
     cluster.topology = live::make_cluster(rest, live::find_places(rest, inputs.places)).topology;
   }
   cluster.topology.labels_unknown = dump.nodes.front().source != live::NodeSource::inspect;
@@ -132,16 +163,6 @@ void tell_unseen_labels(model::Cluster& cluster) {
         text::enumerate({labels.begin(), labels.end()})));
 }
 
-void tell_open_values(model::Cluster& cluster) {
-  std::vector<std::string> names;
-  for (const model::Service& service : cluster.services)
-    if (service.replicas.how() == model::Given::at_deploy) names.push_back(service.name);
-  if (!names.empty())
-    cluster.as_written->assumed.push_back(
-        fmt::format("{} {} one replica, because the number is a variable. --env-file or --interpolate gives its value.",
-                    text::enumerate(names), names.size() == 1 ? "has" : "have"));
-}
-
 }  // namespace
 
 Opened open_stacks(std::optional<Opened> layout, std::string_view file, const model::InputFiles& inputs) {
@@ -155,12 +176,13 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
             {}};
   Opened opened = layout ? std::move(*layout) : Opened{model::Cluster(), {}, {}};
   model::Cluster& cluster = *opened.cluster;
-  if (!layout || opened.dump) cluster.name = layout::name_from_file(inputs.stacks.front().name);
+  if (const model::GivenStack& first = inputs.stacks.front(); !layout || opened.dump)
+    cluster.name = first.stack.empty() ? layout::name_from_file(first.name) : first.stack;
   std::vector<model::Service> own = std::exchange(cluster.services, {});
   if (layout && !opened.dump) add_composed(cluster, own, file, inputs);
   if (opened.dump) cluster.quorums.clear();
   cluster.objects = {};
-  opened.compose = read_stacks(cluster, inputs);
+  opened.compose = read_given_stacks(cluster, inputs);
   if (std::ranges::any_of(opened.compose, [](const text::Finding& each) { return each.rule != "invalid-compose"; }))
     return {std::nullopt, std::move(opened.compose), {}};  // it is not YAML, or too large
   cluster.as_written->alone = !layout;
@@ -169,7 +191,7 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   else if (opened.dump)
     follow_dump(*opened.dump, inputs, opened);
   else
-    follow_spec(own, opened);
+    follow_spec(std::move(own), opened);
   if (!opened.left_out.empty())
     cluster.as_written->conditions.push_back(
         fmt::format("the application does not need the services that are not in the stack files: {}",
@@ -177,9 +199,9 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
   if (std::optional<text::Finding> refused = refuse_large_cluster(cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
   tell_unseen_labels(cluster);
-  tell_open_values(cluster);
   if (std::vector<text::Finding> errors = add_quorums_and_roles(cluster, file); !errors.empty())
     return {std::nullopt, std::move(errors), {}};
+  tell_open_values(cluster);
   return opened;
 }
 

@@ -95,6 +95,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   report::Report& report = *assessed.report;
   Planned planned{true, {}, {}, {}, relabel_words(report.facts)};
   report.columns = text::kPageWidth;
+  report.facts.typed = {};  // the files do not depend on the command line
   for (const emit::Emitter& emitter : emit::all_emitters()) {
     if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;
@@ -104,6 +105,7 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   }
   name_from_outside(folder, report);
   report.columns = columns;
+  report.facts.typed = inputs.typed;
   planned.summary = report::emit_report_text(report);
   planned.findings = std::move(report.findings);
   return planned;

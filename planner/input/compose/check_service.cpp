@@ -11,12 +11,13 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::compose {
 namespace {
 
 void check_service_name(Conversion& conversion, const yaml::YamlField& service) {
-  const std::string full = conversion.stack + "_" + service.key;
+  const std::string full = stackfile::deployed_name(conversion.stack, service.key);
   if (!docker::is_service_name(full))
     conversion.error(
         service.value, "services." + service.key,

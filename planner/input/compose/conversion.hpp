@@ -17,13 +17,16 @@ namespace planner::compose {
 
 constexpr std::size_t kMostEntries = 2000;  // of one mapping or list, because merging is quadratic
 
+/// With its slash; empty for the working directory.
+inline std::string folder_of(std::string_view path) { return std::string(path.substr(0, path.rfind('/') + 1)); }
+
 struct Conversion {
   const model::InputFiles& inputs;
   std::string stack;              // name of the stack
   std::string spec_folder;        // as messages show it, ending in a slash; empty for the working directory
   std::string project_folder;     // where paths in compose files start, relative to the spec's folder
   bool on_hosts = false;          // the plan is decentralized: Compose reads the result, not docker stack deploy
-  bool as_written = false;        // nothing is deployed, so the files of secrets and configs do not matter
+  bool as_written = false;        // the files mean what docker stack deploy makes of them, and not what Compose does
   model::ComposeSource source{};  // names and comments of the files
   std::vector<model::ComposeChange> changes{};
   std::vector<text::Finding> errors{};
@@ -31,6 +34,7 @@ struct Conversion {
   bool has_env_values = false;                     // see model::Cluster
   std::int64_t ports = 0;                          // number of ports converted so far
   std::set<std::string, std::less<>> variables{};  // variables that the files use
+  std::set<std::string> empty_variables{};         // see model::ComposeSource
   std::size_t bytes = 0;                           // of values and messages so far, as yaml::size_of counts
 
   /// Counts what the conversion makes. Returns false from the first time that the sum exceeds the limit, and reports

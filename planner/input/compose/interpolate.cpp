@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/passwords.hpp"
+#include "planner/base/docker/substitute.hpp"
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
@@ -12,6 +14,8 @@
 
 namespace planner::compose {
 namespace {
+
+constexpr const char* kFormsOfDeploy = "write ${NAME}, ${NAME:-default} or ${NAME:?message}, and $$ for a dollar";
 
 void add_names(const docker::Template& parts, std::set<std::string, std::less<>>& names) {
   for (const docker::TemplatePart& part : parts) {
@@ -41,8 +45,8 @@ void note_passwords(Conversion& conversion, const yaml::YamlValue& value, const 
   }
 }
 
-void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Template& parts, const std::string& path) {
-  const docker::Evaluated evaluated = docker::evaluate(parts, *conversion.inputs.variables);
+void resolve(Conversion& conversion, yaml::YamlValue& value, const docker::Evaluated& evaluated,
+             const std::string& path) {
   if (!evaluated.missing.empty())
     return conversion.error(
         value, path,
@@ -64,7 +68,9 @@ void keep(Conversion& conversion, yaml::YamlValue& value, const docker::Template
   docker::DeployTemplate deploy = docker::for_deploy(parts);
   if (!deploy.why.empty())
     return conversion.error(value, path, deploy.why,
-                            "set the values now with --env-file FILE or --interpolate, or write it without variables");
+                            conversion.as_written ? kFormsOfDeploy
+                                                  : "set the values now with --env-file FILE or --interpolate, or "
+                                                    "write it without variables");
   if (value.text.find(":?") != std::string::npos && value.text.find('-') != std::string::npos &&
       deploy.text.size() == value.text.size() && deploy.text != value.text)
     conversion.rewritten(value, path, "written without -, after which docker stack deploy would read a default");
@@ -77,12 +83,36 @@ void settle_template(Conversion& conversion, yaml::YamlValue& value, const docke
                      const std::string& path) {
   add_names(parts, conversion.variables);
   if (conversion.inputs.variables)
-    resolve(conversion, value, parts, path);
+    resolve(conversion, value, docker::evaluate(parts, *conversion.inputs.variables), path);
   else
     keep(conversion, value, parts, path);
 }
 
 namespace {
+
+/// An empty variable would leave no valid image, as in postgres:${TAG}. It stays, so that the rest of the name counts.
+bool keep_empty_in_image(Conversion& conversion, yaml::YamlValue& image) {
+  static const model::Variables none;
+  const model::Variables& variables = conversion.inputs.variables ? *conversion.inputs.variables : none;
+  if (!conversion.inputs.variables && !docker::default_of(image.text)) return false;
+  const std::optional<docker::Substituted> deployed = docker::substitute(image.text, variables);
+  if (!deployed || !deployed->missing.empty() || deployed->text.size() > docker::kLongestValue ||
+      docker::parse_image_name(deployed->text))
+    return false;
+  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
+  image.text = docker::substitute(image.text, variables, docker::EmptyVariable::stays)->text;
+  image.is_text = true;
+  conversion.has_room(image.where, image.text.size());
+  return true;
+}
+
+void resolve_as_deploy(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
+  const std::optional<docker::Substituted> deployed = docker::substitute(value.text, *conversion.inputs.variables);
+  if (!deployed) return conversion.error(value, path, "docker stack deploy cannot read this variable", kFormsOfDeploy);
+  conversion.empty_variables.insert(deployed->unset.begin(), deployed->unset.end());
+  resolve(conversion, value,
+          {docker::literal_of(deployed->text), deployed->missing, deployed->message, deployed->unset}, path);
+}
 
 void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& path) {
   for (yaml::YamlField& entry : value.entries)
@@ -92,6 +122,9 @@ void walk(Conversion& conversion, yaml::YamlValue& value, const std::string& pat
   const std::optional<docker::Template> parts = docker::parse_template(value.text);
   if (!parts) return conversion.error(value, path, "a $ that starts no variable", "write $$ for a dollar");
   if (!docker::holds_variable(*parts)) return;
+  const bool is_image = path.starts_with("services.") && path.ends_with(".image") && std::ranges::count(path, '.') == 2;
+  if (conversion.as_written && is_image && keep_empty_in_image(conversion, value)) return;
+  if (conversion.as_written && conversion.inputs.variables) return resolve_as_deploy(conversion, value, path);
   if (conversion.inputs.variables) note_passwords(conversion, value, *parts, path);
   if (conversion.on_hosts && !conversion.inputs.variables) return add_names(*parts, conversion.variables);
   settle_template(conversion, value, *parts, path);

@@ -50,7 +50,7 @@ bool is_every_address(std::string_view address) { return address.empty() || addr
 void judge_address(Conversion& conversion, const yaml::YamlValue& at, const std::string& written,
                    std::optional<docker::PortRange>& published, const std::string& path) {
   const std::string address = docker::default_of(written).value_or(written);
-  if (is_every_address(address)) return;
+  if (is_every_address(address) || conversion.as_written) return;  // deploy ignores the address
   if (!is_loopback(address)) {
     conversion.left_out(at, path + ".host_ip",
                         fmt::format("the address {}: Swarm publishes on every address of a node", address));

@@ -1,15 +1,6 @@
-// Merges several files into one: merges mappings key by key, appends lists, and takes scalars from the later file.
-//
-// `docker stack deploy -c a -c b` and Compose have the same rule. Where they differ, this follows Compose, because
-// deploy (cli/compose/loader/merge.go) loses entries:
-// - Deploy identifies ports only by their published port. Of 53/udp and 53/tcp, or of two ports without a published
-// one,
-//   it keeps one, even if the later file has no ports. Here the protocol counts, too.
-// - Deploy appends the `test` of one healthcheck to the other. Here the later one replaces it, like command and
-// entrypoint.
-// - Deploy ignores false and 0 in the later file. Here they win.
-// - Deploy replaces driver_opts, labels and ipam of a network or volume. Here mappings are merged at every depth.
-// An entry that both lists contain appears once. !reset removes a key, !override replaces its value.
+// Merges the compose files of a spec as docker compose does: merges mappings key by key, appends lists, and takes
+// scalars from the later file. An entry that both lists contain appears once. !reset removes a key, !override replaces
+// its value. Stack files have other rules: see merge_as_deploy.cpp.
 #include <algorithm>
 #include <array>
 #include <utility>

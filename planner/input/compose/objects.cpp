@@ -78,7 +78,7 @@ void settle_network(Conversion& conversion, yaml::YamlValue& network, const std:
             ? "create it by hand (docker network create --config-only on every node, then --scope swarm --config-from) "
               "and name it as external: true"
             : "driver: overlay; for the node's own network network_mode: host on the service");
-  if (driver == nullptr || (driver->text != "bridge" && driver->text != "default")) return;
+  if (driver == nullptr || conversion.as_written || (driver->text != "bridge" && driver->text != "default")) return;
   conversion.rewritten(*driver, path + ".driver",
                        fmt::format("becomes overlay: a {} network exists on one node only", driver->text));
   driver->text = "overlay";
@@ -113,7 +113,7 @@ void settle_file(Conversion& conversion, yaml::YamlField& object, const FileKind
                           "new content fails");
     return;
   }
-  if (conversion.as_written) return;
+  if (conversion.as_written) return;  // the verdict does not depend on the content
   const std::string beside_spec = text::path_from(conversion.project_folder, docker::literal_of(file->text));
   const std::string shown = text::path_from(conversion.spec_folder, beside_spec);
   const model::FileReading reading = conversion.read(shown);

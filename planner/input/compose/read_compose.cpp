@@ -1,20 +1,17 @@
 // Runs the conversion steps in order: converts each file to the long form that deploy reads, merges the files, converts
 // or removes the keys that deploy ignores, reads each service, and applies the spec's own table for it. All values keep
-// their positions.
+// their positions. Stack files that are judged as they are written pass the same steps without the rules of Compose.
 #include "planner/input/compose/read_compose.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <tuple>
 #include <utility>
 
-#include "planner/base/docker/compose_keys.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 #include "planner/input/compose/steps.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -23,111 +20,11 @@
 namespace planner::compose {
 namespace {
 
-std::string folder_of(std::string_view path) {
-  const std::size_t slash = path.rfind('/');
-  return slash == std::string_view::npos ? std::string() : std::string(path.substr(0, slash + 1));
-}
-
-const yaml::YamlValue* widest(const yaml::YamlValue& value) {
-  if (value.items.size() > kMostEntries || value.entries.size() > kMostEntries) return &value;
-  for (const yaml::YamlValue& item : value.items)
-    if (const yaml::YamlValue* found = widest(item)) return found;
-  for (const yaml::YamlField& entry : value.entries)
-    if (const yaml::YamlValue* found = widest(entry.value)) return found;
-  return nullptr;
-}
-
-/// Compose ignores the version, and so does the conversion.
-void drop_version(Conversion& conversion, yaml::YamlValue& root) {
-  const std::optional<yaml::YamlValue> version = yaml::take(root, "version");
-  if (!version || version->is_null()) return;
-  if (const std::optional<int> format = docker::parse_format_version(version->text))
-    conversion.source.format = std::min(*format, conversion.source.format.value_or(*format));
-  else
-    conversion.left_out(
-        *version, "version",
-        fmt::format("docker stack deploy reads only 3.0 to 3.{}, not \"{}\"; the stack gets the version "
-                    "that it needs",
-                    docker::kNewestFormat, version->text));
-}
-
-constexpr std::array<std::string_view, 6> kSections{"services", "networks", "volumes", "secrets", "configs", "include"};
-
-/// Returns nullopt after reporting an error.
-std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::ComposeFile& file, int index,
-                                         std::string_view spec) {
-  const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
-  const model::FileReading reading = conversion.read(shown);
-  if (!reading.text) {
-    conversion.errors.push_back({.rule = "missing-file",
-                                 .message = fmt::format("stack.compose: {} cannot be read: {}", shown, reading.why),
-                                 .file = std::string(spec),
-                                 .where = file.where,
-                                 .help = !reading.fix.empty() ? reading.fix
-                                         : reading.why.find("no such file") == std::string::npos
-                                             ? "name a file of at most 4 MiB that can be read"
-                                             : "paths are relative to the spec"});
-    return std::nullopt;
-  }
-  yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
-  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;  // for its comments
-  // A spec that comes from somebody else may name any file: no message repeats a key of one of another kind.
-  if (yaml.root && yaml.root->is_mapping() &&
-      std::ranges::none_of(kSections, [&](std::string_view key) { return yaml.root->find(key) != nullptr; })) {
-    conversion.errors.push_back(
-        {.rule = "invalid-compose",
-         .message = fmt::format("{} is not a compose file: it has no {}", shown, fmt::join(kSections, ", ")),
-         .file = shown,
-         .help = "name a file that lists services below services:"});
-    return std::nullopt;
-  }
-  for (text::Finding& finding : yaml.findings) conversion.errors.push_back(std::move(finding));
-  for (text::Finding& finding : yaml.refused) {
-    finding.rule = "invalid-compose";
-    finding.file = shown;
-    finding.help = "docker takes each key once, texts alone for keys, and mappings alone for <<";
-    conversion.errors.push_back(std::move(finding));
-  }
-  if (yaml.more)
-    conversion.errors.push_back({.rule = "invalid-compose",
-                                 .message = "another document starts after this line: docker stack deploy reads only "
-                                            "the first one of a file",
-                                 .file = shown,
-                                 .where = *yaml.more,
-                                 .help = "move it to a separate file, and list both in [stack] compose"});
-  if (!yaml.root || !yaml.refused.empty()) return std::nullopt;
-  conversion.source.allowances[static_cast<std::size_t>(index)] = std::move(yaml.allowances);
-  yaml::mark_file(*yaml.root, index);
-  return std::move(yaml.root);
-}
-
-bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::string& shown) {
-  if (!root.is_mapping())
-    conversion.error(root, "stack.compose", fmt::format("{} is not a mapping with services", shown),
-                     "a compose file starts with services: and lists each service below it");
-  else if (const yaml::YamlValue* wide = widest(root))
-    conversion.error(*wide, "stack.compose",
-                     fmt::format("{} entries in one place, but at most {} are allowed",
-                                 std::max(wide->items.size(), wide->entries.size()), kMostEntries),
-                     "split it, or remove what the stack does not need");
-  else
-    return true;
-  return false;
-}
-
-std::optional<yaml::YamlValue> read_files(Conversion& conversion, const model::Cluster& cluster,
-                                          std::string_view spec) {
+std::optional<yaml::YamlValue> read_files(Conversion& conversion, const model::Cluster& cluster) {
   std::optional<yaml::YamlValue> whole;
   for (std::size_t i = 0; i < cluster.compose.size(); ++i) {
-    std::optional<yaml::YamlValue> root = read_file(conversion, cluster.compose[i], static_cast<int>(i + 1), spec);
-    if (!root || !is_usable(conversion, *root, conversion.source.files[i + 1])) continue;
-    drop_version(conversion, *root);
-    drop_extensions(conversion, *root);
-    if (!conversion.has_room(root->where, yaml::size_of(*root))) break;
-    interpolate(conversion, *root);
-    lengthen(conversion, *root);
-    if (conversion.is_full()) break;
-    settle_types(conversion, *root);
+    std::optional<yaml::YamlValue> root = read_long_form(conversion, cluster, i);
+    if (!root) continue;
     if (!whole) whole = yaml::new_mapping(*root);
     merge_compose(*whole, std::move(*root));
   }
@@ -193,7 +90,7 @@ void check_images(Conversion& conversion, const yaml::YamlValue& services, const
     const model::Service* spec = in_spec(cluster, service.key);
     if (service.value.find("image") != nullptr || (spec != nullptr && !spec->image->empty())) continue;
     if (service.value.find("extends") != nullptr) continue;  // `extends` is reported, and may add an image
-    if (service.value.find("profiles") != nullptr) continue;  // it stays on service hosts, and does not run
+    if (conversion.on_hosts && service.value.find("profiles") != nullptr) continue;  // it does not run
     const bool builds = service.value.find("build") != nullptr;
     yaml::YamlValue at = service.value;
     at.where = service.where;
@@ -201,8 +98,9 @@ void check_images(Conversion& conversion, const yaml::YamlValue& services, const
                      !builds               ? "it has no image"
                      : conversion.on_hosts ? "it is built, and has no image: the service hosts build nothing"
                                            : "it is built, and has no image: docker stack deploy builds nothing",
-                     builds ? "push it to a registry that every node reaches, and set image"
-                            : "set image; if another file has it, name both in [stack] compose");
+                     builds                  ? "push it to a registry that every node reaches, and set image"
+                     : conversion.as_written ? "set image; if another file has it, name both files"
+                                             : "set image; if another file has it, name both in [stack] compose");
   }
 }
 
@@ -286,9 +184,57 @@ std::vector<model::Service> services_of(Conversion& conversion, const yaml::Yaml
   return result;
 }
 
-/// Reports names that services use but no file defines, because deploy refuses them.
+void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster) {
+  settle_for_hosts(conversion, root, cluster);
+  yaml::YamlValue analysed = as_analysed(conversion, root);
+  check_defined(conversion, analysed);
+  std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(analysed, "services"), cluster);
+  add_spec_for_hosts(conversion, root, cluster);
+  cluster.compose_source = conversion.source;
+  if (!conversion.errors.empty()) return;
+  cluster.services = std::move(result);
+  cluster.objects.volumes = yaml::mapping_in(analysed, "volumes").entries;
+  cluster.compose_source.root = std::move(root);
+}
+
+void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster, std::string_view spec) {
+  yaml::YamlValue& services = yaml::mapping_in(root, "services");
+  if (services.entries.empty())
+    return conversion.error(root, "services", "it has no services",
+                            conversion.as_written ? "add services"
+                                                  : "add services, or remove the file from [stack] compose");
+  std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
+  check_names(conversion, services, cluster, spec);
+  if (!conversion.as_written) choose_by_profile(conversion, services, cluster);
+  check_images(conversion, services, cluster);
+  read_env_files(conversion, root);
+  if (conversion.is_full()) return;
+  cluster.dot_env = find_dot_env(conversion, root);
+  cluster.env_passwords = std::move(conversion.env_passwords);
+  cluster.has_env_values = conversion.has_env_values;
+  if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster);
+  std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
+  for (const yaml::YamlField& service : services.entries)
+    depends_on.emplace(service.key, stackfile::read_depends_on(service.value));
+  rewrite_services(conversion, root);
+  drop_ignored_keys(conversion, root);
+  if (!conversion.as_written) check_defined(conversion, root);  // read_stacks does it for each stack
+  model::ComposeObjects objects;
+  cluster.compose_source = conversion.source;
+  cluster.compose_source.root = root;
+  rewrite_objects(conversion, root, objects);
+  std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(root, "services"), cluster);
+  if (!conversion.errors.empty()) return;
+  for (model::Service& service : result) service.depends_on = std::move(depends_on[service.name]);
+  cluster.services = std::move(result);
+  cluster.objects = std::move(objects);
+}
+
+}  // namespace
+
 void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   const yaml::YamlField* services = root.find("services");
+  if (services == nullptr) return;
   const auto defined = [&](std::string_view section, const std::string& name) {
     const yaml::YamlField* found = root.find(section);
     return found != nullptr && found->value.find(name) != nullptr;
@@ -315,58 +261,10 @@ void check_defined(Conversion& conversion, const yaml::YamlValue& root) {
   }
 }
 
-void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster) {
-  settle_for_hosts(conversion, root, cluster);
-  yaml::YamlValue analysed = as_analysed(conversion, root);
-  check_defined(conversion, analysed);
-  std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(analysed, "services"), cluster);
-  add_spec_for_hosts(conversion, root, cluster);
-  cluster.compose_source = conversion.source;
-  if (!conversion.errors.empty()) return;
-  cluster.services = std::move(result);
-  cluster.objects.volumes = yaml::mapping_in(analysed, "volumes").entries;
-  cluster.compose_source.root = std::move(root);
-}
-
-void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster, std::string_view spec) {
-  yaml::YamlValue& services = yaml::mapping_in(root, "services");
-  if (services.entries.empty())
-    return conversion.error(root, "services", "it has no services",
-                            conversion.as_written ? "add services"
-                                                  : "add services, or remove the file from [stack] compose");
-  std::erase_if(services.entries, [](const yaml::YamlField& service) { return !service.value.is_mapping(); });
-  check_names(conversion, services, cluster, spec);
-  choose_by_profile(conversion, services, cluster);
-  check_images(conversion, services, cluster);
-  read_env_files(conversion, root);
-  if (conversion.is_full()) return;
-  cluster.dot_env = find_dot_env(conversion, root);
-  cluster.env_passwords = std::move(conversion.env_passwords);
-  cluster.has_env_values = conversion.has_env_values;
-  if (conversion.on_hosts) return convert_for_hosts(conversion, std::move(root), cluster);
-  std::map<std::string, std::vector<std::string>> depends_on;  // the next steps remove these keys
-  for (const yaml::YamlField& service : services.entries)
-    depends_on.emplace(service.key, stackfile::read_depends_on(service.value));
-  rewrite_services(conversion, root);
-  drop_ignored_keys(conversion, root);
-  check_defined(conversion, root);
-  model::ComposeObjects objects;
-  cluster.compose_source = conversion.source;
-  cluster.compose_source.root = root;
-  rewrite_objects(conversion, root, objects);
-  std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(root, "services"), cluster);
-  if (!conversion.errors.empty()) return;
-  for (model::Service& service : result) service.depends_on = std::move(depends_on[service.name]);
-  cluster.services = std::move(result);
-  cluster.objects = std::move(objects);
-}
-
-}  // namespace
-
 std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_view spec,
                                         const model::InputFiles& inputs) {
   Conversion conversion{.inputs = inputs,
-                        .stack = cluster.as_written ? std::string(model::kUnknownStack) : cluster.name,
+                        .stack = cluster.as_written ? cluster.as_written->stack : cluster.name,
                         .spec_folder = folder_of(spec),
                         .project_folder = folder_of(cluster.compose.front().name),
                         .on_hosts = cluster.control == model::Control::decentralized,
@@ -375,9 +273,11 @@ std::vector<text::Finding> read_compose(model::Cluster& cluster, std::string_vie
   conversion.source.allowances.resize(cluster.compose.size() + 1);
   for (const model::ComposeFile& file : cluster.compose)
     conversion.source.files.push_back(text::path_from(conversion.spec_folder, file.name));
-  if (std::optional<yaml::YamlValue> root = read_files(conversion, cluster, spec))
+  if (std::optional<yaml::YamlValue> root =
+          conversion.as_written ? read_stacks(conversion, cluster) : read_files(conversion, cluster))
     convert(conversion, std::move(*root), cluster, spec);
   if (!conversion.errors.empty()) cluster.services.clear();
+  cluster.compose_source.empty_variables.assign(conversion.empty_variables.begin(), conversion.empty_variables.end());
   std::ranges::stable_sort(conversion.changes, {},
                            [](const model::ComposeChange& change) { return std::tie(change.file, change.where.line); });
   cluster.changes = std::move(conversion.changes);

@@ -2,7 +2,7 @@
 //
 // A value may contain variables. They are looked up in the variables given now, then in the service's own environment,
 // then in the lines before. All others become variables of the deploy. Compose looks in its own environment before the
-// service and the file; deploy replaces nothing.
+// service and the file. Deploy replaces nothing, so the env files of stack files are taken literally.
 #include <fmt/format.h>
 
 #include <map>
@@ -151,7 +151,7 @@ void EnvFiles::add(const yaml::YamlValue& file) {
   const model::FileReading reading = conversion_.read_env(shown);
   if (reading.text)  // only Compose's reader refuses NUL bytes
     add_lines(file, name,
-              format == "raw" && reading.text->find('\0') == std::string::npos
+              (format == "raw" || conversion_.as_written) && reading.text->find('\0') == std::string::npos
                   ? docker::read_raw_env_file(*reading.text)
                   : docker::read_env_file(*reading.text));
   else if (docker::docker_boolean(text_of("required")) != false)

@@ -40,6 +40,7 @@ struct Rewriter {
   void rewrite_shared_memory();
   void copy_proxy_labels();
   void keep_braces();
+  void rewrite_compose_keys();
   bool is_mounted(std::string_view target) const;
   void check_mounts();
 };
@@ -107,6 +108,8 @@ void Rewriter::rewrite_restart() {
       condition != "on-failure")
     return conversion.error(*value, here,
                             fmt::format("\"{}\" is not one of no, always, on-failure[:N], unless-stopped", text));
+  if (conversion.as_written && condition != "on-failure")
+    return;  // deploy sends nothing for no, and any is the default
   yaml::YamlValue policy = yaml::new_mapping(*value);
   const std::string_view word = condition == "on-failure"                   ? "on-failure"
                                 : condition == "no" || condition == "false" ? "none"
@@ -288,6 +291,22 @@ void Rewriter::keep_braces() {
   for (yaml::YamlValue& variable : environment->items) keep(variable);
 }
 
+/// All that deploy ignores or refuses, and so has no meaning in a stack file.
+void Rewriter::rewrite_compose_keys() {
+  rewrite_quota();
+  rewrite_scale();
+  move_to_resources("cpus", "limits", "cpus");
+  move_to_resources("mem_limit", "limits", "memory");
+  move_to_resources("pids_limit", "limits", "pids");
+  move_to_resources("mem_reservation", "reservations", "memory");
+  rewrite_platform();
+  rewrite_entrypoint();
+  rewrite_tmpfs();
+  rewrite_shared_memory();
+  copy_proxy_labels();
+  keep_braces();
+}
+
 }  // namespace
 
 void rewrite_services(Conversion& conversion, yaml::YamlValue& root) {
@@ -297,21 +316,10 @@ void rewrite_services(Conversion& conversion, yaml::YamlValue& root) {
     if (!entry.value.is_mapping()) continue;
     Rewriter rewriter{conversion, entry.value, "services." + entry.key};
     rewriter.rewrite_restart();
-    rewriter.rewrite_quota();
-    rewriter.rewrite_scale();
-    rewriter.move_to_resources("cpus", "limits", "cpus");
-    rewriter.move_to_resources("mem_limit", "limits", "memory");
-    rewriter.move_to_resources("pids_limit", "limits", "pids");
-    rewriter.move_to_resources("mem_reservation", "reservations", "memory");
-    rewriter.rewrite_platform();
-    rewriter.rewrite_entrypoint();
-    rewriter.rewrite_tmpfs();
-    rewriter.rewrite_shared_memory();
-    rewriter.copy_proxy_labels();
-    rewriter.keep_braces();
+    if (!conversion.as_written) rewriter.rewrite_compose_keys();
     rewriter.check_mounts();
   }
-  rewrite_connections(conversion, root);
+  if (!conversion.as_written) rewrite_connections(conversion, root);
 }
 
 }  // namespace planner::compose

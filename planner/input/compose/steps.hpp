@@ -1,5 +1,6 @@
 #pragma once
 // The steps that convert the tree of a compose file to services, in order, and the parts that they share.
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -11,6 +12,9 @@
 
 namespace planner::compose {
 
+/// Reads one of cluster.compose and runs the steps for each file. Returns nullopt after reporting an error.
+std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file);
+
 /// For each file: remove x-… keys, replace or convert variables, convert short forms to long ones, and values to the
 /// types that deploy accepts.
 void drop_extensions(Conversion& conversion, yaml::YamlValue& root);
@@ -21,8 +25,24 @@ void settle_template(Conversion& conversion, yaml::YamlValue& value, const docke
 void lengthen(Conversion& conversion, yaml::YamlValue& root);
 void settle_types(Conversion& conversion, yaml::YamlValue& root);
 
-/// Merges `over` into `base`; values of `over` win.
+/// Merges `over` into `base` as docker compose does; values of `over` win.
 void merge_compose(yaml::YamlValue& base, yaml::YamlValue over);
+
+/// Reads the files of cluster.as_written into one tree, as `docker stack config` prints it. Returns nullopt after
+/// reporting an error.
+std::optional<yaml::YamlValue> read_stacks(Conversion& conversion, const model::Cluster& cluster);
+
+/// The merged files of one stack.
+struct NamedStack {
+  std::string name;  // empty if it is not known
+  yaml::YamlValue root;
+};
+
+/// Makes one stack of several, in which services and objects have the names that they get in the Swarm.
+yaml::YamlValue join_stacks(Conversion& conversion, std::vector<NamedStack> stacks);
+
+/// Reports names that services use but no file defines, because deploy refuses them.
+void check_defined(Conversion& conversion, const yaml::YamlValue& root);
 
 /// For the merged files: convert env_file to environment, and convert or remove the keys that deploy ignores.
 void read_env_files(Conversion& conversion, yaml::YamlValue& root);

@@ -47,12 +47,13 @@ constexpr Content kDump{"a dump of a running Swarm",
                         "swarmplan report {0} judges it, and swarmplan import {0} makes a spec of it", Wanted::dump};
 
 std::optional<Content> content_of(std::string_view file, std::string_view text) {
+  if (std::optional<Content> both = stack_beside_table(text)) return both;
   if (is_docker_text(text)) return kDump;
   if (std::optional<Content> other = other_content(file, text)) return other;
   if (holds_json(text)) return kDump;
   const std::string_view first = first_statement(text);
   if (is_yaml(first))
-    return is_stack_in_json(trimmed(text)) || has_line_with(text, "services:") ? std::optional(kStack) : std::nullopt;
+    return is_stack_in_json(trimmed(text)) || has_services_key(text) ? std::optional(kStack) : std::nullopt;
   const bool has_nodes = has_part(text, "manager") || has_part(text, "worker");
   return first.starts_with('[') && opens_section(first) && has_nodes ? std::optional(kSpec) : std::nullopt;
 }

@@ -8,6 +8,7 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/intake/line_kinds.hpp"
+#include "planner/input/live/docker_output.hpp"
 
 namespace planner::intake {
 namespace {
@@ -158,12 +159,49 @@ bool has_line_with(std::string_view text, std::string_view start) {
   return text.starts_with(start) || text.find("\n" + std::string(start)) != std::string_view::npos;
 }
 
+std::optional<Content> stack_beside_table(std::string_view text) {
+  if (!has_any(text, {"services:"})) return std::nullopt;
+  int services = 0, table = 0;  // their lines
+  bool follows_output = false;
+  std::size_t indentation = std::string_view::npos;
+  std::string_view rest = text;
+  for (int number = 1; !rest.empty() && (services == 0 || table == 0); ++number) {
+    const std::string_view line = take_line(rest);
+    const std::size_t depth = line.find_first_not_of(" \t");
+    if (depth > indentation || trimmed(line).starts_with('#')) continue;  // a text in the stack file may show a table
+    if (services == 0 && trimmed(line).starts_with("services:")) {
+      services = number;
+      indentation = depth;
+      follows_output = depth == 0 && is_docker_text(text);
+    } else if (table == 0 && (services > 0 || depth == 0) && line.find(':') == std::string_view::npos &&
+               live::begins_with_table(line)) {
+      table = number;
+    }
+  }
+  if (services == 0 || (table == 0 && !follows_output)) return std::nullopt;
+  return Content{"the output of docker and a stack file in one text",
+                 "save each in a file of its own, and name both: swarmplan report nodes.txt stack.yml",
+                 {},
+                 std::max(services, table)};
+}
+
+bool has_services_key(std::string_view text) {
+  const std::string_view first = first_statement(text);
+  if (first.empty()) return false;
+  const std::string_view before(text.data(), first.data());
+  const std::string indentation(before.substr(before.rfind('\n') + 1));
+  return has_line_with(text, "services:") ||
+         std::ranges::any_of(Parts{"services:", "services :", "\"services\":", "'services':"},
+                             [&](std::string_view key) { return has_line_with(text, indentation + std::string(key)); });
+}
+
 std::optional<Content> other_content(std::string_view file, std::string_view text) {
   const std::string_view start = text.substr(0, kBytesLookedAt);
   if (std::optional<Content> binary = binary_content(file, start)) return binary;
   if (opens_baseline(text))
     return Content{"a baseline of known findings", "swarmplan lint PATH --baseline {0} reads it", Wanted::baseline};
   if (std::optional<Content> refusal = docker_refusal(start)) return refusal;
+  if (std::optional<Content> both = stack_beside_table(text)) return both;
   if (opens_json(trimmed(start))) return json_content(start);
   Statements lines;
   for (std::string_view rest = start; !rest.empty() && lines.size() < kStatementsLookedAt;)

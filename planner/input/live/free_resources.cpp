@@ -29,12 +29,12 @@ std::string stack_with(const Dump& dump, const std::set<std::string>& services) 
   return most == stacks.end() ? "" : most->first;
 }
 
-Dump with_free_resources(Dump dump, const std::string& stack, const std::set<std::string>& services) {
+Dump with_free_resources(Dump dump, const std::set<std::string>& replaced) {
   std::map<std::string_view, DumpedNode*> nodes;
   for (DumpedNode& node : dump.nodes) nodes.emplace(node.id, &node);
   std::map<std::string_view, const DumpedService*> staying;
   for (const DumpedService& service : dump.services)
-    if (service.stack != stack || !is_one_of(service, services)) staying.emplace(service.id, &service);
+    if (!replaced.contains(service.name)) staying.emplace(service.id, &service);
   for (const DumpedTask& task : dump.tasks)
     if (task.desired == "running" && nodes.contains(task.node) && staying.contains(task.service))
       take_reserved(*nodes[task.node], *staying[task.service]);

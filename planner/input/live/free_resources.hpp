@@ -11,8 +11,8 @@ namespace planner::live {
 /// if no stack has any.
 std::string stack_with(const Dump& dump, const std::set<std::string>& services);
 
-/// Takes from each node what its tasks have reserved, except the tasks of `services` in `stack`: the deploy replaces
-/// them.
-Dump with_free_resources(Dump dump, const std::string& stack, const std::set<std::string>& services);
+/// Takes from each node what its tasks have reserved, except the tasks of the services that the deploy replaces.
+/// `replaced` has their names in the Swarm: "shop_web".
+Dump with_free_resources(Dump dump, const std::set<std::string>& replaced);
 
 }  // namespace planner::live

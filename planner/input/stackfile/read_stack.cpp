@@ -157,6 +157,27 @@ std::string why_too_large(const yaml::YamlValue& root) {
                      bytes, text::kMostRepeatedNameBytes);
 }
 
+/// Docker reads a scalar with a tag of its own as a text, and a list or a mapping as if it had no tag.
+void settle_tags(yaml::YamlValue& value, Path& path, std::vector<StackTrouble>& troubles) {
+  if (!value.tag.empty() && value.is_scalar()) value.is_text = true;
+  if ((value.tag == "!reset" || value.tag == "!override") && troubles.size() <= kMostTroubles)
+    troubles.push_back(
+        {.kind = Kind::no_effect,
+         .path = fmt::format("{}", fmt::join(path, ".")),
+         .service = path.size() > 1 && path.front() == "services" ? path[1] : "",
+         .where = value.where,
+         .instead = "remove the tag, and remove from the earlier file what the stack must not have",
+         .detail = fmt::format(
+             "has the tag {}, which only docker compose obeys: docker stack deploy {}", value.tag,
+             value.is_scalar() ? "reads the value as a text" : "merges the value with those of earlier files")});
+  for (yaml::YamlValue& item : value.items) settle_tags(item, path, troubles);
+  for (yaml::YamlField& entry : value.entries) {
+    path.push_back(text::shortened(entry.key));
+    settle_tags(entry.value, path, troubles);
+    path.pop_back();
+  }
+}
+
 }  // namespace
 
 StackReading read_stack_file(std::string_view yaml, std::string_view file) {
@@ -168,7 +189,10 @@ StackReading read_stack_file(std::string_view yaml, std::string_view file) {
               .message = std::move(why),
               .file = std::string(file),
               .help = "split the stack, and keep names under 64 characters"}}};
+  std::vector<StackTrouble> tags;
+  if (Path top; yaml.find('!') != std::string_view::npos) settle_tags(*reading.root, top, tags);
   StackFile stack = read_stack(std::move(*reading.root), file);
+  append(stack.troubles, std::move(tags));
   if (stack.troubles.size() > kMostTroubles)
     return {
         std::nullopt,
@@ -207,6 +231,16 @@ std::optional<StackFile> with_defaults(const StackFile& file) {
   });
   std::ranges::move(refused, std::back_inserter(stack.troubles));
   return stack;
+}
+
+bool is_about_dollar(const StackTrouble& trouble) {
+  return trouble.kind == Kind::malformed_dollar || trouble.kind == Kind::unseen_dollar ||
+         trouble.kind == Kind::lost_dollar || trouble.kind == Kind::kept_dollar ||
+         trouble.kind == Kind::unasked_variable;
+}
+
+bool is_about_text(const StackTrouble& trouble) {
+  return trouble.kind == Kind::no_effect || (trouble.kind == Kind::ignored && trouble.pattern.empty());
 }
 
 }  // namespace planner::stackfile

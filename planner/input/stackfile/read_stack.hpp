@@ -23,4 +23,10 @@ StackReading read_stack_file(std::string_view yaml, std::string_view file);
 /// Leaves `environment` and values with an empty default as they are. Returns nullopt if nothing else has a default.
 std::optional<StackFile> with_defaults(const StackFile& file);
 
+/// True for a trouble with a dollar sign. The values that take the place of variables do not show it any more.
+bool is_about_dollar(const StackTrouble& trouble);
+
+/// True for a trouble that only the text of a file shows, and not a tree that is made of it: a tag, a second document.
+bool is_about_text(const StackTrouble& trouble);
+
 }  // namespace planner::stackfile

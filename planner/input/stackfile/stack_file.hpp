@@ -62,6 +62,7 @@ struct StackTrouble {
     warned,
     deprecated,
     ignored,
+    no_effect,  // a tag of Compose, or what is lost when files are merged; `detail` is the rest of the sentence
   };
   Kind kind = Kind::unknown;
   std::string path{};     // "services.api.deploy.replica"

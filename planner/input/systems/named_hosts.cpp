@@ -57,36 +57,62 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
 ServiceNames::ServiceNames(std::span<const NamedService> services) {
   for (std::size_t i = 0; i < services.size(); ++i) {
     const model::Service& service = *services[i].service;
-    std::set<std::string> names{text::lower_case(service.name), short_name(services[i]), services[i].hostname,
-                                text::lower_case(service.part_of)};
-    for (const model::Attachment& network : service.networks)
-      for (const model::Text& alias : network.aliases) names.insert(plain_text(alias));
-    for (const std::string& name : names)
-      if (!name.empty()) names_[name][services[i].stack].push_back(i);
-    if (const std::string& name = services[i].hostname; name.find("{{.node.") > 0 && contains_any(name, {"{{.node."}))
-      names_[name.substr(0, name.find('{')) + "*"][services[i].stack].push_back(i);
+    const std::string& hostname = services[i].hostname;
+    const auto add = [&](const std::string& name, const Networks& networks) {
+      if (name.empty()) return;
+      Bearers& bearers = names_[name][services[i].stack];
+      if (bearers.services.empty() || bearers.services.back() != i) bearers.services.push_back(i);
+      bearers.networks.insert(networks.begin(), networks.end());
+    };
+    Networks networks;
+    for (const model::Attachment& network : service.networks) {
+      networks.insert(*network.name);
+      for (const model::Text& alias : network.aliases) add(plain_text(alias), {*network.name});
+    }
+    for (const std::string& name :
+         {text::lower_case(service.name), short_name(services[i]), hostname, text::lower_case(service.part_of)})
+      add(name, networks);
+    if (hostname.find("{{.node.") > 0 && contains_any(hostname, {"{{.node."}))
+      add(hostname.substr(0, hostname.find('{')) + "*", networks);
+    joined_[services[i].stack].merge(networks);
   }
 }
 
-/// Those of the same stack, else those of the only stack that has any.
-std::span<const std::size_t> ServiceNames::named(const std::string& name, const std::string& stack) const {
+/// Those of the same stack, else those of the only stack that has any on one of the networks.
+std::span<const std::size_t> ServiceNames::find(const std::string& name, const std::string& stack,
+                                                const Networks& joined) const {
   const auto found = names_.find(name);
   if (found == names_.end()) return {};
-  if (const auto own = found->second.find(stack); own != found->second.end()) return own->second;
-  return found->second.size() == 1 ? found->second.begin()->second : std::span<const std::size_t>();
+  if (const auto own = found->second.find(stack); own != found->second.end()) return own->second.services;
+  std::span<const std::size_t> only;
+  for (const auto& [other, bearers] : found->second) {
+    const auto is_joined = [&](const std::string& network) { return joined.contains(network); };
+    if (!joined.empty() && !bearers.networks.empty() && std::ranges::none_of(bearers.networks, is_joined)) continue;
+    if (!only.empty()) return {};
+    only = bearers.services;
+  }
+  return only;
+}
+
+std::span<const std::size_t> ServiceNames::named(const std::string& name, const std::string& stack) const {
+  return find(name, stack, {});
 }
 
 std::span<const std::size_t> ServiceNames::resolve(std::string host, const std::string& stack) const {
+  const auto joined = joined_.find(stack);
+  const auto reached = [&](const std::string& name) {
+    return joined == joined_.end() ? named(name, stack) : find(name, stack, joined->second);
+  };
   host.erase(std::min(host.find(':'), host.size()));
   if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
-  if (const std::span<const std::size_t> found = named(host, stack); !found.empty()) return found;
+  if (const std::span<const std::size_t> found = reached(host); !found.empty()) return found;
   const std::string label = host.substr(0, host.find('.'));
   for (const std::string& name : {label, with_slot_for_number(host), with_slot_for_number(label),
                                   stack.empty() ? label.substr(label.find('_') + 1) : label})
-    if (const std::span<const std::size_t> found = named(name, stack); !found.empty()) return found;
+    if (const std::span<const std::size_t> found = reached(name); !found.empty()) return found;
   // "etcd-{{.Node.Hostname}}" stands for etcd-node-1.
   const std::size_t prefix = label.find_first_of("-_");
-  return prefix == std::string::npos ? std::span<const std::size_t>() : named(label.substr(0, prefix + 1) + "*", stack);
+  return prefix == std::string::npos ? std::span<const std::size_t>() : reached(label.substr(0, prefix + 1) + "*");
 }
 
 std::vector<HostWord> host_words_of(const ProgramSettings& settings) {

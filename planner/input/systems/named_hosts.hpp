@@ -1,6 +1,7 @@
 #pragma once
 // Finds the services that the variables and the command of a service name as hosts.
 #include <cstddef>
+#include <set>
 #include <span>
 #include <string>
 #include <unordered_map>
@@ -15,14 +16,26 @@ class ServiceNames {
  public:
   explicit ServiceNames(std::span<const NamedService> services);
 
-  /// Indices of the services. `host` is in lower case, and may be "tasks.db", "db.backend" or "STACK_db".
+  /// Indices of the services. `host` is in lower case, and may be "tasks.db", "db.backend" or "STACK_db". A service
+  /// of another stack counts only if it has that name on a network that `stack` joins.
   std::span<const std::size_t> resolve(std::string host, const std::string& stack) const;
 
-  /// The same for exactly this name.
+  /// The same for exactly this name, on whichever network.
   std::span<const std::size_t> named(const std::string& name, const std::string& stack) const;
 
  private:
-  std::unordered_map<std::string, std::unordered_map<std::string, std::vector<std::size_t>>> names_;  // then by stack
+  using Networks = std::set<std::string>;  // empty: the input does not show them
+
+  /// The services of one stack that have one name.
+  struct Bearers {
+    std::vector<std::size_t> services;
+    Networks networks;  // on which they have it
+  };
+
+  std::span<const std::size_t> find(const std::string& name, const std::string& stack, const Networks& joined) const;
+
+  std::unordered_map<std::string, std::unordered_map<std::string, Bearers>> names_;  // then by stack
+  std::unordered_map<std::string, Networks> joined_;                                 // by stack
 };
 
 /// A word of the settings that may be the name of a host.

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
@@ -185,7 +186,7 @@ class FixPrinter {
 
   void add_service(const model::Service& service, const ServiceEdit& change) {
     if (cluster_.live && !cluster_.as_written) return add_update(service, change);
-    const int home = fixes::file_of(cluster_, service);
+    const int home = model::origin_of(cluster_, service).file;
     std::map<int, ServiceKeys> keys;
     for (const model::Text& each : change.dropped)
       keys[each.where.file].constraints = kept_constraints(service, change, each.where.file);
@@ -195,7 +196,10 @@ class FixPrinter {
     }
     if (change.one_per_node)
       keys[service.max_per_node.is_given() ? service.max_per_node.where.file : home].rest.one_per_node = true;
-    if (change.restarts) keys[service.restart->where.file].rest.restarts = true;
+    if (change.restarts && service.restart_condition() == "none")
+      keys[service.restart_condition().where.file].rest.restarts = true;
+    if (change.restarts && service.restart->max_attempts.value_or(0) > 0)
+      keys[service.restart->max_attempts.where.file].rest.restarts = true;
     if (change.job) keys[home].rest.job = true;
     if (!change.spread.empty()) keys[home].rest.spread = change.spread;
     for (const auto& [file, own] : keys) file == 0 ? add_table(service, own) : add_mapping(service, own, files_[file]);
@@ -215,11 +219,11 @@ class FixPrinter {
                                 policy.delay ? ", delay = " + TomlLanguage::quote(*policy.delay) : ""));
   }
 
-  static void add_mapping(const model::Service& service, const ServiceKeys& keys, Lines& lines) {
+  void add_mapping(const model::Service& service, const ServiceKeys& keys, Lines& lines) const {
     const auto add = [&](int depth, const std::string& line) {
       lines.push_back(std::string(at(2 * depth), ' ') + line);
     };
-    add(1, yaml::yaml_quote(service.name) + ":");
+    add(1, yaml::yaml_quote(model::origin_of(cluster_, service).key) + ":");
     add(2, "deploy:");
     if (keys.rest.job) add(3, "mode: " + model::mode_of(service.is_global(), true));
     if (keys.constraints || keys.rest.one_per_node || !keys.rest.spread.empty()) add(3, "placement:");

@@ -115,10 +115,15 @@ Section pointers_section(const Report& report, bool details) {
 std::string input_words(const rules::Facts& facts, bool lint) {
   std::vector<std::string> words;
   if (facts.cluster.has_layout()) words.push_back(layout_words(facts) + facts.typed.parts);
-  if (const std::optional<model::AsWritten>& written = facts.cluster.as_written)
-    for (const std::string& file : written->files)
-      words.push_back((lint && written->files.size() > 1 ? "-c " : "") + typed_file(file));
-  return fmt::format("{}{}{}", fmt::join(words, " "), facts.typed.places, lint ? "" : facts.typed.variables);
+  if (const std::optional<model::AsWritten>& written = facts.cluster.as_written) {
+    const bool merged = lint && std::ranges::count(written->stacks, "") > 1;
+    for (std::size_t i = 0; i < written->files.size(); ++i) {
+      const std::string &stack = written->stacks[i], file = typed_file(written->files[i]);
+      words.push_back(!stack.empty() ? fmt::format("--stack {}={}", stack, file) : merged ? "-c " + file : file);
+    }
+  }
+  return fmt::format("{}{}{}{}", fmt::join(words, " "), facts.typed.places, facts.typed.variables,
+                     lint ? facts.typed.lint : "");
 }
 
 std::string migrate_command(const rules::Facts& facts, const std::string& target) {

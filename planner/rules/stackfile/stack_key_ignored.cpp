@@ -54,6 +54,10 @@ bool is_harmless(const stackfile::StackFile& stack, const stackfile::StackTroubl
 
 /// Without a message for what tell_order reports.
 text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrouble& trouble) {
+  if (trouble.kind == Kind::no_effect)
+    return {.severity = text::Severity::warning,
+            .message = fmt::format("{} {}", trouble.path, trouble.detail),
+            .help = std::string(trouble.instead)};
   if (is_order(trouble) || needs_no_word(stack, trouble)) return {};
   if (trouble.pattern == "services.*.restart" && !is_restart_left_out(stack, trouble.service))
     return {.severity = text::Severity::info,
@@ -92,7 +96,8 @@ void tell_order(const stackfile::StackFile& stack, std::vector<text::Finding>& f
 }
 
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
-  std::vector<text::Finding> findings = report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored}, word);
+  std::vector<text::Finding> findings =
+      report_troubles(stack, {Kind::warned, Kind::deprecated, Kind::ignored, Kind::no_effect}, word);
   std::erase_if(findings, [](const text::Finding& finding) { return finding.message.empty(); });
   tell_order(stack, findings);
   return findings;

@@ -25,7 +25,7 @@ text::Finding word(const stackfile::StackFile& stack, const stackfile::StackTrou
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings = report_troubles(stack, {stackfile::StackTrouble::Kind::misshapen}, word);
   for (text::Finding finding : stack.refused) {
-    finding.help = "see the example of swarmplan explain stack-refused";
+    if (finding.help.empty()) finding.help = "see the example of swarmplan explain stack-refused";
     findings.push_back(std::move(finding));
   }
   return findings;

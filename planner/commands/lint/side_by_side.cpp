@@ -1,0 +1,45 @@
+// Rules see the other files of a deployment. Of another stack they may see only the services, by their names in the
+// Swarm: it defines no image and no object for this one.
+#include <utility>
+
+#include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/input/stackfile/stack.hpp"
+
+namespace planner::lint {
+namespace {
+
+stackfile::StackFile seen_from_outside(const stackfile::StackFile& file, const std::string& stack,
+                                       const std::string& name) {
+  stackfile::StackFile seen{.file = name, .services = file.services, .root = file.root};
+  if (stack.empty()) return seen;
+  for (model::Service& service : seen.services) {
+    service.name = stackfile::deployed_name(stack, service.name);
+    service.labels.push_back({std::string(model::kStackLabel), stack});
+  }
+  return seen;
+}
+
+}  // namespace
+
+std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vector<stackfile::StackFile>& unnamed,
+                                               std::vector<SeparateStack>& stacks) {
+  const std::size_t count = unnamed.size();
+  std::vector<stackfile::StackFile> all = std::move(unnamed);
+  for (const SeparateStack& stack : stacks)
+    all.push_back(seen_from_outside(stack.merged, stack.given.stack, stack.given.files.front()));
+  std::vector<rules::Checked> checked = judge.check(std::span(all).first(count), all);
+  unnamed.clear();
+  for (std::size_t i = 0; i < count; ++i) {
+    unnamed.push_back(std::move(all[i]));
+    if (!stacks.empty()) all[i] = seen_from_outside(unnamed.back(), "", unnamed.back().file);
+  }
+  for (std::size_t i = 0; i < stacks.size(); ++i) {
+    std::swap(all[count + i], stacks[i].merged);
+    checked.push_back(std::move(judge.check(std::span(all).subspan(count + i, 1), all).front()));
+    std::swap(all[count + i], stacks[i].merged);
+    name_origins(checked.back().findings, stacks[i].given.files);
+  }
+  return checked;
+}
+
+}  // namespace planner::lint

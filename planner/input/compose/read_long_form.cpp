@@ -1,0 +1,137 @@
+// Reads one file, gives its variables their values, and converts it to the long form that deploy reads.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <utility>
+
+#include "planner/base/docker/compose_keys.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+const yaml::YamlValue* widest(const yaml::YamlValue& value) {
+  if (value.items.size() > kMostEntries || value.entries.size() > kMostEntries) return &value;
+  for (const yaml::YamlValue& item : value.items)
+    if (const yaml::YamlValue* found = widest(item)) return found;
+  for (const yaml::YamlField& entry : value.entries)
+    if (const yaml::YamlValue* found = widest(entry.value)) return found;
+  return nullptr;
+}
+
+/// Compose ignores the version, and so does the conversion.
+void drop_version(Conversion& conversion, yaml::YamlValue& root) {
+  const std::optional<yaml::YamlValue> version = yaml::take(root, "version");
+  if (!version || version->is_null()) return;
+  if (const std::optional<int> format = docker::parse_format_version(version->text))
+    conversion.source.format = std::min(*format, conversion.source.format.value_or(*format));
+  else
+    conversion.left_out(
+        *version, "version",
+        fmt::format("docker stack deploy reads only 3.0 to 3.{}, not \"{}\"; the stack gets the version "
+                    "that it needs",
+                    docker::kNewestFormat, version->text));
+}
+
+constexpr std::array<std::string_view, 6> kSections{"services", "networks", "volumes", "secrets", "configs", "include"};
+
+/// Deploy also takes a file that adds nothing to the others.
+bool may_be_compose_file(const Conversion& conversion, const yaml::YamlValue& root) {
+  const auto adds_nothing = [](const yaml::YamlField& top) {
+    return top.key == "version" || top.key.starts_with("x-");
+  };
+  return std::ranges::any_of(kSections, [&](std::string_view key) { return root.find(key) != nullptr; }) ||
+         (conversion.as_written && std::ranges::all_of(root.entries, adds_nothing));
+}
+
+/// Returns nullopt after reporting an error.
+std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::ComposeFile& file, int index,
+                                         std::string_view spec) {
+  const std::string& shown = conversion.source.files[static_cast<std::size_t>(index)];
+  const model::FileReading reading = conversion.read(shown);
+  if (!reading.text) {
+    conversion.errors.push_back({.rule = "missing-file",
+                                 .message = fmt::format("stack.compose: {} cannot be read: {}", shown, reading.why),
+                                 .file = std::string(spec),
+                                 .where = file.where,
+                                 .help = !reading.fix.empty() ? reading.fix
+                                         : reading.why.find("no such file") == std::string::npos
+                                             ? "name a file of at most 4 MiB that can be read"
+                                             : "paths are relative to the spec"});
+    return std::nullopt;
+  }
+  yaml::YamlReading yaml = yaml::read_yaml(*reading.text, shown);
+  if (yaml.root && !conversion.has_room(file.where, reading.text->size())) return std::nullopt;  // for its comments
+  // A spec that comes from somebody else may name any file: no message repeats a key of one of another kind.
+  if (yaml.root && yaml.root->is_mapping() && !may_be_compose_file(conversion, *yaml.root)) {
+    conversion.errors.push_back(
+        {.rule = "invalid-compose",
+         .message = fmt::format("{} is not a compose file: it has no {}", shown, fmt::join(kSections, ", ")),
+         .file = shown,
+         .help = "name a file that lists services below services:"});
+    return std::nullopt;
+  }
+  for (text::Finding& finding : yaml.findings) conversion.errors.push_back(std::move(finding));
+  for (text::Finding& finding : yaml.refused) {
+    finding.rule = "invalid-compose";
+    finding.file = shown;
+    finding.help = "docker takes each key once, texts alone for keys, and mappings alone for <<";
+    conversion.errors.push_back(std::move(finding));
+  }
+  if (yaml.more)
+    conversion.errors.push_back({.rule = "invalid-compose",
+                                 .message = "another document starts after this line: docker stack deploy reads only "
+                                            "the first one of a file",
+                                 .file = shown,
+                                 .where = *yaml.more,
+                                 .help = "move it to a separate file, and list both in [stack] compose"});
+  if (!yaml.root || !yaml.refused.empty()) return std::nullopt;
+  conversion.source.allowances[static_cast<std::size_t>(index)] = std::move(yaml.allowances);
+  yaml::mark_file(*yaml.root, index);
+  return std::move(yaml.root);
+}
+
+bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::string& shown) {
+  if (!root.is_mapping())
+    conversion.error(root, "stack.compose", fmt::format("{} is not a mapping with services", shown),
+                     "a compose file starts with services: and lists each service below it");
+  else if (const yaml::YamlValue* wide = widest(root))
+    conversion.error(*wide, "stack.compose",
+                     fmt::format("{} entries in one place, but at most {} are allowed",
+                                 std::max(wide->items.size(), wide->entries.size()), kMostEntries),
+                     "split it, or remove what the stack does not need");
+  else
+    return true;
+  return false;
+}
+
+/// Deploy reads a scalar with a tag such as !reset as a text, and a list or a mapping as if it had no tag.
+void drop_tags(yaml::YamlValue& value) {
+  if (!value.tag.empty() && value.is_scalar()) value.is_text = true;
+  value.tag.clear();
+  for (yaml::YamlValue& item : value.items) drop_tags(item);
+  for (yaml::YamlField& entry : value.entries) drop_tags(entry.value);
+}
+
+}  // namespace
+
+std::optional<yaml::YamlValue> read_long_form(Conversion& conversion, const model::Cluster& cluster, std::size_t file) {
+  if (conversion.is_full()) return std::nullopt;
+  std::optional<yaml::YamlValue> root =
+      read_file(conversion, cluster.compose[file], static_cast<int>(file + 1), conversion.source.files.front());
+  if (!root || !is_usable(conversion, *root, conversion.source.files[file + 1])) return std::nullopt;
+  drop_version(conversion, *root);
+  drop_extensions(conversion, *root);
+  if (!conversion.has_room(root->where, yaml::size_of(*root))) return std::nullopt;
+  if (conversion.as_written) drop_tags(*root);
+  interpolate(conversion, *root);
+  lengthen(conversion, *root);
+  if (conversion.is_full()) return std::nullopt;
+  settle_types(conversion, *root);
+  return root;
+}
+
+}  // namespace planner::compose

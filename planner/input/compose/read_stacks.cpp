@@ -1,0 +1,74 @@
+// Reads stack files as `docker stack deploy` does: it completes the environment in each file, merges the files of a
+// stack, and keeps no order of the services.
+#include <algorithm>
+#include <utility>
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/compose/merge_as_deploy.hpp"
+#include "planner/input/compose/steps.hpp"
+
+namespace planner::compose {
+namespace {
+
+/// A variable of a container that has no value, or an empty one, gets that of the shell that deploys.
+void pass_on_variables(Conversion& conversion, yaml::YamlValue& root) {
+  const model::Variables& variables = *conversion.inputs.variables;
+  for (yaml::YamlField& service : yaml::mapping_in(root, "services").entries) {
+    yaml::YamlValue* environment = yaml::value_in(service.value, "environment");
+    if (environment == nullptr) continue;
+    for (yaml::YamlField& entry : environment->entries) {
+      const auto given = variables.find(entry.key);
+      if (!entry.value.text.empty() || given == variables.end()) continue;
+      if (!conversion.has_room(entry.where, given->second.size())) return;
+      entry.value = yaml::new_text(docker::escape_dollars(given->second), entry.value);
+    }
+  }
+}
+
+/// Paths begin next to the first file of the stack.
+yaml::YamlValue read_one_stack(Conversion& conversion, const model::Cluster& cluster, const std::string& stack) {
+  const std::vector<std::string>& stacks = cluster.as_written->stacks;
+  const auto first = static_cast<std::size_t>(std::ranges::find(stacks, stack) - stacks.begin());
+  conversion.project_folder = folder_of(cluster.compose[first].name);
+  yaml::YamlValue whole;
+  for (std::size_t file = first; file < stacks.size(); ++file) {
+    std::optional<yaml::YamlValue> root =
+        stacks[file] == stack ? read_long_form(conversion, cluster, file) : std::nullopt;
+    if (!root) continue;
+    read_env_files(conversion, *root);
+    if (conversion.inputs.variables) pass_on_variables(conversion, *root);
+    if (whole.is_null())
+      whole = std::move(*root);
+    else
+      merge_as_deploy(whole, std::move(*root));
+  }
+  if (conversion.errors.empty()) check_defined(conversion, whole);
+  return whole;
+}
+
+void sort_by_name(yaml::YamlValue* mapping) {
+  if (mapping != nullptr) std::ranges::sort(mapping->entries, {}, &yaml::YamlField::key);
+}
+
+void sort_services(yaml::YamlValue& services) {
+  sort_by_name(&services);
+  for (yaml::YamlField& service : services.entries)
+    for (const std::string_view key : {"environment", "networks"}) sort_by_name(yaml::value_in(service.value, key));
+}
+
+}  // namespace
+
+std::optional<yaml::YamlValue> read_stacks(Conversion& conversion, const model::Cluster& cluster) {
+  std::vector<NamedStack> stacks;
+  for (const std::string& name : cluster.as_written->stacks)
+    if (std::ranges::count(stacks, name, &NamedStack::name) == 0)
+      stacks.push_back({name, read_one_stack(conversion, cluster, name)});
+  if (!conversion.errors.empty()) return std::nullopt;
+  const bool has_names = stacks.size() > 1 || !stacks.front().name.empty();
+  yaml::YamlValue root = has_names ? join_stacks(conversion, std::move(stacks)) : std::move(stacks.front().root);
+  sort_services(yaml::mapping_in(root, "services"));
+  return root;
+}
+
+}  // namespace planner::compose

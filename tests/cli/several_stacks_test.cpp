@@ -1,0 +1,103 @@
+// --stack NAME=FILE: separate stacks that are judged together.
+#include <doctest/doctest.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::several_stacks_test {
+namespace {
+
+const std::string kShop =
+    "services:\n"
+    "  web: {image: shop, ports: ['80:80'], environment: {DB_HOST: db}, networks: [back], deploy: {replicas: 2}}\n";
+const std::string kData =
+    "services:\n"
+    "  db: {image: 'postgres:17', volumes: ['data:/var/lib/postgresql/data'], networks: [back]}\n"
+    "volumes: {data: {}}\n";
+const Names kBoth{"--stack", "shop=shop.yml", "--stack", "data=data.yml"};
+
+Names with_both(Names arguments) {
+  arguments.insert(arguments.end(), kBoth.begin(), kBoth.end());
+  return arguments;
+}
+
+struct TwoStacks : GivenStack {
+  explicit TwoStacks(const std::string& of_shop = "{external: true, name: data_back}",
+                     const std::string& of_data = "{}")
+      : GivenStack("") {
+    folder.write("shop.yml", kShop + "networks: {back: " + of_shop + "}\n");
+    folder.write("data.yml", kData + "networks: {back: " + of_data + "}\n");
+  }
+};
+
+}  // namespace
+
+TEST_CASE("a name of another stack resolves only over a network that both share") {
+  for (const auto& [of_shop, of_data, shared] :
+       std::vector<std::tuple<std::string, std::string, bool>>{{"{external: true}", "{external: true}", true},
+                                                               {"{external: true, name: data_back}", "{}", true},
+                                                               {"{external: {name: inner}}", "{name: inner}", true},
+                                                               {"{}", "{}", false},
+                                                               {"{external: true}", "{}", false}}) {
+    const TwoStacks given(of_shop, of_data);
+    CHECK_MESSAGE(
+        GivenStack::part(GivenStack::application(kBoth), "shop_web")["uses"] == (shared ? Names{"data_db"} : Names{}),
+        of_shop, of_data);
+  }
+}
+
+TEST_CASE("each stack has its own services and volumes, and its files are merged") {
+  const TwoStacks given;
+  given.folder.write("nfs.yml", "volumes: {data: {driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/e'}}}\n");
+  const nlohmann::json application =
+      GivenStack::application({"--stack", "a=data.yml", "--stack", "b=data.yml", "--stack", "a=nfs.yml"});
+  CHECK(GivenStack::part(application, "a_db")["verdict"]["node"] == "recovers");
+  CHECK(GivenStack::part(application, "b_db")["verdict"]["node"] == "stops");
+}
+
+TEST_CASE("files without --stack are one more stack, whose services keep their names") {
+  const TwoStacks given;
+  CHECK(GivenStack::part(GivenStack::application({"shop.yml", "--stack", "data=data.yml"}), "web")["uses"] ==
+        Names{"data_db"});
+  CHECK(has(GivenStack::words({"maintain", "nodes.txt", "shop.yml", "--stack", "data=data.yml", "--format", "sh"}),
+            "give every stack file with --stack"));
+}
+
+TEST_CASE("advice names the file of the service, and its key there") {
+  const TwoStacks given;
+  given.folder.write("job.yml", "services: {queue: {image: queue, deploy: {restart_policy: {condition: none}}}}\n");
+  CHECK(has(GivenStack::words(with_both({"report", "--stack", "job=job.yml"})),
+            "In job.yml, add or change these keys: services: queue: deploy:"));
+}
+
+TEST_CASE("every command that takes stack files takes --stack") {
+  const TwoStacks given;
+  CHECK(has(GivenStack::words(with_both({"simulate", "nodes.txt", "--fail", "w1"})), "data_db"));
+  CHECK(has(GivenStack::words(with_both({"suggest"})), "data_db"));
+  CHECK(run(with_both({"diagram"})).code == 0);
+  const std::string script = run(with_both({"maintain", "nodes.txt", "--format", "sh"})).out;
+  CHECK(has(script, " shop_web"));
+  CHECK_FALSE(has(script, "_shop_web"));
+  for (const std::string value : {"shop.yml", "=shop.yml", "shop=", "a.b=shop.yml", "shop=nodes.txt"})
+    for (const std::string command : {"report", "lint"})
+      CHECK_MESSAGE(run({command, "--stack", value}).code == 2, value);
+}
+
+TEST_CASE("what a spec says about a service holds for it in its stack") {
+  const TwoStacks given;
+  given.folder.write("own.toml", "[fra.a]\nmanagers = 3\nworkers = 3\n[services.db]\nimage = \"x\"\noptional = true\n");
+  CHECK(GivenStack::part(GivenStack::application(with_both({"own.toml"})), "data_db")["optional"] == true);
+}
+
+TEST_CASE("for lint, another stack takes ports and has services, but defines nothing") {
+  const TwoStacks given;
+  given.folder.write("more.yml",
+                     "services:\n"
+                     "  web: {image: other, ports: ['80:80'], volumes: ['data:/d'],\n"
+                     "        deploy: {labels: [swarmplan.uses=data_db]}}\n");
+  const std::string found = GivenStack::words(with_both({"lint", "--stack", "more=more.yml"}));
+  CHECK(has(found, "which services.more_web of more.yml publishes too"));
+  CHECK(has(found, "names the volume data, which the file does not have"));
+  CHECK_FALSE(has(found, "dependency-label-unusable"));
+}
+
+}  // namespace cli::test::several_stacks_test
