@@ -41,7 +41,7 @@ TEST_CASE("keys that deploy ignores or refuses change no verdict") {
 TEST_CASE("restart: no holds only in the compose files of a spec") {
   const GivenStack given("  web: {image: shop, restart: 'no'}\n");
   CHECK(node_verdict() == "recovers");
-  CHECK(node_verdict({"cluster.toml"}) == "stops");
+  CHECK(node_verdict({"cluster.toml"}) == "may_stop");
 }
 
 TEST_CASE("a later file replaces a whole volume") {
@@ -53,7 +53,7 @@ TEST_CASE("a later file replaces a whole volume") {
   CHECK(node_verdict() == "recovers");
   for (const std::string volume : {"", "{}", "{name: kept}", "{driver: local}", "{labels: [a=b]}"}) {
     given.folder.write("more.yml", kVersion + "volumes:\n  data: " + volume + "\n");
-    CHECK_MESSAGE(node_verdict({"stack.yml", "more.yml"}) == "stops", volume);
+    CHECK_MESSAGE(node_verdict({"stack.yml", "more.yml"}) == "may_stop", volume);
     CHECK(has(GivenStack::words({"lint", "-c", "stack.yml", "-c", "more.yml"}), "volumes.data loses driver_opts of"));
   }
   given.folder.write("more.yml", kVersion + "volumes: {data: {external: true}}\n");
@@ -116,7 +116,7 @@ TEST_CASE("an empty variable does not hide an image") {
   for (const std::string image : {"postgres:${TAG}", "${REGISTRY}/postgres:17", "${NAME}:${TAG:-}"}) {
     const GivenStack given(kWeb + "  db: {image: '" + image + "'}\n");
     given.folder.write("other.env", "NAME=postgres\n");
-    CHECK_MESSAGE(node_verdict({"stack.yml", "--env-file", "other.env"}) == "stops", image);
+    CHECK_MESSAGE(node_verdict({"stack.yml", "--env-file", "other.env"}) == "may_stop", image);
   }
   const GivenStack given(kWeb + "  db: {image: '${DB_IMAGE}'}\n");
   given.folder.write("other.env", "OTHER=1\n");
@@ -158,6 +158,9 @@ TEST_CASE("the lint command of a report gives the findings that the report count
       CHECK(findings == GivenStack::json_of(lint_command_in(run(arguments).out))["findings"]);
     }
   }
+  given.folder.write("bad.env", "DIR=/srv/db\nCOUNT=many\n");
+  CHECK(GivenStack::json_of({"report", "--env-file", "bad.env"})["findings"].size() ==
+        GivenStack::json_of({"lint", "--no-config", "--env-file", "bad.env"})["findings"].size());
   CHECK(lint_command_in(run({"plan", "--env-file", "v.env"}).out) ==
         Names{"lint", "cluster.toml", "--env-file", "v.env"});
 }

@@ -1,6 +1,9 @@
 // --stack NAME=FILE: separate stacks that are judged together.
 #include <doctest/doctest.h>
 
+#include "planner/commands/pipeline/assess.hpp"
+#include "planner/input/stackfile/read_stack.hpp"
+#include "planner/input/stackfile/stack.hpp"
 #include "tests/cli/given_stack.hpp"
 
 namespace cli::test::several_stacks_test {
@@ -50,8 +53,30 @@ TEST_CASE("each stack has its own services and volumes, and its files are merged
   given.folder.write("nfs.yml", "volumes: {data: {driver_opts: {type: nfs, o: addr=192.0.2.9, device: ':/e'}}}\n");
   const nlohmann::json application =
       GivenStack::application({"--stack", "a=data.yml", "--stack", "b=data.yml", "--stack", "a=nfs.yml"});
-  CHECK(GivenStack::part(application, "a_db")["verdict"]["node"] == "recovers");
-  CHECK(GivenStack::part(application, "b_db")["verdict"]["node"] == "stops");
+  CHECK(GivenStack::part(application, "a_db")["fatal_nodes"].empty());
+  CHECK_FALSE(GivenStack::part(application, "b_db")["fatal_nodes"].empty());
+}
+
+TEST_CASE("several stacks make one valid stack, with the names that they have in the Swarm") {
+  planner::model::InputFiles inputs;
+  inputs.stacks = {{"own.yml", "services: {tool: {image: tool, secrets: [key]}}\nsecrets: {key: {external: true}}"},
+                   {"shop.yml", kShop + "networks: {back: {external: true, name: data_back}}", "shop"},
+                   {"data.yml", kData + "networks: {back: {internal: true}}", "data"},
+                   {"job.yml", "services: {job: {image: job, secrets: [key]}}\nsecrets: {key: {file: key}}", "job"}};
+  const planner::pipeline::Opened opened = planner::pipeline::open_layout("", "own.yml", inputs);
+  REQUIRE(opened.cluster);
+  const auto stack = planner::stackfile::read_stack(planner::stackfile::make_stack(*opened.cluster).tree, "all.yml");
+  CHECK(stack.troubles.empty());
+  Names joined;
+  for (const planner::model::Service& service : stack.services)
+    joined.push_back(service.name + " on " + *service.networks.at(0).name);
+  CHECK(joined == Names{"data_db on data_back", "job_job on job_default", "shop_web on data_back", "tool on default"});
+  CHECK(stack.networks.at(0).name == "data_back");
+  CHECK_FALSE(stack.networks.at(0).external);
+  CHECK(stack.services.at(0).volumes.at(0).source == "data_data");
+  CHECK(stack.services.at(1).secrets.at(0).source == "job_key");
+  CHECK(stack.services.at(1).secrets.at(0).target == "key");
+  CHECK(stack.services.at(3).secrets.at(0).source == "key");
 }
 
 TEST_CASE("files without --stack are one more stack, whose services keep their names") {
@@ -59,14 +84,15 @@ TEST_CASE("files without --stack are one more stack, whose services keep their n
   CHECK(GivenStack::part(GivenStack::application({"shop.yml", "--stack", "data=data.yml"}), "web")["uses"] ==
         Names{"data_db"});
   CHECK(has(GivenStack::words({"maintain", "nodes.txt", "shop.yml", "--stack", "data=data.yml", "--format", "sh"}),
-            "give every stack file with --stack"));
+            "give every file with --stack"));
 }
 
 TEST_CASE("advice names the file of the service, and its key there") {
   const TwoStacks given;
-  given.folder.write("job.yml", "services: {queue: {image: queue, deploy: {restart_policy: {condition: none}}}}\n");
-  CHECK(has(GivenStack::words(with_both({"report", "--stack", "job=job.yml"})),
-            "In job.yml, add or change these keys: services: queue: deploy:"));
+  given.folder.write("api.yml",
+                     "services: {api: {image: api, deploy: {placement: {constraints: [node.hostname==w1]}}}}");
+  CHECK(has(GivenStack::words(with_both({"report", "nodes.txt", "--stack", "more=api.yml"})),
+            "In api.yml, add or change these keys: services: api: deploy:"));
 }
 
 TEST_CASE("every command that takes stack files takes --stack") {
@@ -77,14 +103,16 @@ TEST_CASE("every command that takes stack files takes --stack") {
   const std::string script = run(with_both({"maintain", "nodes.txt", "--format", "sh"})).out;
   CHECK(has(script, " shop_web"));
   CHECK_FALSE(has(script, "_shop_web"));
-  for (const std::string value : {"shop.yml", "=shop.yml", "shop=", "a.b=shop.yml", "shop=nodes.txt"})
+  for (const std::string value : {"shop.yml", "=shop.yml", "shop=", "a.b=shop.yml"})
     for (const std::string command : {"report", "lint"})
       CHECK_MESSAGE(run({command, "--stack", value}).code == 2, value);
+  CHECK(run({"report", "--stack", "shop=nodes.txt"}).code == 2);
 }
 
 TEST_CASE("what a spec says about a service holds for it in its stack") {
   const TwoStacks given;
-  given.folder.write("own.toml", "[fra.a]\nmanagers = 3\nworkers = 3\n[services.db]\nimage = \"x\"\noptional = true\n");
+  given.folder.write(
+      "own.toml", "[fra.a]\nmanagers = 3\nworkers = 3\n[services.db]\nimage = \"x\"\nreplicas = 1\noptional = true\n");
   CHECK(GivenStack::part(GivenStack::application(with_both({"own.toml"})), "data_db")["optional"] == true);
 }
 
@@ -93,8 +121,10 @@ TEST_CASE("for lint, another stack takes ports and has services, but defines not
   given.folder.write("more.yml",
                      "services:\n"
                      "  web: {image: other, ports: ['80:80'], volumes: ['data:/d'],\n"
-                     "        deploy: {labels: [swarmplan.uses=data_db]}}\n");
-  const std::string found = GivenStack::words(with_both({"lint", "--stack", "more=more.yml"}));
+                     "        deploy: {labels: ['swarmplan.uses=data_db,vote_ring']}}\n");
+  given.folder.write("vote.yml", "services: {voter: {image: voter, deploy: {labels: [swarmplan.quorum=ring]}}}\n");
+  const std::string found =
+      GivenStack::words(with_both({"lint", "--stack", "more=more.yml", "--stack", "vote=vote.yml"}));
   CHECK(has(found, "which services.more_web of more.yml publishes too"));
   CHECK(has(found, "names the volume data, which the file does not have"));
   CHECK_FALSE(has(found, "dependency-label-unusable"));

@@ -85,10 +85,10 @@ TEST_CASE("a stack file is judged on a list of nodes, in either order") {
   CHECK(application == GivenStack::application({"stack.yml", "nodes.txt"}));
   CHECK(GivenStack::part(application, "db")["fatal_nodes"] == Names{"w1"});
   const nlohmann::json after = GivenStack::json_of({"simulate", "nodes.txt", "stack.yml", "--fail", "m1"});
-  CHECK(after["services"][0]["lost"]["max"] == 1);  // the managers are active, and web has no constraint
+  CHECK(after["services"][1]["lost"]["max"] == 1);  // the managers are active, and web has no constraint
   CHECK(GivenStack::json_of({"report", "nodes.txt", "stack.yml"})["findings"] ==
         GivenStack::json_of({"lint", "nodes.txt", "stack.yml"})["findings"]);
-  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "find_stack web db"));
+  CHECK(has(run({"maintain", "nodes.txt", "stack.yml", "--format", "sh"}).out, "find_stack db web"));
 }
 
 TEST_CASE("labels that a list of nodes cannot show may be on any node") {

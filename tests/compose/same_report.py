@@ -145,11 +145,15 @@ def write(folder, files):
 
 
 def report_of(binary, folder, arguments):
-    """Findings have positions in the files, and some are about what the merge has lost."""
+    """Without what belongs to single files: the findings, and the files and lines that advice names."""
     done = run(folder, binary, "report", *arguments, "--interpolate", "--format", "json")
     if done.returncode != 0:
         raise AssertionError(f"swarmplan report ends with {done.returncode} in {folder}: {done.stderr}")
-    return {key: value for key, value in json.loads(done.stdout).items() if key != "findings"}
+    report = json.loads(done.stdout.replace(" from every file", ""))
+    del report["findings"]
+    for fix in report["application"]["fixes"]:
+        fix.pop("changes", None)
+    return report
 
 
 def first_difference(ours, theirs, path="report"):

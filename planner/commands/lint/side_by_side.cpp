@@ -1,5 +1,7 @@
 // Rules see the other files of a deployment. Of another stack they may see only the services, by their names in the
 // Swarm: it defines no image and no object for this one.
+#include <set>
+#include <tuple>
 #include <utility>
 
 #include "planner/commands/lint/lint_stacks.hpp"
@@ -33,11 +35,15 @@ std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vec
     unnamed.push_back(std::move(all[i]));
     if (!stacks.empty()) all[i] = seen_from_outside(unnamed.back(), "", unnamed.back().file);
   }
+  std::set<std::tuple<std::string, int, int, std::string>> said;  // one file may be deployed as several stacks
   for (std::size_t i = 0; i < stacks.size(); ++i) {
     std::swap(all[count + i], stacks[i].merged);
     checked.push_back(std::move(judge.check(std::span(all).subspan(count + i, 1), all).front()));
     std::swap(all[count + i], stacks[i].merged);
     name_origins(checked.back().findings, stacks[i].given.files);
+    std::erase_if(checked.back().findings, [&](const text::Finding& finding) {
+      return !said.emplace(finding.file, finding.where.line, finding.where.column, finding.message).second;
+    });
   }
   return checked;
 }

@@ -10,7 +10,6 @@
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/substitute.hpp"
-#include "planner/base/docker/template.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
@@ -27,6 +26,13 @@ void set_value(yaml::YamlValue& value, std::string text, const docker::ComposeKe
   if (cast_of(*key) == docker::kBoolean) value.text = docker::docker_boolean(value.text) == true ? "true" : "false";
   if (cast_of(*key) == docker::kInteger)
     value.text.erase(0, std::min(value.text.find_first_not_of('0'), value.text.size() - 1));
+}
+
+/// Braces and dollar signs in a given value are part of it.
+bool is_given_password(std::string_view name, std::string_view given) {
+  std::string value(given);
+  std::erase_if(value, [](char c) { return c == '{' || c == '$'; });
+  return docker::holds_password(name, value);
 }
 
 struct ValueSetter {
@@ -52,12 +58,12 @@ struct ValueSetter {
 
   bool shows_password(const yaml::YamlValue& value, std::string_view name, std::string_view deployed) const {
     const std::size_t equals = deployed.find('=');
-    if (docker::holds_password(name, deployed)) return true;
-    if (equals != deployed.npos && docker::holds_password(deployed.substr(0, equals), deployed.substr(equals + 1)))
+    if (is_given_password(name, deployed)) return true;
+    if (equals != deployed.npos && is_given_password(deployed.substr(0, equals), deployed.substr(equals + 1)))
       return true;
     return std::ranges::any_of(docker::variables_of(value.text).found, [&](const docker::VariableUse& use) {
       const auto given = variables.find(use.name);
-      return given != variables.end() && docker::holds_password(use.name, docker::escape_dollars(given->second));
+      return given != variables.end() && is_given_password(use.name, given->second);
     });
   }
 

@@ -84,7 +84,7 @@ std::optional<text::Finding> refuse_script(const Opened& opened, std::string_vie
     return text::Finding{.rule = "invalid-value",
                          .message = "a script for several stacks needs the name of each of them",
                          .file = std::string(file),
-                         .help = "give every stack file with --stack NAME=FILE"};
+                         .help = "give every file with --stack NAME=FILE"};
   if (opened.cluster->has_layout() && opened.left_out.empty()) return std::nullopt;
   const bool alone = !opened.cluster->has_layout();
   return text::Finding{

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "planner/base/docker/passwords.hpp"
 #include "planner/base/docker/read_value.hpp"
@@ -133,6 +134,9 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
   if ((emitter.name.starts_with("stack-") || emitter.name == "machines-tfvars") && !assessed.compose.empty())
     return {false, {}, {}, std::move(assessed.compose)};
+  // As in `lint`. The errors of stack files are among `linted` already.
+  if (command == "report" && !assessed.report->facts.cluster.as_written)
+    std::ranges::move(assessed.compose, std::back_inserter(assessed.report->findings));
   std::string refusal = refusal_of(*assessed.report, emitter);
   assessed.report->columns = columns;
   if (!refusal.empty()) return {true, {}, std::move(refusal), std::move(assessed.report->findings)};

@@ -24,7 +24,11 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       if (!own.contains(named.service->name)) services.push_back(std::move(named));
   for (const model::Service& service : in.layout.services)
     if (!own.contains(service.name)) services.push_back({&service});
-  std::vector<text::Finding> findings = systems::find_roles(services, quorums_of(in.stack, in.layout.quorums)).in_label;
+  std::vector<model::DataQuorum> quorums = quorums_of(in.stack, in.layout.quorums);
+  for (const stackfile::StackFile& file : in.files)
+    if (!file.services.empty() && !file.services.front().stack().empty())  // another stack
+      for (model::DataQuorum& quorum : quorums_of(file)) quorums.push_back(std::move(quorum));
+  std::vector<text::Finding> findings = systems::find_roles(services, quorums).in_label;
   std::erase_if(findings, [&](const text::Finding& finding) { return !own.contains(finding.place); });
   return findings;
 }
