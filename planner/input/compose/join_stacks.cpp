@@ -108,7 +108,7 @@ void name_service(yaml::YamlField& service, const std::string& stack) {
 yaml::YamlValue join_stacks(Conversion& conversion, std::vector<NamedStack> stacks) {
   yaml::YamlValue root = yaml::new_mapping(stacks.front().root);
   // The names that are known get their keys first.
-  std::ranges::stable_partition(stacks, [](const NamedStack& stack) { return !stack.name.empty(); });
+  std::stable_partition(stacks.begin(), stacks.end(), [](const NamedStack& stack) { return !stack.name.empty(); });
   for (NamedStack& stack : stacks) write_default_network(stack.root);
   for (const std::string_view section : {"networks", "volumes", "secrets", "configs"}) {
     JoinedObjects objects;
