@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <utility>
 
 #include "planner/input/stackfile/named_files.hpp"
@@ -71,7 +72,12 @@ std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, cons
     judged[i].stack.mtu = stack.mtu;
     all.push_back({files[i], stack.mtu ? &judged[i] : nullptr, layout, files});
   }
-  return rules::run_rules({.files = all}, is_about_written_keys);
+  std::vector<text::Finding> findings = rules::run_rules({.files = all}, is_about_written_keys);
+  std::map<std::string_view, std::string> stack_of;
+  for (const model::GivenStack& given : inputs.stacks) stack_of.emplace(given.name, given.stack);
+  for (text::Finding& finding : findings)
+    finding.place = stackfile::deployed_name(stack_of[finding.file], finding.place);
+  return findings;
 }
 
 std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::Stack& stack) {

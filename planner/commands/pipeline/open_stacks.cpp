@@ -157,9 +157,9 @@ void tell_unseen_labels(model::Cluster& cluster) {
   if (excludes) cluster.as_written->assumed.emplace_back("No node has a label that a constraint with != excludes.");
   if (!labels.empty())
     cluster.as_written->assumed.push_back(fmt::format(
-        "The list of nodes does not show which ones have {}. Any node may, and only as many do as the service has "
-        "replicas. Members of a cluster that ask for different labels are on different nodes. `swarmplan snapshot` "
-        "shows the labels.",
+        "The list of nodes does not show which ones have {}. swarmplan assumes one such node for each replica, and "
+        "different nodes for members of a cluster that ask for different labels. `swarmplan snapshot` shows the "
+        "labels.",
         text::enumerate({labels.begin(), labels.end()})));
 }
 
