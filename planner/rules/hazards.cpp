@@ -10,10 +10,13 @@ namespace {
 
 using BearingKind = text::Bearing::Kind;
 
-/// "web has no image" for "services.web has no image".
-std::string without_section(const std::string& message) {
-  constexpr std::string_view kSection = "services.";
-  return message.starts_with(kSection) ? message.substr(kSection.size()) : message;
+/// The message as a reason that follows the name of the service: "it has no image" for "services.web has no image".
+std::string reason_in(const text::Finding& finding) {
+  const std::string subject = "services." + finding.place;
+  if (!finding.message.starts_with(subject)) return finding.message;
+  const std::string rest = finding.message.substr(subject.size());
+  if (rest.starts_with(": ")) return rest.substr(2);
+  return rest.starts_with(' ') ? "it" + rest : finding.message;
 }
 
 model::Condition condition_of(const Rule& rule, const text::Finding& finding, const std::string& service) {
@@ -35,7 +38,7 @@ model::Hazard hazard_of(const Rule& rule, const text::Finding& finding, const st
   if (hazard.kind == BearingKind::condition)
     hazard.condition = condition_of(rule, finding, service);
   else
-    hazard.why = finding.bearing.clause.empty() ? without_section(finding.message) : finding.bearing.clause;
+    hazard.why = finding.bearing.clause.empty() ? reason_in(finding) : finding.bearing.clause;
   if (finding.severity != text::Severity::info) hazard.fix = finding.help;
   return hazard;
 }
@@ -64,8 +67,9 @@ std::vector<model::Hazard> hazards_of(std::span<const text::Finding> findings,
   std::vector<model::Hazard> hazards;
   for (const text::Finding& finding : findings) {
     const Rule& rule = *find_rule(finding.rule);
-    if (rule.refused && finding.severity == text::Severity::error) hazards.push_back(refusal_of(finding));
-    if (rule.refused || finding.bearing.kind == BearingKind::none) continue;
+    const bool refused = rule.refused && finding.severity == text::Severity::error;
+    if (refused) hazards.push_back(refusal_of(finding));
+    if (refused || finding.bearing.kind == BearingKind::none) continue;
     const std::vector<std::string>& named = finding.bearing.services;
     for (const std::string& name : named.empty() ? std::vector{finding.place} : named) {
       const auto service = declared.find(name);

@@ -9,6 +9,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
+#include "planner/input/systems/suspect_clusters.hpp"
 
 namespace planner::rules {
 
@@ -81,6 +82,8 @@ bool may_be_member(const model::Service& service, const model::Cluster& layout) 
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {
+  if (service.count() > 1 && systems::is_web_application(service))
+    return "run one replica, on the node that has the data";
   if (service.count() > 1 || service.replicas.how() == model::Given::at_deploy)
     return "label one node for each replica, constrain the service to that label (node.labels.NAME == true), and set "
            "max_replicas_per_node: 1";

@@ -82,6 +82,50 @@ TEST_CASE("a proxy must see its services") {
   CHECK(has(report(), "--providers.swarm"));
 }
 
+TEST_CASE("a service with clients inside the Swarm does not stop for a broken route") {
+  const GivenStack given(traefik("swarm") + "  api: {image: shop/api:1, labels: " + kRoute + "}\n" +
+                         "  worker: {image: shop/worker:1, environment: {API_URL: 'http://api:8080'}}\n");
+  CHECK(GivenStack::application()["verdict"]["node"] == "recovers");
+  CHECK(has(report(), "only if no client outside the Swarm has to reach api"));
+}
+
+TEST_CASE("lint and report agree on a proxy in a stack of its own") {
+  const GivenStack given("  web: {image: shop/web:1, deploy: {labels: " + kRoute + "}}\n");
+  given.folder.write("edge.yml", "services:\n" + traefik("docker"));
+  CHECK(has(GivenStack::words({"report", "--stack", "edge=edge.yml", "--stack", "shop=stack.yml"}),
+            "shop_web CANNOT BE REACHED"));
+  CHECK(
+      has(GivenStack::words({"lint", "--stack", "edge=edge.yml", "--stack", "shop=stack.yml"}), "proxy-sees-one-node"));
+}
+
+TEST_CASE("data that is declared disposable may be lost with a name") {
+  const GivenStack given(
+      "  jobs: {image: 'rabbitmq:4', volumes: ['data:/var/lib/rabbitmq'], deploy: {labels: "
+      "[swarmplan.data=disposable]}}\n");
+  CHECK(GivenStack::application()["verdict"]["node"] == "recovers");
+}
+
+TEST_CASE("a database in the Swarm that the files lack is a condition, and one with a public name is not") {
+  const GivenStack given(
+      "  web: {image: shop/web:1, environment: {DATABASE_URL: 'postgres://shop@pg:5432/shop', REDIS_HOST: "
+      "r.example.com}}\n");
+  CHECK(has(report(), "only if pg, which these files name and do not define, survives the loss too"));
+}
+
+TEST_CASE("a comment on another line does not let a missed goal pass") {
+  const GivenStack given(
+      "  # swarmplan: allow application-goal-missed because it is a test\n  side: {image: shop/side:1}\n"
+      "  web: {image: shop/web:1, deploy: {labels: " +
+          kRoute + "}}\n",
+      "[goals]\napplication = { node = 1 }\n");
+  given.folder.write("edge.yml",
+                     "services:\n  edge: {image: 'traefik:v3.6.1', command: [--providers.docker], ports: ['80:80']}\n");
+  const Outcome outcome =
+      run({"report", "cluster.toml", "--stack", "edge=edge.yml", "--stack", "shop=stack.yml", "--fail-on", "error"});
+  CHECK(has(outcome.out, "GOAL MISSED"));
+  CHECK(outcome.code == 1);
+}
+
 TEST_CASE("a goal that cannot be judged fails --fail-on error, in report and in lint") {
   const GivenStack given("  web: {image: shop/web:1, env_file: absent.env}\n");
   const std::string nodes =

@@ -41,7 +41,7 @@ TEST_CASE("a database without a constraint comes back empty, and the printed con
   CHECK_FALSE(restarts_empty("db"));
   CHECK_FALSE(restarts_empty("db", {"nodes.txt", "stack.yml"}));
   CHECK(has(report(), "LOSING THE NODE OF db STOPS THE APPLICATION: db keeps its data there"));
-  CHECK(has(report(), "It waits until that node is back."));
+  CHECK(has(report(), "It waits until that node is back, if no other node has its label."));
   CHECK_FALSE(has(report(), "db-node"));
   CHECK_FALSE(has(report(), "Hold db"));
 }
@@ -50,12 +50,43 @@ TEST_CASE("a database without a volume comes back empty even on its own node") {
   const GivenStack given(kWeb +
                          "  db: {image: 'mysql:8', deploy: {placement: {constraints: [node.hostname == w1]}}}\n");
   CHECK(restarts_empty("db"));
-  CHECK(has(report(), "Give db a volume"));
+  CHECK(has(report(), "Give db a named volume"));
 }
 
 TEST_CASE("a task that Swarm does not replace does not come back empty") {
   const GivenStack given(kWeb + database("data", "{restart_policy: {condition: none}}"));
   CHECK_FALSE(restarts_empty("db"));
+}
+
+TEST_CASE("the label of a zone does not hold a database to one node") {
+  const GivenStack given(kWeb + database("data", "{placement: {constraints: [node.labels.zone == fra.a]}}"));
+  for (const Names& files : {Names{"stack.yml"}, Names{"nodes.txt", "stack.yml"}, Names{"cluster.toml"}})
+    CHECK(restarts_empty("db", files));
+}
+
+TEST_CASE("an anonymous volume needs a name before a constraint helps") {
+  const GivenStack given("  app: {image: shop/app:1, volumes: [/files]}\n");
+  CHECK(has(report(),
+            "Give app a named volume for its data, because each new task starts empty without one. Then hold app"));
+}
+
+TEST_CASE("the advice names the services that read the volume of a held one") {
+  const GivenStack given(
+      "  app: {image: shop/app:1, volumes: ['data:/files']}\n"
+      "  front: {image: 'nginx:1', ports: ['80:80'], volumes: ['data:/srv:ro']}\n");
+  CHECK(has(report(), "Give front the same constraint"));
+}
+
+TEST_CASE("numbered databases are separate ones, and two tasks on one folder are not a cluster") {
+  {
+    const GivenStack given(
+        "  db1: {image: 'postgres:16', volumes: ['data1:/var/lib/postgresql/data']}\n"
+        "  db2: {image: 'postgres:16', volumes: ['data2:/var/lib/postgresql/data']}\n");
+    CHECK(has(report(), "db1 COMES BACK EMPTY"));
+  }
+  const GivenStack given(database("/mnt/nfs/db", "{replicas: 2}"));
+  CHECK(has(report(), "damage each other's files"));
+  CHECK_FALSE(has(report(), "swarmplan.quorum"));
 }
 
 TEST_CASE("services with the same volume are held to the same node") {
@@ -117,6 +148,10 @@ TEST_CASE("certificates that a proxy requests again do not stop the application,
   CHECK_FALSE(verdict("image: 'traefik:v3.6', volumes: ['data:/certificates']"));
   CHECK_FALSE(verdict("image: 'caddy:2', volumes: ['data:/data', 'data2:/srv']"));
   CHECK_FALSE(verdict("image: 'shop/edge:1', volumes: ['data:/letsencrypt']"));
+  CHECK_FALSE(verdict(
+      "image: 'traefik:v3.6', volumes: ['data:/tls'], command: [--certificatesresolvers.ca.acme.storage=/tls/a.json, "
+      "--providers.file.directory=/tls/routes]"));
+  CHECK_FALSE(verdict("image: 'caddy:2', command: caddy file-server --root /data, volumes: ['data:/data']"));
 }
 
 TEST_CASE("replicas of a web application with uploads, and copies of a database, are not a cluster") {

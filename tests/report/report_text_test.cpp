@@ -101,7 +101,7 @@ TEST_CASE("errors that the verdict omits are among the changes, other findings a
   for (int i = 0; i < 30; ++i) report.findings.push_back(finding(text::Severity::info, "region-single-zone", "r"));
   report.findings.push_back(finding(text::Severity::error, "label-missing", "no node carries zone"));
   const std::string text = report::emit_report_text(report);
-  CHECK(says(text, "1. Error label-missing: no node carries zone."));
+  CHECK(says(text, "2. Error label-missing: no node carries zone."));
   CHECK(contains(text, "1 error, 4 warnings, 31 hints"));
   CHECK_FALSE(contains(text, "region-single-zone"));
 }

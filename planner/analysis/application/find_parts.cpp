@@ -10,11 +10,14 @@
 
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
+#include "planner/analysis/application/part_hazards.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::application {
 namespace {
@@ -27,11 +30,12 @@ class PartFinder {
         application_(application),
         tasks_(cluster, stack, placed == Placed::as_seen, application),
         places_(stack),
-        servers_(cluster.topology) {
+        servers_(cluster.topology),
+        hazards_(hazards_by_service(cluster)) {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
-    for (const model::Hazard& hazard : cluster.hazards) hazards_[hazard.service].push_back(&hazard);
+
     if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
   }
 
@@ -48,7 +52,7 @@ class PartFinder {
   Tie tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const;
   std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
-  const model::Hazard* worst_hazard(const model::Service& service) const;
+
   void add_data(const model::Service& service, stackfile::KeptData data, const Tasks& tasks, Part& part) const;
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
@@ -61,11 +65,12 @@ class PartFinder {
   TaskGroups tasks_;
   stackfile::DataPlaces places_;
   stackfile::StorageServers servers_;
+  HazardsByService hazards_;
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
   std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
   std::map<std::string, model::Sealed> sealed_;               // the same
-  std::map<std::string, std::vector<const model::Hazard*>> hazards_;  // the same
+
   bool may_grow_ = false;                                     // of the part that is being made
 };
 
@@ -120,29 +125,17 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
   part.not_checked = part.if_restarted->why;
 }
 
-/// `seen`: the input shows that the tasks run, whatever the finding expects of them.
-void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
-  const bool one_task = part.kind == Kind::service && group.count <= 1 && !part.is_member();
-  if (hazard.harm == model::Harm::comeback && !one_task)
-    part.conditions.push_back(
-        {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
-  if (hazard.harm == model::Harm::comeback && part.kind != Kind::service) return;
-  if (!part.hazard) part.hazard = hazard;
-  if (hazard.harm == model::Harm::comeback) return;
-  if (hazard.kind == text::Bearing::Kind::doubt || seen)
-    part.always = {Cause::settings, hazard.why};
-  else
-    group.count = 0;
-}
-
-/// Null if the service has no hazard but conditions.
-const model::Hazard* PartFinder::worst_hazard(const model::Service& service) const {
-  const auto found = hazards_.find(service.declared_name());
-  if (found == hazards_.end() || found->second.empty()) return nullptr;
-  const model::Hazard* worst = std::ranges::max(found->second, {}, [](const model::Hazard* each) {
-    return std::pair(each->kind, each->harm != model::Harm::comeback);
-  });
-  return worst->kind == text::Bearing::Kind::condition ? nullptr : worst;
+/// A zone or a region usually has several nodes.
+bool asks_only_for_places(const model::Service& service) {
+  const auto is_place = [](const model::Text& constraint) {
+    const std::optional<docker::Constraint> asked = docker::parse_constraint(*constraint);
+    const std::string label = asked ? text::lower_case(asked->key.substr(asked->key.rfind('.') + 1)) : "";
+    return label == "region" || label == "zone" || label == "az" || label == "rack" || label == "datacenter" ||
+           label == "dc";
+  };
+  return std::ranges::any_of(service.constraints, is_place) &&
+         std::ranges::all_of(service.constraints,
+                             [&](const model::Text& each) { return !stackfile::picks_nodes(each) || is_place(each); });
 }
 
 /// Says what becomes of the data of a service whose node is lost. Part::tie is set.
@@ -150,7 +143,9 @@ void PartFinder::add_data(const model::Service& service, stackfile::KeptData dat
                           Part& part) const {
   const bool has_other_node = application_.sets[tasks.eligible].size() > 1 || tasks.may_grow;
   const bool replaced = !service.is_global() && !on_hosts() && service.restart_condition() != "none";
-  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty());
+  const bool guessed = !cluster_.has_layout() || !tasks.unseen_labels.empty();  // how many nodes have its labels
+  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
+              !(guessed && asks_only_for_places(service));
   part.leaves_data =
       part.leaves_data || ((part.tie == Tie::data || !data.doubt.empty()) && !service.is_global() && has_other_node);
   // The only task of a service with one node for each has nowhere to go.
@@ -165,7 +160,7 @@ void PartFinder::add_data(const model::Service& service, stackfile::KeptData dat
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
 void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
   stackfile::KeptData data = places_.of(service);
-  const model::Hazard* hazard = worst_hazard(service);
+  const model::Hazard* hazard = worst_hazard(hazards_[service.declared_name()]);
   const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
   if (forgets && !data.may_stay_behind()) data = {stackfile::Reach::node, hazard->why};
   const Tie tie = tie_of(service, data, tasks);
@@ -264,10 +259,15 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
 /// Tasks that each have data of their own are all needed. What a tool does with its data is left open.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
   if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
-      !part.data.may_stay_behind() || cluster.control != model::Control::centralized)
+      cluster.control != model::Control::centralized)
     return;
   part.suspected.reset();
   part.if_lost.reset();
+  if (part.data.reach != stackfile::Reach::node) {
+    part.if_lost = {Cause::settings,
+                    "its tasks are copies of one database and not a cluster, so they damage each other's files"};
+    return;
+  }
   part.separate_data = most_on_spots(application, part).size() > 1;
   part.needs = part.up;
   part.tie = Tie::data;
@@ -302,7 +302,7 @@ void PartFinder::add_quorum(std::size_t index) {
     part.conditions.push_back({fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
                                            text::counted(part.unseen, "member"), part.unseen == 1 ? "is" : "are"),
                                {part.id}});
-  if (quorum.rests_on_it) part.conditions.push_back({quorum.assumption + " (in {})", {part.id}});
+  if (quorum.rests_on_it) part.conditions.push_back({quorum.assumption + ", in {}", {part.id}});
   part.needs = quorum.needed_of(part.members);
   if (quorum.may_be_spared) part.needs_at_best = std::min(part.needs, quorum.needs.value_or(part.members / 2 + 1));
   for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
@@ -322,8 +322,7 @@ void PartFinder::add_service(const model::Service& declared) {
     part.if_lost = doubt_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
-  for (const model::Hazard* hazard : hazards_[declared.name])
-    if (hazard->kind == text::Bearing::Kind::condition) part.conditions.push_back(hazard->condition);
+  add_conditions(hazards_[declared.name], part);
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;

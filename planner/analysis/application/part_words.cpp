@@ -37,7 +37,7 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
 
 std::string why_data_is_missing(const Part& part) {
   if (part.hazard && part.hazard->harm == model::Harm::comeback) return part.hazard->why;
-  if (part.data.unmounted) return part.data.what + ", and without a volume for its files each new task starts empty";
+  if (part.data.unmounted) return part.data.what + ", and without a named volume each new task starts empty";
   if (part.separate_data) return part.data.what + " on each of its nodes, and each task has data that the others lack";
   if (part.restarts_empty) return part.data.what + ", and Swarm starts it on another node without its data";
   return stackfile::left_behind_words(part.data);

@@ -41,8 +41,10 @@ std::string on_store(const Asked& asked) {
                   part.importance == application::Importance::database ? "database" : "service",
                   known == kReplicated.end() ? "as docs/data-quorums.md describes" : known->second);
   if (!cache) return words;
-  return then(words,
-              "if it is a cache that may start empty, say so with " + how_to_declare(asked.cluster(), "disposable"));
+  return then(
+      words,
+      fmt::format("if it is a cache that may start empty, {} is all that it needs: then do not hold it to a node",
+                  how_to_declare(asked.cluster(), "disposable")));
 }
 
 /// For a service that stops because its data stays behind; empty if its tasks may be a cluster.
@@ -50,16 +52,17 @@ std::string on_data(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   if (part.hazard && part.data.staying.empty()) return "";  // the finding has the fix
   if (part.members > 1 && part.needs == 1) return "";
-  const std::string volume =
-      part.data.unmounted ? fmt::format("give {} a volume for its files, and keep backups", part.id) : "";
+  const std::string volume = part.data.unmounted && (part.held || part.members > 1)
+                                 ? fmt::format("give {} a named volume for its data", part.id)
+                                 : "";
   if (part.store && part.members > 1)
     return then(
         fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
                     part.id),
         then(volume, on_store(asked)));
   if (part.store) return then(volume, on_store(asked));
-  fix.only_copy = fix.words.empty() && !part.hazard;
-  return shared_storage_words(asked.cluster(), {part.id});
+  fix.only_copy = fix.words.empty() && !part.hazard && volume.empty();
+  return then(volume, shared_storage_words(asked.cluster(), {part.id}));
 }
 
 std::string on_members(const Asked& asked) {
@@ -118,6 +121,13 @@ std::string open_question(const Asked& asked) {
   const model::Cluster& cluster = asked.cluster();
   if (asked.service && part.up == 0 && !cluster.live && nodes_of(asked).empty())
     return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
+  const bool labels_guessed = !cluster.has_layout() || cluster.topology.labels_unknown;
+  if (asked.service && labels_guessed && asked.cause == Cause::pinned && !part.data.storage.empty())
+    return fmt::format(
+        "it is not known how many nodes meet the constraints of {}. Make sure that at least two do, and that they "
+        "reach its "
+        "storage. Then ask again with `swarmplan snapshot`, which shows their labels",
+        part.id);
   if (part.kind == Kind::quorum && part.up < part.members && cluster.live)
     return fmt::format(
         "first start the members of {0} that are down. If that is not possible, remove them from {0} "
@@ -163,7 +173,8 @@ std::string shared_storage_words(const model::Cluster& cluster, const std::vecto
   return fmt::format(
       "to keep the application up, move the data of {} to storage that all nodes reach and that outlives the loss, "
       "such as "
-      "a replicated bucket or a file server outside these nodes. If that data may be lost, say so with {}",
+      "a replicated bucket or a file server outside these nodes. If that data may be lost, say so with {}. "
+      "Either way, the service must then not be held to one node",
       text::enumerate(services), how_to_declare(cluster, "disposable"));
 }
 
@@ -172,12 +183,12 @@ void say_what_is_left(const Asked& asked, Fix& fix) {
   const bool own_data =
       asked.service && !part.is_member() && asked.cause != Cause::server && part.data.may_stay_behind();
   if (part.hindered()) {
-    fix.rest = fmt::format("fix {}: {}", part.id, part.hazard->fix);
+    fix.rest = fmt::format("fix for {}: {}", part.id, part.hazard->fix);
     return;
   }
   fix.rest = open_question(asked);
   if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
-  if (own_data && part.hazard) fix.rest = then(fmt::format("fix {}: {}", part.id, part.hazard->fix), fix.rest);
+  if (own_data && part.hazard) fix.rest = then(fmt::format("fix for {}: {}", part.id, part.hazard->fix), fix.rest);
   if (!fix.rest.empty()) return;
   const std::string name = application::part_name(part), further = fix.words.empty() ? "" : " any further";
   if (const std::string reason = reason_of(asked); !reason.empty())

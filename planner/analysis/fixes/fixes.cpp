@@ -162,7 +162,14 @@ class FixSearch {
     std::map<std::string, NodeLabel> labels;
     for (const application::Weakness& weak : base().judged().verdict.weaknesses) {
       const PartId id = id_of(*weak.hit.part);
-      if (Fix fix; batch.size() < kMostPartsInTrial && fixes_.contains(id) && hold_to_data(base().ask(id), labels, fix))
+      if (!fixes_.contains(id)) continue;
+      if (batch.size() == kMostPartsInTrial && weak.hit.part->restarts_empty) {
+        batch.back().second.words =
+            then(batch.back().second.words, "more services come back empty, and the next report has their constraints");
+        batch.back().second.only_holds = false;
+        break;
+      }
+      if (Fix fix; batch.size() < kMostPartsInTrial && hold_to_data(base().ask(id), labels, fix))
         batch.emplace_back(id, std::move(fix));
     }
     if (batch.empty()) return;
@@ -172,7 +179,8 @@ class FixSearch {
     for (const auto& [id, held] : batch) {
       if (!after.ask(id).part.held) continue;
       Fix& fix = fixes_[id];
-      fix.only_holds = fix.words.empty();
+      fix.only_holds = held.only_holds && fix.words.empty();
+      fix.only_copy = fix.only_copy && fix.only_holds;
       fix.words = then(held.words, fix.words);
       merge(fix.edit, held.edit);
     }

@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -17,6 +19,20 @@ std::optional<model::NodeIndex> node_with_data(const Asked& asked) {
   if (nodes.empty()) return std::nullopt;
   const auto worker = std::ranges::find_if(nodes, is_worker);
   return worker == nodes.end() ? nodes.front() : *worker;
+}
+
+/// The services that mount one of its local volumes read-only. The judge takes such a mount for one without data.
+std::vector<std::string> readers_of_volumes(const Asked& asked, const model::Service& writer) {
+  const stackfile::DataPlaces places(asked.now.stack);
+  std::set<std::string> volumes;
+  for (const model::Mount& mount : writer.volumes)
+    if (mount.type == "volume" && places.of(writer, mount).reach == stackfile::Reach::node)
+      volumes.insert(*mount.source);
+  const auto reads = [&](const model::Mount& mount) { return *mount.read_only && volumes.contains(*mount.source); };
+  std::vector<std::string> names;
+  for (const model::Service& other : asked.cluster().services)
+    if (&other != &writer && std::ranges::any_of(other.volumes, reads)) names.push_back(other.name);
+  return names;
 }
 
 }  // namespace
@@ -39,7 +55,7 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
   const bool fresh = shared == part.data.staying.end();
   const NodeLabel label = fresh ? NodeLabel{free_label(asked, service), "true", {host}, true} : labels.at(shared->name);
   for (const stackfile::MountData& mount : part.data.staying)
-    if (mount.name != "a volume") labels.emplace(mount.name, label);
+    if (mount.name != stackfile::kAnonymousVolume) labels.emplace(mount.name, label);
 
   const std::string constraint = fmt::format("node.labels.{} == true", label.key);
   if (fresh) fix.edit.labels.push_back(label);
@@ -48,6 +64,15 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
       "hold {} to the node that has its data, so that it waits instead of starting empty: label that "
       "node, and add the constraint {}",
       part.id, constraint);
+  const std::vector<std::string> readers = readers_of_volumes(asked, service);
+  if (!readers.empty())
+    fix.words = then(fix.words, fmt::format("give {} the same constraint, because on another node the volume is empty",
+                                            text::enumerate(readers)));
+  if (part.data.unmounted)
+    fix.words =
+        fmt::format("give {} a named volume for its data, because each new task starts empty without one. Then {}",
+                    part.id, fix.words);
+  fix.only_holds = readers.empty() && !part.data.unmounted;
   return true;
 }
 

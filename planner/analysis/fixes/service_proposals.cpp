@@ -2,11 +2,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "planner/analysis/fixes/proposals.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -51,7 +54,7 @@ bool names_a_place(const Asked& asked, const model::Text& text) {
 std::string before_it_moves(const model::Service& service) {
   std::vector<std::string> paths;
   for (const model::Mount& mount : service.volumes)
-    if (mount.type == "bind" && !mount.source->ends_with(".sock")) paths.push_back(*mount.source);
+    if (mount.type == "bind" && !catalogue::holds_no_data(*mount.source, "")) paths.push_back(*mount.source);
   std::string words = paths.empty() ? "" : fmt::format("those nodes need {} too", text::enumerate(paths));
   if (std::ranges::any_of(service.ports, &model::PortMapping::is_host))
     words = then(words, "it publishes a port in host mode, so clients must follow it to its node");
@@ -81,6 +84,10 @@ bool drop(const Asked& asked, Fix& fix, bool only_places) {
     written.push_back(each.has_variable() ? each.written : *each);
   }
   if (dropped.empty()) return false;
+  const bool labels_guessed =
+      (asked.topology().labels_unknown || !asked.cluster().has_layout()) &&
+      !std::ranges::all_of(dropped, [&](const model::Text& each) { return names_a_place(asked, each); });
+  if (labels_guessed && !asked.part.data.storage.empty()) return false;  // the label may say which nodes have the mount
   fix.words = then(fix.words, fmt::format("remove the constraint{} {} of {}{}, if it can run on other nodes",
                                           dropped.size() == 1 ? "" : "s", text::enumerate(written), service->name,
                                           asked.cluster().compose.size() > 1 ? " from every file" : ""));
@@ -90,12 +97,31 @@ bool drop(const Asked& asked, Fix& fix, bool only_places) {
     fix.edit.services[*asked.service].added = {"node.role == manager"};
     fix.words = then(fix.words, "keep it on the managers, because it uses Docker's socket");
   }
-  if (!std::ranges::all_of(dropped, [&](const model::Text& each) { return names_a_place(asked, each); }) &&
-      (asked.topology().labels_unknown || !asked.cluster().has_layout()))
-    fix.words = then(fix.words, "or make sure that several nodes meet it, which this input does not show");
+  if (labels_guessed)
+    fix.words =
+        then(fix.words, "or keep it, and give that label to a second node: this input does not show how many have it");
   fix.words = then(fix.words, before_it_moves(*service));
   fix.edit.services[*asked.service].dropped = std::move(dropped);
   return true;
+}
+
+/// A proxy passes requests to it, or it publishes a port that is usual for HTTP.
+bool serves_http(const Asked& asked, const model::Service& service) {
+  constexpr std::array kPorts{80, 443, 3000, 5000, 8000, 8080, 8443};
+  const auto is_for_http = [&](const model::PortMapping& port) {
+    return std::ranges::count(kPorts, *port.published) + std::ranges::count(kPorts, *port.target) > 0;
+  };
+  const auto routes_to_it = [&](const model::ServiceRole& role) {
+    return std::ranges::count(role.routes, service.name) > 0;
+  };
+  return asked.cluster().roles[*asked.service].routed || std::ranges::any_of(service.ports, is_for_http) ||
+         std::ranges::any_of(asked.cluster().roles, routes_to_it);
+}
+
+/// Two such tasks would each request their own, and get each other's challenges. A configuration file may ask for it.
+bool may_request_certificates(const model::Service& service) {
+  const std::string image = stackfile::image_word(service);
+  return image != "nginx" && image != "haproxy" && image != "envoy";
 }
 
 std::string if_it_has_data(const std::string& name) {
@@ -215,8 +241,8 @@ bool add_replica(const Asked& asked, Fix& fix) {
     return false;
   const model::ServiceRole& role = asked.cluster().roles[*asked.service];
   const stackfile::KeptData& data = asked.part.data;
-  if (!(role.published || role.routed) || role.store || role.server || data.reach != stackfile::Reach::none ||
-      data.certificates)
+  if (!serves_http(asked, *service) || role.store || role.server || role.optional != model::Optional::no ||
+      data.reach != stackfile::Reach::none || (role.proxy && may_request_certificates(*service)))
     return false;
   ServiceEdit& edit = fix.edit.services[*asked.service];
   edit.second_replica = true;

@@ -9,6 +9,7 @@
 #include "planner/analysis/fixes/shared_folders.hpp"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <utility>
 
@@ -18,12 +19,14 @@
 namespace planner::fixes {
 namespace {
 
+constexpr std::array<std::string_view, 7> kNeverShared{"/etc", "/home", "/media", "/mnt", "/usr", "/var", "/var/lib"};
+
 std::string parent_of(const std::string& path) { return path.substr(0, path.rfind('/')); }
 
 /// The outermost directory of the path that may be a mount of its own.
 std::string outermost_mount(const std::string& path) {
   std::string mount = path.substr(0, path.find('/', 1));
-  while (mount.size() < path.size() && (mount == "/var" || mount == "/var/lib" || mount == "/usr" || mount == "/etc"))
+  while (mount.size() < path.size() && std::ranges::count(kNeverShared, mount) > 0)
     mount = path.substr(0, path.find('/', mount.size() + 1));
   return mount;
 }
@@ -54,7 +57,8 @@ std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& judged
     if (part.is_member() ? !suspected.contains(*part.quorum) : !weak.contains(&part)) continue;
     for (const stackfile::MountData& mount : part.data.staying) {
       const bool plain = mount.path.starts_with('/') && mount.path.find('$') == std::string::npos &&
-                         mount.path.find("/../") == std::string::npos && !mount.path.starts_with("//");
+                         mount.path.find("/../") == std::string::npos && !mount.path.starts_with("//") &&
+                         !catalogue::lies_under(mount.path, "/var/lib/docker");
       if (!plain) return std::nullopt;
       paths.push_back(mount.path);
     }

@@ -54,6 +54,19 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
       {.unused = rules::unused_allowances(facts.file, facts.cluster.allowances, allowed, facts.today, ran)});
 }
 
+/// In a stack file, the finding of `lint` stands on the service, and so does a comment that allows it.
+bool is_allowed_at_service(const rules::Facts& facts, text::Finding finding) {
+  const model::ComposeSource& source = facts.cluster.compose_source;
+  const yaml::YamlValue* services = source.root.get("services");
+  const yaml::YamlField* service = services == nullptr ? nullptr : services->find(finding.place);
+  if (service == nullptr) return false;
+  const auto file = static_cast<std::size_t>(service->where.file);
+  finding.file = source.files[file];
+  finding.where = service->where;
+  std::vector<text::Finding> one{std::move(finding)};
+  return !rules::silence(one, source.files[file], source.allowances[file], facts.today).empty();
+}
+
 /// `lint` judges stack files one by one, and may not see that they miss a goal together, or that they cannot be read.
 void add_missed_goals(const rules::Facts& facts, std::vector<text::Finding>& findings) {
   const auto is_goal = [](const rules::Rule& rule) { return rules::group_of(rule).name == "goals"; };
@@ -61,10 +74,10 @@ void add_missed_goals(const rules::Facts& facts, std::vector<text::Finding>& fin
   rules::silence(missed, facts.file, facts.cluster.allowances, facts.today);
   std::set<std::string> said;
   for (const text::Finding& finding : findings) said.insert(finding.rule);
-  for (const std::vector<text::Allowance>& of_file : facts.cluster.compose_source.allowances)
-    for (const text::Allowance& comment : of_file) said.insert(comment.rule);
-  std::ranges::copy_if(missed, std::back_inserter(findings),
-                       [&](const text::Finding& finding) { return !said.contains(finding.rule); });
+
+  std::ranges::copy_if(missed, std::back_inserter(findings), [&](const text::Finding& finding) {
+    return !said.contains(finding.rule) && !is_allowed_at_service(facts, finding);
+  });
 }
 
 /// Returns the errors in the compose files.

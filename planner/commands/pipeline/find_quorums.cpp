@@ -1,11 +1,15 @@
 // Gives the spec's checks and the table of systems what they need to know of a layout's services.
 #include "planner/commands/pipeline/find_quorums.hpp"
 
+#include <fmt/format.h>
+
 #include <map>
 #include <optional>
 
 #include "planner/analysis/capacity/stack_room.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/input/systems/outside_stores.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 #include "planner/input/systems/service_roles.hpp"
 #include "planner/input/systems/suspect_clusters.hpp"
@@ -80,6 +84,12 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
     move_to_compose_file(cluster.quorums[i], cluster.compose_source);
   systems::Roles roles = systems::find_roles(services, cluster.quorums);
   cluster.roles = std::move(roles.of);
+  if (const std::vector<std::string> hosts =
+          cluster.as_written ? systems::outside_stores(services, cluster.roles) : std::vector<std::string>();
+      !hosts.empty())
+    cluster.as_written->conditions.push_back(fmt::format(
+        "{}, which these files name and do not define, {} the loss too (--stack NAME=FILE adds another stack)",
+        text::enumerate(hosts), hosts.size() == 1 ? "survives" : "survive"));
   for (text::Finding& error : roles.in_spec) {
     error.rule = "unknown-reference";
     error.file = file;

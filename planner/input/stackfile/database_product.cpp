@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
@@ -114,7 +115,9 @@ std::string_view database_in_image(const model::Service& service) {
   const std::string name = image_word(service);
   if (const std::string_view product = of_public_image(name); !product.empty()) return product;
   const NameWords image = name.starts_with('$') ? NameWords() : words_in_name(name);
-  if (any_among(image, kBesideDatabase) || any_among(words_in_name(service.name), kBesideDatabase)) return {};
+  if (catalogue::is_tool_image(plain_image(service)) || any_among(image, kBesideDatabase) ||
+      any_among(words_in_name(service.name), kBesideDatabase))
+    return {};
   for (const DatabaseSigns& signs : kDatabaseSigns)
     if (keeps_files_of(signs, service, image) || (is_named_after(signs, image) && !looks_like_application(service)))
       return signs.product;

@@ -126,7 +126,7 @@ MountData DataPlaces::of_path(const std::string& path) const {
 }
 
 MountData DataPlaces::of_volume(const model::Mount& mount) const {
-  if (mount.source->empty()) return {Reach::node, "a volume"};
+  if (mount.source->empty()) return {Reach::node, std::string(kAnonymousVolume)};
   const std::string name = "the volume " + text::shortened(*mount.source);
   const auto found = volumes_.find(*mount.source);
   const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
@@ -190,6 +190,8 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
     kept.path = text::shortened(data.path);
     kept.what = (mount.type == "bind" ? "it writes to " : "it has ") + data.name;
   }
+  const auto is_anonymous = [](const MountData& mount) { return mount.name == kAnonymousVolume; };
+  kept.unmounted = !kept.staying.empty() && std::ranges::all_of(kept.staying, is_anonymous);
   if (const std::string_view database = has_place || kept.reach == Reach::node ? "" : database_served(service);
       !database.empty()) {
     kept.reach = Reach::node;

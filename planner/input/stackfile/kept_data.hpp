@@ -13,6 +13,8 @@ namespace planner::stackfile {
 
 using catalogue::Reach;
 
+inline constexpr std::string_view kAnonymousVolume = "a volume";  // as MountData::name
+
 struct MountData {
   Reach reach = Reach::none;
   std::string name = {};    // "the volume db", "the path /srv/db"
@@ -32,7 +34,7 @@ struct KeptData {
   std::string path = {};                  // on the node, if the mount of `what` has one
   std::vector<MountData> staying = {};    // all mounts whose data may stay behind
   std::vector<std::string> storage = {};  // what all nodes reach: "the volume media", "/mnt/pool"
-  bool unmounted = false;                 // it is a database without a mount for its files
+  bool unmounted = false;                 // it has no named volume and no path for its data, so each task starts anew
   bool certificates = false;              // of a proxy, on its node: it requests them again elsewhere
 
   /// True if a task that moves to another node may find its data missing.

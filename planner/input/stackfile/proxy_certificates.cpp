@@ -32,6 +32,23 @@ std::vector<std::string> acme_files(const model::Service& service) {
   return files;
 }
 
+/// True if an option names something else in the mount, such as a directory of routes or the root of a site.
+bool has_other_files(const model::Service& service, const model::Mount& mount) {
+  std::string options;
+  for (const model::Text& words : service.command) options += *words + " ";
+  for (const model::Pair& variable : service.env)
+    if (variable.name->starts_with("TRAEFIK_")) options += *variable.value + " ";
+  const std::vector<std::string> certificates = acme_files(service);
+  for (std::size_t begin = 0, end = 0; begin < options.size(); begin = end + 1) {
+    end = std::min(options.find_first_of(" \n=\"'", begin), options.size());
+    const std::string word = options.substr(begin, end - begin);
+    if (catalogue::lies_under(word, *mount.target) && !word.ends_with(".log") &&
+        std::ranges::count(certificates, word) == 0)
+      return true;
+  }
+  return false;
+}
+
 /// A volume for its whole configuration directory also has files that somebody has put there.
 bool is_acme_storage_of_traefik(const model::Service& service, const model::Mount& mount) {
   if (catalogue::lies_under("/etc/traefik", *mount.target) && mount.type != "bind") return false;
@@ -55,9 +72,10 @@ bool is_state_of_caddy(const model::Mount& mount) {
 
 bool holds_only_certificates(const model::Service& service, const model::Mount& mount) {
   const std::string program = image_word(service);
-  if (program.ends_with("traefik")) return is_acme_storage_of_traefik(service, mount);
+  if (program.ends_with("traefik"))
+    return is_acme_storage_of_traefik(service, mount) && !has_other_files(service, mount);
   const bool caddy = program.ends_with("caddy") || program.starts_with("caddy-");
-  return caddy && is_state_of_caddy(mount);
+  return caddy && is_state_of_caddy(mount) && !has_other_files(service, mount);
 }
 
 }  // namespace planner::stackfile

@@ -28,6 +28,12 @@ const model::Pair* label_named(const model::Service& service, std::string_view k
   return found == service.labels.end() ? nullptr : &*found;
 }
 
+/// The last name of its image, or for an own build of Caddy with that module, the name of the public one.
+std::string proxy_program(const model::Service& service) {
+  const std::string image = image_word(service);
+  return contains_any(image, {"caddy"}) && settings_of(service).runs({"docker-proxy"}) ? "caddy-docker-proxy" : image;
+}
+
 class RoleFinder {
  public:
   RoleFinder(std::span<const NamedService> services, std::span<const model::DataQuorum> quorums)
@@ -93,7 +99,7 @@ model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
   const auto is_host = [](const model::Attachment& network) { return network.name == "host"; };
   model::ServiceRole role;
   if (service.placeholder) return role;
-  role.proxy = catalogue::is_proxy_image(image);
+  role.proxy = catalogue::is_proxy_image(image) || proxy_program(service) != image_word(service);
   role.published = !service.ports.empty() || catalogue::is_tunnel_image(image) ||
                    (role.proxy && std::ranges::any_of(service.networks, is_host));
   role.store = members_.contains(service.name) || is_store(service);
@@ -215,7 +221,7 @@ void RoleFinder::add_bonds(std::size_t user, const std::set<std::size_t>& named)
 }
 
 void RoleFinder::add_routes(std::size_t proxy) {
-  const auto [found, fresh] = routed_.try_emplace(image_word(*services_[proxy].service));
+  const auto [found, fresh] = routed_.try_emplace(proxy_program(*services_[proxy].service));
   for (std::size_t i = 0; fresh && i < services_.size(); ++i)
     if (asks_for_requests(*services_[i].service, found->first)) found->second.push_back(i);
   for (const std::size_t other : found->second)

@@ -86,7 +86,8 @@ bool makes_backups(const NamedService& named) {
       " postgres postgresql postgis pgvector timescaledb mysql mariadb percona mongo mongodb redis valkey alpine "
       "busybox debian ubuntu ";
   const model::Service& service = *named.service;
-  const bool by_name = has_word_among(short_name(named), " backup backups ");
+  const bool by_name = has_word_among(short_name(named), " backup backups ") &&
+                       !has_word_among(short_name(named), " api server web ui ");
   const bool stock = contains_any(kStockImages, {" " + image_word(service) + " "});
   if ((!by_name && !stock) || takes_requests(named)) return false;
   return (by_name && stock) ||

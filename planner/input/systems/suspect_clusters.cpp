@@ -36,28 +36,14 @@ bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& 
   return places.of(service).may_stay_behind() || has_mount_of_slot(service, places) || is_store(service);
 }
 
-/// Clients reach it over HTTP, it uses a database, or its mounts have the names of a web application's files.
-bool is_web_application(const model::Service& service) {
-  const auto is_for_http = [](const model::PortMapping& port) { return port.published == 80 || port.published == 443; };
-  const auto is_route = [](const model::Pair& label) {
-    return label.name->starts_with("traefik.http.") || label.name->starts_with("traefik.frontend.") ||
-           label.name->starts_with("caddy");
-  };
-  const ProgramSettings settings = settings_of(service);
-  const bool has_database =
-      settings.find({"database_url", "db_host", "database_host", "postgres_host", "mysql_host"}) != nullptr;
-  return !is_store(service) && !server_of(service) &&
-         (has_database || std::ranges::any_of(service.ports, is_for_http) ||
-          std::ranges::any_of(service.labels, is_route) ||
-          contains_any(settings.files,
-                       {"upload", "media", "static", "public", "assets", "/www", "wp-content", "/html"}));
+bool is_lone_database(const model::Service& service) {
+  return is_database_without_replication(service) &&
+         !contains_any(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
 }
 
 /// True if nothing suggests that its tasks copy their data to each other.
 bool works_alone(const model::Service& service) {
-  if (!stackfile::database_served(service).empty())
-    return is_database_without_replication(service) &&
-           !contains_any(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
+  if (!stackfile::database_served(service).empty()) return is_lone_database(service);
   return is_web_application(service) || (service.is_global() && !is_store(service) && !server_of(service));
 }
 
@@ -150,7 +136,7 @@ class Suspects {
     // Whoever says of a service that its data is on its node says that no sibling stands in for it.
     const auto shares = [&](const NamedService* each) {
       return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
-             stackfile::stated_reach(*each->service) != stackfile::Reach::node;
+             !is_lone_database(*each->service) && stackfile::stated_reach(*each->service) != stackfile::Reach::node;
     };
     if (!named && std::ranges::count_if(siblings, shares) < 2) return;
     std::vector<std::string> names;
@@ -173,7 +159,7 @@ class Suspects {
     add(service, service.name, {service.name}, "each task keeps data");
     quorums_.back().by_data = !named_peers && rests_on_mounts(service);
     quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(service) &&
-                               data_.of(service).reach == stackfile::Reach::node;
+                               (data_.of(service).reach == stackfile::Reach::node || is_lone_database(service));
   }
 
  private:
@@ -199,6 +185,22 @@ class Suspects {
 };
 
 }  // namespace
+
+bool is_web_application(const model::Service& service) {
+  const auto is_for_http = [](const model::PortMapping& port) { return port.published == 80 || port.published == 443; };
+  const auto is_route = [](const model::Pair& label) {
+    return label.name->starts_with("traefik.http.") || label.name->starts_with("traefik.frontend.") ||
+           label.name->starts_with("caddy");
+  };
+  const ProgramSettings settings = settings_of(service);
+  const bool has_database =
+      settings.find({"database_url", "db_host", "database_host", "postgres_host", "mysql_host"}) != nullptr;
+  return !is_store(service) && !server_of(service) &&
+         (has_database || std::ranges::any_of(service.ports, is_for_http) ||
+          std::ranges::any_of(service.labels, is_route) ||
+          contains_any(settings.files,
+                       {"upload", "media", "static", "public", "assets", "/www", "wp-content", "/html"}));
+}
 
 void suspect_clusters(std::span<const NamedService> services, const stackfile::DataPlaces& data, bool on_each_host,
                       std::vector<model::DataQuorum>& quorums) {

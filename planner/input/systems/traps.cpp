@@ -37,8 +37,8 @@ std::string check_that_needs_peers(const System& system, const Member& member, c
   for (const model::Text& word : service.healthcheck->test) check += plain_text(word) + " ";
   // Without -f curl passes on any answer, and so does a check that ends in "|| true".
   const bool ignores_answer = contains_any(check, {"curl"}) && !contains_any(check, {" -f", " -sf", "--fail", "grep"});
-  if (ignores_answer ||
-      contains_any(check, {"|| true", "|| exit 0", "serializable=true", "local=true", "-only=true", "-only=1"}))
+  if (ignores_answer || contains_any(check, {"|| true", "|| exit 0", "catch", "serializable=true", "local=true",
+                                             "-only=true", "-only=1"}))
     return "";
   for (const std::string& part : split_at(system.peer_checks, ","))
     if (contains_any(check, {part})) return part;

@@ -76,25 +76,47 @@ Advice holding_advice(const rules::Facts& facts, const std::vector<const applica
   return advice;
 }
 
-/// The fixes of the findings that decide a state, or with `conditions` of those that only add a condition.
-void add_hazard_fixes(const rules::Facts& facts, bool conditions, std::vector<Advice>& advice) {
-  const std::set<std::size_t> quorums = application::required_quorums(facts.application);
-  std::set<std::string_view> counting;
-  for (const application::Part& part : facts.application.parts) {
-    const bool said = part.always || (part.hazard && part.hazard->harm == model::Harm::comeback && part.required);
-    if (application::counts_for_verdict(part, quorums) && (conditions || !said)) counting.insert(part.id);
-  }
-  std::map<std::string, std::vector<std::string>> by_fix;
-  for (const model::Hazard& hazard : facts.cluster.hazards)
-    if ((hazard.kind == text::Bearing::Kind::condition) == conditions && !hazard.fix.empty() &&
-        counting.contains(hazard.service))
-      if (std::vector<std::string>& names = by_fix[hazard.fix]; names.empty() || names.back() != hazard.service)
-        names.push_back(hazard.service);
+/// By each fix, the services that need it.
+using ServicesByFix = std::map<std::string, std::vector<std::string>>;
+
+void add_hazard_fixes(std::string_view lead, const ServicesByFix& by_fix, std::vector<Advice>& advice) {
   std::size_t told = 0;
   for (const auto& [fix, names] : by_fix)
-    if (++told <= kErrorsAtMost)
-      advice.push_back(
-          {fmt::format("{} {}: {}.", conditions ? "To remove a condition for" : "Fix", text::enumerate(names), fix)});
+    if (++told <= kErrorsAtMost) advice.push_back({fmt::format("{} {}: {}.", lead, text::enumerate(names), fix)});
+}
+
+/// The parts that a finding keeps from working. Those that it leaves weak or in doubt have advice of their own.
+ServicesByFix hindered_services(const application::Application& all) {
+  const std::set<std::size_t> quorums = application::required_quorums(all);
+  ServicesByFix by_fix;
+  for (const application::Part& part : all.parts)
+    if (part.kind == application::Kind::service && part.hazard && !part.hazard->fix.empty() &&
+        (part.hindered() || part.is_member()) && application::counts_for_verdict(part, quorums))
+      by_fix[part.hazard->fix].push_back(part.id);
+  return by_fix;
+}
+
+ServicesByFix services_with_conditions(const rules::Facts& facts) {
+  std::set<std::pair<std::string, std::string>> told;  // the part, and the clause
+  for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
+    if (!part.empty()) told.emplace(part, condition.clause);
+  ServicesByFix by_fix;
+  for (const model::Hazard& hazard : facts.cluster.hazards)
+    if (!hazard.fix.empty() && told.erase({hazard.service, hazard.condition.clause}) > 0)
+      by_fix[hazard.fix].push_back(hazard.service);
+  return by_fix;
+}
+
+/// A service that no node may run has an error of `lint`, unless the input is a table of nodes.
+void add_idle_services(const Survey& survey, std::vector<Advice>& advice) {
+  if (!survey.facts.cluster.topology.labels_unknown) return;
+  std::vector<std::string> names;
+  for (const application::Part* part : survey.verdict.stopped)
+    if (part->gap == application::Gap::idle && !part->hindered()) names.push_back(part->id);
+  if (!names.empty())
+    advice.push_back(
+        {fmt::format("Compare the constraints of {} with the list of nodes: no active node in it meets them.",
+                     text::enumerate(names))});
 }
 
 std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
@@ -107,7 +129,8 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   std::string managers = fix_of_managers(facts);
   Advice holding = holding_advice(facts, parts);
   std::vector<Advice> advice, following;
-  add_hazard_fixes(facts, false, advice);
+  add_hazard_fixes("Fix for", hindered_services(facts.application), advice);
+  add_idle_services(survey, advice);
   for (const application::Part* part : parts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
     if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
@@ -210,7 +233,8 @@ void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Se
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
   std::vector<Advice> fixes = fixes_of_parts(survey, all);
   add_settling(survey, fixes);
-  if (survey.verdict.weakest == nullptr) add_hazard_fixes(survey.facts, true, fixes);
+  if (survey.verdict.weakest == nullptr)
+    add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts), fixes);
   std::set<std::pair<std::string, std::string>> fixed;  // rule and service
   for (const model::Hazard& hazard : survey.facts.cluster.hazards)
     if (hazard.kind != text::Bearing::Kind::condition) fixed.emplace(hazard.rule, hazard.service);
@@ -223,7 +247,8 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
       continue;
     const bool runs_nowhere = finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
     // What keeps a service from starting comes before what would make it survive.
-    const bool first = rule != nullptr && rule->harm == model::Harm::start;
+    const bool first =
+        rule != nullptr && rule->harm == model::Harm::start && !survey.verdict.stopped.empty() && !survey.facts.now;
     if (shown.size() < kErrorsAtMost && shown.emplace(finding.rule, runs_nowhere ? finding.message : "").second)
       fixes.insert(first ? fixes.begin() + in_front++ : fixes.end(),
                    Advice{fmt::format("Error {}: {}{}{}", finding.rule, finding.message,

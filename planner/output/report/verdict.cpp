@@ -222,7 +222,11 @@ void add_losses(const Survey& survey, Section& section) {
     say(section, fmt::format("LOSING {} STOPS EVERYTHING:", topology.domains[*zone].id), "all nodes are in this zone");
   const bool doubt = add_doubts(survey, section);
   const bool promised = survey.verdict.weaknesses.empty() && survey.verdict.unchecked.empty();
-  if (!doubt && promised && !survey.verdict.parts.empty()) add_all_clear(survey, section.blocks.empty(), section);
+  const auto has_tasks = [](const application::Part* part) { return part->kind > application::Kind::entry; };
+  const bool all_stopped =
+      !survey.verdict.stopped.empty() && std::ranges::none_of(survey.verdict.parts, has_tasks) && !survey.managers;
+  if (!doubt && promised && !all_stopped && !survey.verdict.parts.empty())
+    add_all_clear(survey, section.blocks.empty(), section);
   if (section.blocks.empty() && survey.verdict.parts.empty() && has_application(survey.facts.cluster))
     say(section, "NO SERVICE WAS CHECKED:", "each one is optional, is a job, or has no replicas");
   if (!doubt && !promised && survey.managers) add_managers(survey, section);

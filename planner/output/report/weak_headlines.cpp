@@ -29,6 +29,12 @@ bool is_node_of_part(const Survey& survey, const Weakness& weak) {
   return stops_with_its_node(weak) && !names_the_loss(survey, weak);
 }
 
+/// True if labels hold the part to its node, and the input does not show how many nodes have them.
+bool guesses_labels(const Survey& survey, const Weakness& weak) {
+  const model::Cluster& cluster = survey.facts.cluster;
+  return is_node_of_part(survey, weak) && (!cluster.has_layout() || cluster.topology.labels_unknown);
+}
+
 std::string same_place(const Weakness& weak) {
   return weak.level == "node" ? "on the same node" : "in the same " + weak.level;
 }
@@ -51,7 +57,7 @@ bool share_a_headline(const Weakness& a, const Weakness& b) {
 
 std::string why_several_stop(const Weakness& first) {
   if (first.hit.part->separate_data) return "each of their tasks has data that the others lack";
-  if (comes_back_empty(first)) return "Swarm starts them again without their data";
+  if (comes_back_empty(first)) return "Swarm starts each of them again without its data";
   return why_services_stop(first.hit.outcome.cause);
 }
 
@@ -78,7 +84,7 @@ void add_headline(const Survey& survey, const std::vector<const Weakness*>& grou
 /// Swarm makes a volume where it is missing, but no directory for a bind mount.
 std::string how_it_comes_back(const application::Part& part) {
   if (part.hazard) return part.hazard->why;
-  if (part.data.unmounted) return "it is a database without a volume for its files";
+  if (part.data.unmounted) return "it has no named volume for its data";
   if (part.data.staying.empty()) return "Swarm starts it on another node without its data";
   if (part.data.path.empty()) return "Swarm starts it on another node with a new volume";
   return fmt::format("Swarm starts it on another node that has the path {}, without the files in it", part.data.path);
@@ -99,8 +105,14 @@ std::string what_happens_to(const Survey& survey, const Weakness& weak) {
   if (own_data && part.restarts_empty)
     return how_it_comes_back(part) + (part.hazard && !matters.empty() ? "; " + matters : and_matters);
   if (own_data && part.data.reach == stackfile::Reach::node)
-    return fmt::format("{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node", part.data.what,
-                       and_matters, part.held ? ". It waits until that node is back" : "");
+    return fmt::format(
+        "{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node", part.data.what, and_matters,
+        !part.held                     ? ""
+        : guesses_labels(survey, weak) ? ". It waits until that node is back, if no other node has its label"
+                                       : ". It waits until that node is back");
+  if (weak.hit.outcome.cause == application::Cause::pinned && guesses_labels(survey, weak))
+    return fmt::format("{} stops if no other node meets its constraints, and the input does not show that one does{}",
+                       part.id, matters.empty() ? "" : "; " + matters);
   return fmt::format("{} {}, because {}{}", part_name(part), certain ? "stops" : "can stop",
                      why_it_stops(weak.hit, same_place(weak)), matters.empty() ? "" : "; " + matters);
 }
@@ -161,8 +173,8 @@ void add_shared_question(const Survey& survey, Section& section) {
   add_weak_line(
       section, fmt::format("IT DEPENDS ON WHETHER ALL NODES SHARE {}.", text::enumerate(shared.paths)),
       fmt::format(
-          "If they do, the application survives the loss of any {}{}. If they do not, it stops: {} {} back empty on "
-          "another node, or not at all if no other node has the directory",
+          "If they do, the application survives the loss of any {}{}. If they do not, it stops: on another node, {} {} "
+          "back empty, or not at all if the directory is missing there",
           largest_losses(survey), back, any_of_names(names, " and "), one ? "comes" : "come"));
   std::ranges::move(condition_blocks("With shared storage, it survives only if", shared.conditions),
                     std::back_inserter(section.blocks));

@@ -27,7 +27,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                          service.name, part, system.name),
          .where = service.healthcheck->test.back().where,
          .place = service.name,
-         .help = fmt::format("use a check that asks only this member, such as `{}`, or none", system.own_check),
+         .help = fmt::format("use a health check that asks only this member, such as `{}`, or none", system.own_check),
          .bearing = {text::Bearing::Kind::certain,
                      fmt::format("the health check of {} needs its peers, whose names resolve only once they are "
                                  "healthy, so the cluster never forms",

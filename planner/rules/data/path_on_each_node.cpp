@@ -124,6 +124,13 @@ text::Finding word(const model::Service& service, const model::Cluster& layout, 
           .help = "create the path on every node that may run the service"};
 }
 
+/// The judge counts the paths with data by itself.
+text::Bearing bearing_of(const model::Service& service, Kind kind, std::vector<std::string> paths) {
+  if (paths.empty()) return {text::Bearing::Kind::none};
+  const std::string clause = kind == Kind::relative_pinned ? "the node of " + service.name + " has {}" : "";
+  return {text::Bearing::Kind::condition, clause, std::move(paths)};
+}
+
 /// Stacks are deployed from a manager, and whoever names one node may well deploy from it.
 bool may_deploy_there(const model::Service& service, const model::Cluster& layout) {
   return layout.topology.nodes.size() == 1 || held_to_role(service, "manager") != nullptr ||
@@ -139,27 +146,34 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     const capacity::StackRoom* room = in.judged == nullptr ? nullptr : &in.judged->rooms[i];
     const bool stays = room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service);
     std::map<Kind, std::vector<std::string>> paths;
+    std::map<Kind, std::vector<std::string>> without_data;  // creating a directory for data on every node helps nobody
     std::map<Kind, text::SourceRange> first;
     for (const model::Mount& written : service.volumes) {
       const model::Mount mount = without_volume(in.stack, written);
       const std::string& source = *mount.source;
       model::Mount writable = written;  // a shared path is on every node, also if it is only read
       writable.read_only = {};
-      const stackfile::Reach reach = places.of(service, writable).reach;
+      const stackfile::MountData data = places.of(service, writable);
+      const bool on_network = !data.path.empty() && !(data.basis.empty() && data.shared_root.empty());
+      const stackfile::Reach reach = on_network ? stackfile::Reach::all : data.reach;
       std::optional<Kind> kind = kind_of(service, mount, source, reach);
       if (kind == Kind::with_data && (*mount.read_only || states_no_data_stays(in, service))) kind = Kind::needed;
       if (stays && kind == Kind::relative && !may_deploy_there(service, in.layout)) kind = Kind::relative_pinned;
       if (!kind || (stays && kind != Kind::relative_device && kind != Kind::relative_pinned)) continue;
       paths[*kind].push_back(text::shortened(source));
       first.try_emplace(*kind, mount.where);
+      if (reach <= stackfile::Reach::all || *mount.read_only || states_no_data_stays(in, service))
+        without_data[*kind].push_back(text::shortened(source));
     }
     for (const auto& [kind, where] : first) {
       findings.push_back(word(service, in.layout, kind, paths[kind]));
       findings.back().where = where;
       findings.back().place = service.name;
-      findings.back().bearing.things = paths[kind];
-      if (kind == Kind::relative_pinned)
-        findings.back().bearing = {text::Bearing::Kind::condition, "the node of its service has {}", paths[kind]};
+      findings.back().bearing = bearing_of(service, kind, without_data[kind]);
+      if (without_data[kind].size() < paths[kind].size() && (kind == Kind::relative || kind == Kind::relative_pinned))
+        findings.back().help =
+            "keep its data in a named volume, and hold the service to one node; use configs for a file that it only "
+            "reads";
     }
   }
   return findings;

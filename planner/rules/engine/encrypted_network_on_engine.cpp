@@ -95,7 +95,7 @@ extern const RulePage page;  // encrypted_network_on_engine.md
 extern const Rule rule{
     .name = "encrypted-network-on-engine",
     .severity = text::Severity::error,
-    .harm = model::Harm::reach,
+    .harm = model::Harm::start,
     .only_if = "the engines can carry the encrypted network {}",
     .wider = true,
     .running = true,

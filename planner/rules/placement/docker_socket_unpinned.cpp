@@ -56,7 +56,7 @@ extern const Rule rule{
     .name = "docker-socket-unpinned",
     .severity = text::Severity::warning,
     .harm = model::Harm::start,
-    .only_if = "the program of {} can work with the Docker socket of any node",
+    .only_if = "Swarm happens to run {} on a manager, or no program asks about the Swarm through that Docker socket",
     .page = page,
     .check = check,
 };

@@ -113,6 +113,7 @@ extern const Rule rule{
     .name = "dollar-unescaped",
     .severity = text::Severity::error,
     .harm = model::Harm::start,
+    .only_if = "the program of {} gets the values that you mean, although `swarmplan lint` warns of a dollar sign",
     .refused = true,
     .page = page,
     .check = check,

@@ -73,7 +73,9 @@ extern const RulePage page;  // file_mode_decimal.md
 extern const Rule rule{
     .name = "file-mode-decimal",
     .severity = text::Severity::warning,
-    .harm = model::Harm::none,
+    .harm = model::Harm::start,
+    .only_if = "the program of {} accepts the permissions that a mode without a leading 0 gives",
+    .on_keys = true,
     .page = page,
     .check = check,
     .mend = mend_mode,

@@ -119,8 +119,10 @@ std::vector<text::Finding> check(const Facts& facts) {
          .where = change.where,
          .place = change.path.substr(name, end - name),
          .help = cure_of(need),
-         .bearing = {need == "deploy.placement.preferences" ? text::Bearing::Kind::none
-                                                            : text::Bearing::Kind::condition}});
+         .bearing = {
+             need == "deploy.placement.preferences" ? text::Bearing::Kind::none : text::Bearing::Kind::condition,
+             "the application works without {}, which a Swarm service cannot have",
+             {change.path}}});
   }
   return findings;
 }
@@ -133,7 +135,7 @@ extern const Rule rule{
     .name = "need-not-kept",
     .severity = text::Severity::warning,
     .harm = model::Harm::start,
-    .only_if = "the program of {} works without the settings that a Swarm service cannot have",
+
     .page = page,
     .check = check,
 };

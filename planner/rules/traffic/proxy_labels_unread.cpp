@@ -20,9 +20,9 @@ std::string protocol_of(std::string_view route) {
   return text::lower_case(route.substr(kPrefix.size(), route.find('.', kPrefix.size()) - kPrefix.size()));
 }
 
-/// Of version 1: traefik.port.
+/// Of version 1: traefik.port and traefik.SEGMENT.port.
 bool is_port(std::string_view key) {
-  return key == "traefik.port" || key.find(".loadbalancer.server.") != std::string_view::npos;
+  return key.ends_with(".port") || key.find(".loadbalancer.server.") != std::string_view::npos;
 }
 
 /// Without a Traefik in the files, its provider is not known. A service with a port of its own has other clients too.
@@ -52,7 +52,8 @@ std::optional<text::Finding> without_port(const model::Service& service, const s
       .place = service.name,
       .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
                           route ? protocol_of(*first->name) : "http", service.name),
-      .bearing = bearing_of(service, traefik, "Traefik ignores its route, because no label gives its port",
+      .bearing = bearing_of(service, route ? traefik : TraefikProviders(),
+                            "Traefik ignores its route, because no label gives its port",
                             "no client needs the route to {}, which lacks the label with the port")};
 }
 
@@ -72,7 +73,7 @@ std::optional<text::Finding> on_containers(const model::Service& service, const 
       .bearing = bearing_of(service, traefik,
                             "its Traefik labels are on the containers, and Traefik reads those of the service, so "
                             "every request gets 404",
-                            "Traefik reads the labels on the containers of {}, which it does only on its own node")};
+                            "the Traefik that serves {} has the provider docker, and runs on the same node")};
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {

@@ -44,7 +44,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   std::vector<text::Finding> findings;
   constexpr std::size_t most_networks = 1000;  // each label is held against each; nobody has more
   const model::Service& service = in.service;
-  if (in.stack.networks.size() > most_networks) return findings;
+  if (in.stack.networks.size() > most_networks || text::lower_case(service.label("traefik.enable")) == "false")
+    return findings;
   for (const model::Pair& label : split_defaults(service.labels)) check_label(in.stack, service, label, findings);
   for (const model::Pair& label : split_defaults(stackfile::read_pairs(in.written.value.get("labels"))))
     check_label(in.stack, service, label, findings);

@@ -35,7 +35,10 @@ bool always_meet(const model::Service& proxy, const model::Service& service) {
                         : *each == *constraint;
     });
   };
-  if (service.is_global()) return std::ranges::all_of(service.constraints, proxy_has);
+  const auto leaves_out_no_proxy = [&](const model::Text& each) {
+    return each->starts_with("node.platform.os") || proxy_has(each);
+  };
+  if (service.is_global()) return std::ranges::all_of(service.constraints, leaves_out_no_proxy);
   return std::ranges::any_of(service.constraints,
                              [&](const model::Text& each) { return is_pin(each) && proxy_has(each); });
 }
@@ -56,16 +59,33 @@ text::Bearing bearing_on(const model::Service& proxy, const model::Service& serv
   return {text::Bearing::Kind::doubt, sees + ", so requests arrive only while Swarm happens to run both on one node"};
 }
 
+/// The services of all files that have the provider docker. None if another one has only the provider swarm, because
+/// labels do not say for which proxy they are.
+std::vector<const model::Service*> proxies_of_containers(const FileAndLayout& in) {
+  std::vector<const stackfile::StackFile*> files{&in.stack};
+  for (const stackfile::StackFile& file : in.files)
+    if (&file != &in.stack) files.push_back(&file);
+  std::vector<const model::Service*> proxies;
+  for (const stackfile::StackFile* file : files)
+    for (const model::Service& service : file->services) {
+      const TraefikProviders providers = providers_of(service);
+      if (providers.services && !providers.containers) return {};
+      if (providers.containers) proxies.push_back(&service);
+    }
+  return proxies;
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::vector<model::Service>& services = in.stack.services;
-  const auto proxy =
-      std::ranges::find_if(services, [](const model::Service& each) { return providers_of(each).containers; });
-  if (proxy == services.end() || in.layout.topology.nodes.size() == 1) return {};
-  const auto is_for_swarm = [&](const model::Service& each) { return &each != &*proxy && providers_of(each).services; };
-  if (std::ranges::any_of(services, is_for_swarm)) return {};
+  const std::vector<const model::Service*> proxies = proxies_of_containers(in);
+  if (proxies.empty() || in.layout.topology.nodes.size() == 1) return {};
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < services.size(); ++i) {
-    text::Bearing bearing = bearing_on(*proxy, services[i], stackfile::written_services(in.stack)[i]);
+    const yaml::YamlField& written = stackfile::written_services(in.stack)[i];
+    const model::Service* proxy = std::ranges::min(proxies, {}, [&](const model::Service* each) {
+      return std::pair(bearing_on(*each, services[i], written).kind, each->name);
+    });
+    text::Bearing bearing = bearing_on(*proxy, services[i], written);
     if (bearing.kind == text::Bearing::Kind::none) continue;
     findings.push_back(
         {.severity = text::Severity::warning,
@@ -73,7 +93,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
              "services.{} has a route in {}, whose provider docker reads only the labels of the containers on "
              "its own node: requests get 404 unless it finds one there",
              services[i].name, proxy->name),
-         .where = proxy->where,
+         .where = services[i].where,
          .place = services[i].name,
          .help = fmt::format(
              "run {} on a manager with --providers.swarm in place of --providers.docker (in Traefik 2, add "

@@ -1,0 +1,70 @@
+#include "planner/analysis/application/part_hazards.hpp"
+
+#include <algorithm>
+#include <set>
+
+namespace planner::application {
+namespace {
+
+/// Stores, and the services that others than a proxy use. They have clients that need no route and no published port.
+std::set<std::string_view> used_inside(const model::Cluster& cluster) {
+  std::set<std::string_view> names;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+    const model::ServiceRole& role = cluster.roles[i];
+    if (role.store) names.insert(cluster.services[i].name);
+    if (!role.proxy && role.optional == model::Optional::no) names.insert(role.uses.begin(), role.uses.end());
+  }
+  return names;
+}
+
+}  // namespace
+
+HazardsByService hazards_by_service(const model::Cluster& cluster) {
+  if (cluster.hazards.empty()) return {};
+  const std::set<std::string_view> inside = used_inside(cluster);
+  std::set<std::string_view> disposable;
+  for (const model::Service& service : cluster.services)
+    if (stackfile::stated_reach(service) == stackfile::Reach::none) disposable.insert(service.name);
+  HazardsByService all;
+  for (model::Hazard hazard : cluster.hazards) {
+    const bool decides = hazard.kind != text::Bearing::Kind::condition;
+    if (decides && hazard.harm == model::Harm::comeback && disposable.contains(hazard.service)) continue;
+    if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service)) {
+      hazard.kind = text::Bearing::Kind::condition;
+      hazard.condition = {"no client outside the Swarm has to reach {}", {hazard.service}};
+    }
+    all[hazard.service].push_back(std::move(hazard));
+  }
+  return all;
+}
+
+const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards) {
+  const auto worst = std::ranges::max_element(
+      hazards, {}, [](const model::Hazard& each) { return std::pair(each.kind, each.harm != model::Harm::comeback); });
+  return worst == hazards.end() || worst->kind == text::Bearing::Kind::condition ? nullptr : &*worst;
+}
+
+void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
+  const bool comeback = hazard.harm == model::Harm::comeback;
+  if (!part.hazard && (!comeback || part.kind == Kind::service)) part.hazard = hazard;
+  if (comeback) {
+    // Its other tasks keep it working through one loss.
+    if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
+      part.conditions.push_back(
+          {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
+  } else if (hazard.kind == text::Bearing::Kind::doubt || seen) {
+    part.always = {Cause::settings, hazard.why};
+  } else {
+    group.count = 0;
+  }
+}
+
+/// How a service would come back on another node does not matter if it has none.
+void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
+  const bool waits = part.held && !part.is_member();
+  for (const model::Hazard& hazard : hazards)
+    if (hazard.kind == text::Bearing::Kind::condition && !(waits && hazard.harm == model::Harm::comeback))
+      part.conditions.push_back(hazard.condition);
+}
+
+}  // namespace planner::application

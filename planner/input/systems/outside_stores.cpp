@@ -1,0 +1,47 @@
+#include "planner/input/systems/outside_stores.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/systems/named_hosts.hpp"
+
+namespace planner::systems {
+namespace {
+
+/// The host in DB_HOST=db, or in an address such as postgres://user@db/shop. Empty for other settings.
+std::string store_in(const Setting& setting) {
+  const bool is_address = contains_any(setting.value.substr(0, setting.value.find("://")),
+                                       {"postgres", "mysql", "mariadb", "mongo", "redis", "amqp"}) &&
+                          contains_any(setting.value, {"://"});
+  const bool is_host =
+      setting.key.ends_with("host") &&
+      contains_any(setting.key, {"db_", "database", "postgres", "pghost", "mysql", "mongo", "redis", "rabbit"}) &&
+      !contains_any(setting.key, {"root_host"});
+  const std::vector<std::string> addresses =
+      is_address || is_host ? addresses_in(setting.value) : std::vector<std::string>();
+  return addresses.empty() ? "" : addresses.front().substr(0, addresses.front().find(':'));
+}
+
+bool is_name_in_swarm(const std::string& host) {
+  const auto is_plain = [](char letter) { return text::is_ascii_alnum(letter) || letter == '-' || letter == '_'; };
+  return !host.empty() && host != "localhost" && !text::is_digit(host.front()) && std::ranges::all_of(host, is_plain);
+}
+
+}  // namespace
+
+std::vector<std::string> outside_stores(std::span<const NamedService> services,
+                                        std::span<const model::ServiceRole> roles) {
+  const ServiceNames names(services);
+  std::set<std::string> hosts;
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    if (roles[i].optional != model::Optional::no || roles[i].store) continue;
+    for (const Setting& setting : settings_of(*services[i].service).settings)
+      if (const std::string host = store_in(setting);
+          is_name_in_swarm(host) && names.resolve(host, services[i].stack).empty())
+        hosts.insert(host);
+  }
+  return {hosts.begin(), hosts.end()};
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,17 @@
+#pragma once
+// Finds the databases, caches and queues that services name by a name in the Swarm, and that the input lacks.
+#include <span>
+#include <string>
+#include <vector>
+
+#include "planner/base/model/service_role.hpp"
+#include "planner/input/systems/group_servers.hpp"
+
+namespace planner::systems {
+
+/// Their host names, sorted. Only a name without a dot counts, because no public DNS resolves it. `roles` are those of
+/// the services; tools and jobs are not asked.
+std::vector<std::string> outside_stores(std::span<const NamedService> services,
+                                        std::span<const model::ServiceRole> roles);
+
+}  // namespace planner::systems
