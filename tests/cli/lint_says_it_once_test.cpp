@@ -76,7 +76,7 @@ TEST_CASE("only a program that must write alone is told to stay on one node") {
   const std::string unknown = of("image: x, volumes: ['/mnt/nfs/shop:/data']");
   CHECK(has(unknown, "[single-writer-runs-twice]"));
   CHECK_FALSE(has(unknown, "pin it"));
-  CHECK(has(of("image: mysql, volumes: ['/mnt/nfs/db:/var/lib/mysql']"), "pin it to one node"));
+  CHECK(has(of("image: mysql, volumes: ['/mnt/nfs/db:/var/lib/mysql']"), "a constraint to one node"));
 }
 
 }  // namespace cli::test::lint_says_it_once_test

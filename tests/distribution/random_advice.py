@@ -101,6 +101,8 @@ def dump_of(nodes, services):
                 "RestartPolicy": {"Condition": policy.get("condition", "any"),
                                   "MaxAttempts": policy.get("max_attempts", 0)},
                 "Placement": {"Constraints": deploy["placement"]["constraints"],
+                              "Preferences": [{"Spread": {"SpreadDescriptor": each["spread"]}}
+                                              for each in deploy["placement"].get("preferences", [])],
                               "MaxReplicas": deploy["placement"].get("max_replicas_per_node", 0)}}}})
     return objects
 
@@ -145,6 +147,8 @@ class Files:
                 (list.append if option.endswith("add") else list.remove)(deploy["placement"]["constraints"], value)
                 continue
             merge(deploy, {"--replicas-max-per-node": {"placement": {"max_replicas_per_node": 1}},
+                           "--placement-pref-add": {"placement": {"preferences": [{"spread": value.split("=")[-1]}]}},
+                           "--replicas": {"replicas": 2},
                            "--restart-condition": {"restart_policy": {"condition": value}},
                            "--restart-max-attempts": {"restart_policy": {"max_attempts": 0}},
                            "--label-add": {"labels": {"swarmplan.optional": "true"}}}[option])

@@ -349,13 +349,19 @@ class Migrate(ScriptTest):
         self.assertEqual(self.changed("demote") + self.changed("promote") + self.changed("drain"), [])
 
     def test_a_global_service_does_not_leave_its_data(self):
-        self.start(nodes(), [Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME)])
+        # It may be a cluster, so the plan goes on, and the script asks.
+        self.start(nodes(), [Service("shop_files", "influxdb:2", replicas=None, constraints=WORKERS, mounts=VOLUME)])
         self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
         text = self.print_script("migrate", "dump.json", "new.toml")
         output = self.run_script(1)
         self.assert_shows_warnings(text, output)
         self.assertIn("(--allow shop_files)", output)
         self.run_script(0, "--allow", "shop_files", harm=[("data", "shop_files")])
+
+    def test_a_node_with_the_only_copy_of_a_global_service_is_not_removed(self):
+        self.start(nodes(), [Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME)])
+        self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
+        self.assertIn("shop_files would stop", " ".join(self.print_script("migrate", "dump.json", "new.toml", code=1).split()))
 
     def test_a_demotion_spares_services_that_the_plan_does_not_know(self):
         self.start(nodes(), [Service("admin", constraints=["node.role == manager", "node.hostname == a1"])])

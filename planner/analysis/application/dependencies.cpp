@@ -39,8 +39,9 @@ graph::Graph graph_of_uses(const Application& application, bool reversed) {
   return uses;
 }
 
-Importance importance_of(const Part& service, const model::ServiceRole& role) {
-  if (service.importance == Importance::database) return Importance::database;
+/// `part` is the service, or the quorum that stands for it. Others build on a quorum that votes, as on a database.
+Importance importance_of(const Part& part, const Part& service, const model::ServiceRole& role) {
+  if (service.importance == Importance::database || (part.votes() && !role.cache)) return Importance::database;
   if (role.store || role.server) return role.cache ? Importance::cache : Importance::store;
   return service.data.may_stay_behind() ? Importance::files : Importance::other;
 }
@@ -106,7 +107,7 @@ void PartLinker::add_edges() {
         if (const auto member = services_.find(name); member != services_.end())
           parts_[part].uses.push_back(member->second);
       parts_[part].store = parts_[part].store || roles_[i]->store;
-      parts_[part].importance = importance_of(parts_[i], *roles_[i]);
+      parts_[part].importance = importance_of(parts_[part], parts_[i], *roles_[i]);
       if (!roles_[i]->doubt.empty()) parts_[part].always = {Cause::settings, roles_[i]->doubt};
     }
   }

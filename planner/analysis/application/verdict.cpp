@@ -212,11 +212,9 @@ void Surveyor::order() {
   std::ranges::stable_sort(verdict_.weaknesses, {}, [&](const Weakness& each) {
     const Part& part = *each.hit.part;
     const bool by_placement = each.hit.outcome.by_choice() && part.needs < part.members;
-    // Others build on a quorum that votes, as they do on a database.
-    const Importance importance =
-        part.votes() && part.importance != Importance::cache ? Importance::database : part.importance;
+
     return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, Kind::quorum),
-                      importance, part.is_member(), by_placement,
+                      part.importance, part.is_member(), by_placement,
                       -users[static_cast<std::size_t>(&part - application_.parts.data())], !part.votes(),
                       std::string_view(part.id));
   });

@@ -30,6 +30,7 @@
  * @property {number} up
  * @property {number} needs
  * @property {number} needsAtBest
+ * @property {number} importance The lower, the more it matters.
  * @property {string} gap Empty if it is checked.
  * @property {number} unseen
  * @property {string} always Why its state is not known; empty for no such doubt, as the next two.

@@ -65,6 +65,8 @@ Json part_facts(const application::Part& part) {
           {"required", part.required},
           {"optional", kOptional[static_cast<std::size_t>(part.optional)]},
           {"member", part.is_member()},
+          {"importance", static_cast<int>(part.importance)},
+
           {"uses", part.uses},
           {"routes", part.routes},
           {"includes", part.includes},

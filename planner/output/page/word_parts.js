@@ -57,12 +57,15 @@ function chainWords(parts, part) {
   return `${words}, and ${listed(further)} ${further.length === 1 ? "needs" : "need"} it through ${through}`;
 }
 
-/** @type {(facts: Facts, judged: Judged) => string} Names the part that fares worst; of several, the most used. */
+/** @type {(facts: Facts, judged: Judged) => string} Names the part that fares worst and matters most. */
 function applicationWords({ parts }, { outcomes, managers }) {
   const users = usedBy(parts).map((each) => requiredNames(parts, each).length);
   const hit = [...parts.keys()]
-    .filter((part) => parts[part].required && parts[part].kind !== "swarm" && !outcomes[part].through)
-    .sort((a, b) => gravityOf(outcomes[b]) - gravityOf(outcomes[a]) || users[b] - users[a]);
+                  .filter((part) => parts[part].required && parts[part].kind !== 'swarm' && !outcomes[part].through)
+                  .sort(
+                      (a, b) => gravityOf(outcomes[b]) - gravityOf(outcomes[a]) ||
+                          parts[a].importance - parts[b].importance || users[b] - users[a],
+                  );
   const state = hit.length > 0 ? outcomes[hit[0]].state : "works";
   const same = hit.filter((part) => outcomes[part].state === state);
   const names = same.map((part) => partName(parts[part]));

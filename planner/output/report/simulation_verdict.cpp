@@ -159,8 +159,7 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
 void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
   const auto weight = [&](const Hit& hit) {
-    return std::tuple(hit.outcome.stops(), hit.part->importance != application::Importance::cache, hit.outcome.state,
-                      -static_cast<int>(hit.part->importance),
+    return std::tuple(hit.outcome.state, -static_cast<int>(hit.part->importance),
                       users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
   };
   if (hits.empty() || !has_application(simulated.cluster)) return;
