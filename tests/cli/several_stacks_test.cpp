@@ -42,9 +42,9 @@ TEST_CASE("a name of another stack resolves only over a network that both share"
                                                                {"{}", "{}", false},
                                                                {"{external: true}", "{}", false}}) {
     const TwoStacks given(of_shop, of_data);
-    CHECK_MESSAGE(
-        GivenStack::part(GivenStack::application(kBoth), "shop_web")["uses"] == (shared ? Names{"data_db"} : Names{}),
-        of_shop, of_data);
+    const std::string networks = of_shop + " and " + of_data;
+    const Names expected = shared ? Names{"data_db"} : Names{};
+    CHECK_MESSAGE(GivenStack::part(GivenStack::application(kBoth), "shop_web")["uses"] == expected, networks);
   }
 }
 

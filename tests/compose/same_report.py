@@ -25,7 +25,8 @@ ENV_FILES = {"one.env": "DB_HOST=db\nCACHE_HOST=\n", "two.env": "DB_HOST=files\n
 NFS = {"type": "nfs", "o": "addr=192.0.2.9", "device": ":/export"}
 SPEC = "".join(
     f'[fra.{zone}]\nmanagers = 1\nnodes = [{{ hostname = "w{number}", role = "worker", memory = "4GiB", cpus = 2, '
-    f'labels = {{ disk = "{disk}" }} }}]\n' for zone, number, disk in [("a", 1, "ssd"), ("b", 2, "ssd"), ("c", 3, "hdd")])
+    f'labels = {{ disk = "{disk}" }} }}]\n'
+    for zone, number, disk in [("a", 1, "ssd"), ("b", 2, "ssd"), ("c", 3, "hdd")])
 
 
 class Tagged:
@@ -179,7 +180,7 @@ def compare(binary, mode, home, seed):
         merged = run(ours, "docker", "stack", "config", *[word for name in names for word in ("-c", name)])
         if merged.returncode != 0:
             raise AssertionError(f"docker refuses the files of {seed}: {merged.stderr}")
-        # The client prints values with their variables replaced, and env files beside the variables that it took from them.
+        # The client prints values with their variables replaced, and keeps env files beside their variables.
         content = yaml.safe_load(merged.stdout.replace("$", "$$"))
         for service in content["services"].values():
             service.pop("env_file", None)
@@ -207,7 +208,8 @@ def main():
         print("\n########## no docker client with `docker stack config`: the merge was NOT compared\n", file=sys.stderr)
         return 77
     with tempfile.TemporaryDirectory() as home, concurrent.futures.ThreadPoolExecutor(2) as pool:
-        results = list(pool.map(lambda each: compare(binary, mode, pathlib.Path(home), each), range(seed, seed + rounds)))
+        seeds = range(seed, seed + rounds)
+        results = list(pool.map(lambda each: compare(binary, mode, pathlib.Path(home), each), seeds))
     wrong = [difference for difference, _ in results if difference]
     read = sum(was_read for _, was_read in results)
     print(f"seeds {seed} to {seed + rounds - 1}: {read} stacks were read, {len(wrong)} differences")

@@ -16,7 +16,8 @@ from spec_files import run, run_json, run_seeds, toml_of
 
 FORMS = {"spec": ["cluster.toml"], "compose": ["cluster.toml"], "spec and stack": ["cluster.toml", "stack.yml"],
          "list": ["nodes.txt", "stack.yml", "--places", "places.csv"], "stack": ["stack.yml"], "dump": ["dump.json"]}
-FINAL = ("other nodes cannot help", "to keep the application up", "no change that swarmplan tried helps", "it is not known")
+FINAL = ("other nodes cannot help", "to keep the application up", "no change that swarmplan tried helps",
+         "it is not known")
 ETCD = {"ETCD_INITIAL_CLUSTER": "etcd1=http://etcd1:2380,etcd2=http://etcd2:2380,etcd3=http://etcd3:2380"}
 
 

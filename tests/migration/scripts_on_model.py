@@ -361,7 +361,8 @@ class Migrate(ScriptTest):
     def test_a_node_with_the_only_copy_of_a_global_service_is_not_removed(self):
         self.start(nodes(), [Service("shop_files", replicas=None, constraints=WORKERS, mounts=VOLUME)])
         self.write({"new.toml": spec_of(nodes("a1* b1* c1* a2 b2"))})
-        self.assertIn("shop_files would stop", " ".join(self.print_script("migrate", "dump.json", "new.toml", code=1).split()))
+        text = self.print_script("migrate", "dump.json", "new.toml", code=1)
+        self.assertIn("shop_files would stop", " ".join(text.split()))
 
     def test_a_demotion_spares_services_that_the_plan_does_not_know(self):
         self.start(nodes(), [Service("admin", constraints=["node.role == manager", "node.hostname == a1"])])

@@ -10,14 +10,12 @@
 
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
+#include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_hazards.hpp"
 #include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
-#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/database_server.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::application {
 namespace {
@@ -53,7 +51,6 @@ class PartFinder {
   std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
 
-  void add_data(const model::Service& service, stackfile::KeptData data, const Tasks& tasks, Part& part) const;
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
@@ -71,7 +68,7 @@ class PartFinder {
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
   std::map<std::string, model::Sealed> sealed_;               // the same
 
-  bool may_grow_ = false;                                     // of the part that is being made
+  bool may_grow_ = false;  // of the part that is being made
 };
 
 /// True if every node that may run the service reaches its data.
@@ -125,38 +122,6 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
   part.not_checked = part.if_restarted->why;
 }
 
-/// A zone or a region usually has several nodes.
-bool asks_only_for_places(const model::Service& service) {
-  const auto is_place = [](const model::Text& constraint) {
-    const std::optional<docker::Constraint> asked = docker::parse_constraint(*constraint);
-    const std::string label = asked ? text::lower_case(asked->key.substr(asked->key.rfind('.') + 1)) : "";
-    return label == "region" || label == "zone" || label == "az" || label == "rack" || label == "datacenter" ||
-           label == "dc";
-  };
-  return std::ranges::any_of(service.constraints, is_place) &&
-         std::ranges::all_of(service.constraints,
-                             [&](const model::Text& each) { return !stackfile::picks_nodes(each) || is_place(each); });
-}
-
-/// Says what becomes of the data of a service whose node is lost. Part::tie is set.
-void PartFinder::add_data(const model::Service& service, stackfile::KeptData data, const Tasks& tasks,
-                          Part& part) const {
-  const bool has_other_node = application_.sets[tasks.eligible].size() > 1 || tasks.may_grow;
-  const bool replaced = !service.is_global() && !on_hosts() && service.restart_condition() != "none";
-  const bool guessed = !cluster_.has_layout() || !tasks.unseen_labels.empty();  // how many nodes have its labels
-  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
-              !(guessed && asks_only_for_places(service));
-  part.leaves_data =
-      part.leaves_data || ((part.tie == Tie::data || !data.doubt.empty()) && !service.is_global() && has_other_node);
-  // The only task of a service with one node for each has nowhere to go.
-  const bool all_nodes_taken =
-      service.max_per_node == 1 && !tasks.may_grow && std::ssize(application_.sets[tasks.eligible]) <= service.count();
-  const bool moves = replaced && !part.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
-  part.restarts_empty = part.restarts_empty || moves || (replaced && data.unmounted);
-  if (!stackfile::database_served(service).empty()) part.importance = Importance::database;
-  part.data = std::move(data);
-}
-
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
 void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
   stackfile::KeptData data = places_.of(service);
@@ -173,7 +138,7 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   if (part.kind == Kind::service) {
     part.tie = tie;
     part.restarts_empty = part.restarts_empty || forgets;
-    add_data(service, std::move(data), tasks, part);
+    add_data(cluster_, application_, service, std::move(data), tasks, part);
   }
   part.members = model::bounded(std::int64_t{part.members} + tasks.wanted);
   part.up = model::bounded(std::int64_t{part.up} + tasks.group.count);
@@ -254,23 +219,6 @@ void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part
     part.groups.push_back({{}, 1, {}, {{application_.sets.push_back(std::move(spots)), 1, 0, 1}}});
   }
   add_fixed(application_, std::move(fixed), part);
-}
-
-/// Tasks that each have data of their own are all needed. What a tool does with its data is left open.
-void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
-  if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
-      cluster.control != model::Control::centralized)
-    return;
-  part.suspected.reset();
-  part.if_lost.reset();
-  if (part.data.reach != stackfile::Reach::node) {
-    part.if_lost = {Cause::settings,
-                    "its tasks are copies of one database and not a cluster, so they damage each other's files"};
-    return;
-  }
-  part.separate_data = most_on_spots(application, part).size() > 1;
-  part.needs = part.up;
-  part.tie = Tie::data;
 }
 
 Doubt doubt_of(const model::DataQuorum& suspected) {

@@ -11,11 +11,11 @@ namespace planner::fixes {
 
 /// Its texts start in lower case, have no full stop at their end, and may be empty.
 struct Fix {
-  Edit edit = {};          // tried, together with those of the other parts
-  std::string words = {};  // the edit, and what to know before making it
-  std::string gain = {};   // "etcd survives the loss of one node or one zone"
-  std::string rest = {};   // why the part stays weak even so, and what it would take
-  bool only_copy = false;  // `rest` is that of any service whose data is on one node
+  Edit edit = {};           // tried, together with those of the other parts
+  std::string words = {};   // the edit, and what to know before making it
+  std::string gain = {};    // "etcd survives the loss of one node or one zone"
+  std::string rest = {};    // why the part stays weak even so, and what it would take
+  bool only_copy = false;   // `rest` is that of any service whose data is on one node
   bool only_holds = false;  // the edit holds it to the node of its data, and changes nothing else
 
   /// All three texts.

@@ -157,7 +157,7 @@ void NodeMaker::add_labelled(const Wish& wish, int count) {
     const std::string label = is_label(key) ? label_name(key) : key;
     labels.push_back(fmt::format("{}={}", label, value));
     stem += as_name(value == "true" || value == "yes" ? label : label + "-" + value) + "-";
-    if (!is_label(key)) count = std::max(count, kPlainNodes);  // a platform is not a pin
+    if (!is_label(key)) count = std::max(count, kPlainNodes);                        // a platform is not a pin
     if (label == "role" && value == "worker") count = std::max(count, kPlainNodes);  // nor is the label of a plan
   }
   while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);

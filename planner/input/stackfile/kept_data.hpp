@@ -17,10 +17,10 @@ inline constexpr std::string_view kAnonymousVolume = "a volume";  // as MountDat
 
 struct MountData {
   Reach reach = Reach::none;
-  std::string name = {};    // "the volume db", "the path /srv/db"
-  std::string path = {};    // on the node: of a bind mount, or of a volume that binds a directory
-  std::string basis = {};   // with Reach::unknown, why, as a clause; with Reach::all, what it is assumed from
-  std::string server = {};  // of network storage, if the volume names it; also of a read-only mount
+  std::string name = {};         // "the volume db", "the path /srv/db"
+  std::string path = {};         // on the node: of a bind mount, or of a volume that binds a directory
+  std::string basis = {};        // with Reach::unknown, why, as a clause; with Reach::all, what it is assumed from
+  std::string server = {};       // of network storage, if the volume names it; also of a read-only mount
   std::string shared_root = {};  // the directory that the user has named as shared, if `path` is in one
   bool certificates = false;     // it holds only those that a proxy can request again
 };

@@ -12,8 +12,8 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/database_server.hpp"
-#include "planner/input/systems/traps.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
+#include "planner/input/systems/traps.hpp"
 
 namespace planner::systems {
 namespace {

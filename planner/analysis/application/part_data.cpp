@@ -1,0 +1,64 @@
+#include "planner/analysis/application/part_data.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "planner/analysis/application/spots.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+
+namespace planner::application {
+namespace {
+
+/// A zone or a region usually has several nodes.
+bool asks_only_for_places(const model::Service& service) {
+  const auto is_place = [](const model::Text& constraint) {
+    const std::optional<docker::Constraint> asked = docker::parse_constraint(*constraint);
+    const std::string label = asked ? text::lower_case(asked->key.substr(asked->key.rfind('.') + 1)) : "";
+    return label == "region" || label == "zone" || label == "az" || label == "rack" || label == "datacenter" ||
+           label == "dc";
+  };
+  return std::ranges::any_of(service.constraints, is_place) &&
+         std::ranges::all_of(service.constraints,
+                             [&](const model::Text& each) { return !stackfile::picks_nodes(each) || is_place(each); });
+}
+
+}  // namespace
+
+void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
+              stackfile::KeptData data, const Tasks& tasks, Part& part) {
+  const bool has_other_node = application.sets[tasks.eligible].size() > 1 || tasks.may_grow;
+  const bool replaced =
+      !service.is_global() && cluster.control == model::Control::centralized && service.restart_condition() != "none";
+  const bool guessed = !cluster.has_layout() || !tasks.unseen_labels.empty();  // how many nodes have its labels
+  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
+              !(guessed && asks_only_for_places(service));
+  part.leaves_data =
+      part.leaves_data || ((part.tie == Tie::data || !data.doubt.empty()) && !service.is_global() && has_other_node);
+  // With one task on each of its nodes, a lost one has nowhere to go.
+  const bool all_nodes_taken =
+      service.max_per_node == 1 && !tasks.may_grow && std::ssize(application.sets[tasks.eligible]) <= service.count();
+  const bool moves = replaced && !part.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
+  part.restarts_empty = part.restarts_empty || moves || (replaced && data.unmounted);
+  if (!stackfile::database_served(service).empty()) part.importance = Importance::database;
+  part.data = std::move(data);
+}
+
+void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
+  if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
+      cluster.control != model::Control::centralized)
+    return;
+  part.suspected.reset();
+  part.if_lost.reset();
+  if (part.data.reach != stackfile::Reach::node) {
+    part.if_lost = {Cause::settings,
+                    "its tasks are copies of one database and not a cluster, so they damage each other's files"};
+    return;
+  }
+  part.separate_data = most_on_spots(application, part).size() > 1;
+  part.needs = part.up;
+  part.tie = Tie::data;
+}
+
+}  // namespace planner::application

@@ -1,0 +1,16 @@
+#pragma once
+// What becomes of the data of a service whose node is lost: it waits, it comes back empty, or a part of it is missing.
+#include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/task_groups.hpp"
+
+namespace planner::application {
+
+/// Fills in Part::data, held, leaves_data and restarts_empty of a service. Part::tie must be set.
+void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
+              stackfile::KeptData data, const Tasks& tasks, Part& part);
+
+/// Tasks that each have data of their own are all needed. What a tool does with its data is left open, so
+/// Part::required must be final.
+void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);
+
+}  // namespace planner::application
