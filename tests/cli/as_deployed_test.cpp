@@ -120,10 +120,11 @@ TEST_CASE("an empty variable does not hide an image") {
   }
   const GivenStack given(kWeb + "  db: {image: '${DB_IMAGE}'}\n");
   given.folder.write("other.env", "OTHER=1\n");
-  const std::string condition = "only if the unknown image of db (${DB_IMAGE}) is not a database or a cluster";
-  CHECK(has(GivenStack::words({"report", "stack.yml"}), condition));
+  const std::string condition = "the unknown image of db (${DB_IMAGE}) is not a database or a cluster";
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "only if " + condition));
   const std::string emptied = GivenStack::words({"report", "stack.yml", "--env-file", "other.env"});
-  CHECK(has(emptied, condition));
+  CHECK(has(emptied, "only if - " + condition));
+  CHECK(has(emptied, "you fix what `docker stack deploy` refuses (stack-value-refused)"));
   CHECK(has(emptied, "The variable DB_IMAGE is empty"));
 }
 

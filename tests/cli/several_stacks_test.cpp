@@ -57,6 +57,19 @@ TEST_CASE("each stack has its own services and volumes, and its files are merged
   CHECK_FALSE(GivenStack::part(application, "b_db")["fatal_nodes"].empty());
 }
 
+TEST_CASE("a later file can cause a clash of ports, or remove one") {
+  const GivenStack given("");
+  const auto clashes = [](const Names& files) {
+    return has(GivenStack::application(files)["only_if"].dump(), "refuses (port-clash)");
+  };
+  given.folder.write("base.yml", "services: {web: {image: shop, ports: ['80:80']}, api: {image: api}}\n");
+  given.folder.write("port.yml", "services: {api: {ports: ['80:8080']}}\n");
+  given.folder.write("udp.yml", "services: {api: {ports: ['80:8080/udp']}}\n");
+  CHECK_FALSE(clashes({"base.yml"}));
+  CHECK(clashes({"base.yml", "port.yml"}));
+  CHECK_FALSE(clashes({"base.yml", "port.yml", "udp.yml"}));
+}
+
 TEST_CASE("several stacks make one valid stack, with the names that they have in the Swarm") {
   planner::model::InputFiles inputs;
   inputs.stacks = {{"own.yml", "services: {tool: {image: tool, secrets: [key]}}\nsecrets: {key: {external: true}}"},

@@ -184,6 +184,9 @@ def compare(binary, mode, home, seed):
         content = yaml.safe_load(merged.stdout.replace("$", "$$"))
         for service in content["services"].values():
             service.pop("env_file", None)
+            # It also prints an item twice if two files have it, and would refuse that as input.
+            for key in {"depends_on", "links", "tmpfs"} & set(service):
+                service[key] = list(dict.fromkeys(service[key]))
         others = write(theirs, [content])
     report = report_of(binary, ours, layout + names)
     difference = first_difference(report, report_of(binary, theirs, layout + others))

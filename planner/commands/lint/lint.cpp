@@ -16,6 +16,7 @@
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/intake/pasted_causes.hpp"
 #include "planner/input/live/free_resources.hpp"
@@ -81,7 +82,8 @@ struct Reader {
     }
     std::vector<stackfile::StackReading> readings = read_stack_files(sources, stack_names);
     for (stackfile::StackReading& reading : readings) {
-      if (reading.stack && inputs.variables) reading = with_values(std::move(*reading.stack), *inputs.variables);
+      if (reading.stack && inputs.variables)
+        reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
       if (accept(reading)) stacks.push_back(std::move(*reading.stack));
     }
     return stack_names;
@@ -155,16 +157,16 @@ struct Reader {
     if (!reading.stack) return false;
     stackfile::look_up_sizes(*reading.stack, inputs.size);
     std::vector<text::Finding> of_env_files = stackfile::look_up_env_files(*reading.stack, inputs);
-    name_origins(of_env_files, merged);
+    pipeline::name_origins(of_env_files, merged);
     append(linted.findings, std::move(of_env_files));
     return true;
   }
   void read_merged(const text::Sources& sources, const LintInput& input) {
     if (!input.merged.empty())
-      if (auto reading = merge_stacks(sources, input.merged, inputs.variables); accept(reading, input.merged))
+      if (auto reading = pipeline::merge_stacks(sources, input.merged, inputs.variables); accept(reading, input.merged))
         stacks.push_back(std::move(*reading.stack));
     for (const StackFiles& given : input.stacks)
-      if (auto reading = merge_stacks(sources, given.files, inputs.variables); accept(reading, given.files))
+      if (auto reading = pipeline::merge_stacks(sources, given.files, inputs.variables); accept(reading, given.files))
         separate.push_back({given, std::move(*reading.stack)});
   }
   void compare_nodes() {
@@ -227,7 +229,7 @@ Linted lint(const text::Sources& sources, const LintInput& input, const model::I
   if (reader.running && reader.dumps == 1) reader.layouts.set_running(std::move(*reader.running));
   for (rules::Checked& checked : check_side_by_side(reader.layouts, reader.stacks, reader.separate))
     append(reader.linted, std::move(checked));
-  name_origins(reader.linted.findings, input.merged);
+  pipeline::name_origins(reader.linted.findings, input.merged);
   live::name_files(reader.linted.findings, live::files_in(joined.text, joined.name));
   for (const auto& [name, text] : found.joined) live::name_files(reader.linted.findings, live::files_in(text, name));
   if (!input.merged.empty()) stack_names.push_back(input.merged.front());  // the others are judged on its layout

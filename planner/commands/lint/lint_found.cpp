@@ -10,6 +10,7 @@
 #include "planner/commands/lint/join_dumps.hpp"
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/allow.hpp"
@@ -86,7 +87,7 @@ struct FolderReader {
     }
     words[name].words = (compose ? "a compose file: " : "a stack file: ") + recognized.why;
     linted.as_compose += compose ? 1 : 0;
-    if (!compose && inputs.variables) reading = with_values(std::move(*reading.stack), *inputs.variables);
+    if (!compose && inputs.variables) reading = pipeline::with_values(std::move(*reading.stack), *inputs.variables);
     linted.invalid = linted.invalid || !reading.stack;
     if (!reading.stack) return add_to(linted.findings, std::move(reading.findings));
     folders[folder_of(name)].push_back({{name}, std::move(*reading.stack), compose});
@@ -123,8 +124,9 @@ struct FolderReader {
 
   void merge(std::vector<Found>& found, std::size_t base, std::size_t more) {
     const std::vector<std::string> both{found[base].names.front(), found[more].names.front()};
-    stackfile::StackReading merged = found[more].compose ? merge_stacks(sources, both, std::nullopt, MergedBy::compose)
-                                                         : merge_stacks(sources, both, inputs.variables);
+    stackfile::StackReading merged =
+        found[more].compose ? pipeline::merge_stacks(sources, both, std::nullopt, pipeline::MergedBy::compose)
+                            : pipeline::merge_stacks(sources, both, inputs.variables);
     if (!merged.stack) return;
     words.at(both[1]).words += "; merged into " + both[0];
     if (found[base].compose && !found[more].compose) --linted.as_compose;
@@ -205,7 +207,7 @@ std::vector<text::Finding> own_findings(const Found& one, std::vector<text::Find
     return finding.file != one.stack.file ||
            (one.compose && !holds_for_compose(one, finding) && !is_refused_by_parser(one, finding));
   });
-  if (one.names.size() > 1) name_origins(findings, one.names);
+  if (one.names.size() > 1) pipeline::name_origins(findings, one.names);
   return findings;
 }
 

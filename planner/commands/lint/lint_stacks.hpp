@@ -1,6 +1,5 @@
 #pragma once
-// The steps of `lint` on stack files: applying the rules to each on its layout, merging the files of one deployment,
-// and judging what was found in folders.
+// The steps of `lint` on stack files: applying the rules to each on its layout, and judging what was found in folders.
 #include <map>
 #include <optional>
 #include <span>
@@ -53,17 +52,6 @@ class StackJudge {
   std::optional<model::Cluster> running_;
 };
 
-/// The stack file as deploy reads it with these variables. Passwords stay variables, so that no finding shows one.
-stackfile::StackReading with_values(stackfile::StackFile file, const model::Variables& variables);
-
-/// Whose rules merge the files.
-enum class MergedBy { deploy, compose };
-
-/// `names` lists the files, each of which is in `sources`. Later files win. Every position in the result has the file
-/// index of its origin: 1 for the first name. Returns no stack if a file cannot be read.
-stackfile::StackReading merge_stacks(const text::Sources& sources, const std::vector<std::string>& names,
-                                     const std::optional<model::Variables>& variables, MergedBy by = MergedBy::deploy);
-
 /// A stack of --stack, merged.
 struct SeparateStack {
   const StackFiles& given;
@@ -73,9 +61,6 @@ struct SeparateStack {
 /// Judges the files without a stack name as one deployment, and each of the other stacks as one of its own.
 std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vector<stackfile::StackFile>& unnamed,
                                                std::vector<SeparateStack>& stacks);
-
-/// Gives each finding on the merged stack the name of the file that it is in.
-void name_origins(std::vector<text::Finding>& findings, const std::vector<std::string>& names);
 
 /// Parses stack files on all cores. One result for each name, in their order.
 std::vector<stackfile::StackReading> read_stack_files(const text::Sources& sources,

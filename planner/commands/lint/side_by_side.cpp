@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::lint {
@@ -40,7 +41,7 @@ std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vec
     std::swap(all[count + i], stacks[i].merged);
     checked.push_back(std::move(judge.check(std::span(all).subspan(count + i, 1), all).front()));
     std::swap(all[count + i], stacks[i].merged);
-    name_origins(checked.back().findings, stacks[i].given.files);
+    pipeline::name_origins(checked.back().findings, stacks[i].given.files);
     std::erase_if(checked.back().findings, [&](const text::Finding& finding) {
       return !said.emplace(finding.file, finding.where.line, finding.where.column, finding.message).second;
     });

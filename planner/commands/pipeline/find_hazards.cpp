@@ -6,6 +6,7 @@
 #include <map>
 #include <utility>
 
+#include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/rules/hazards.hpp"
@@ -46,15 +47,24 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   return findings;
 }
 
+/// Each stack is merged as `lint -c` merges it, because a later file can cause or remove a finding.
 std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, const stackfile::Stack& stack,
                                              const model::InputFiles& inputs) {
-  std::vector<stackfile::StackFile> files;
+  text::Sources sources;
+  std::map<std::string, std::vector<std::string>> files_of;
   for (const model::GivenStack& given : inputs.stacks) {
-    std::optional<stackfile::StackFile> file = stackfile::read_stack_file(given.text, given.name).stack;
+    sources.emplace(given.name, given.text);
+    files_of[given.stack].push_back(given.name);
+  }
+  std::vector<stackfile::StackFile> files;
+  std::vector<std::string> stack_names;
+  for (const auto& [stack_name, names] : files_of) {
+    std::optional<stackfile::StackFile> file = merge_stacks(sources, names, inputs.variables).stack;
     if (!file) continue;
     stackfile::look_up_sizes(*file, inputs.size);
     stackfile::look_up_env_files(*file, inputs);
     files.push_back(std::move(*file));
+    stack_names.push_back(stack_name);
   }
   // Without the services, which would clash with themselves.
   model::Cluster layout;
@@ -64,19 +74,17 @@ std::vector<text::Finding> findings_in_files(const model::Cluster& cluster, cons
     layout.links = cluster.links;
     layout.topology = cluster.topology;
   }
-  std::vector<capacity::StackOnLayout> judged(files.size());
-  std::vector<rules::FileAndLayout> all;
-  all.reserve(files.size());
+  std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < files.size(); ++i) {
-    judged[i].rooms.resize(files[i].services.size());
-    judged[i].stack.mtu = stack.mtu;
-    all.push_back({files[i], stack.mtu ? &judged[i] : nullptr, layout, files});
+    capacity::StackOnLayout judged;
+    judged.rooms.resize(files[i].services.size());
+    judged.stack.mtu = stack.mtu;
+    const rules::FileAndLayout input{files[i], stack.mtu ? &judged : nullptr, layout, files};
+    for (text::Finding& finding : rules::run_rules({.files = {&input, 1}}, is_about_written_keys)) {
+      finding.place = stackfile::deployed_name(stack_names[i], finding.place);
+      findings.push_back(std::move(finding));
+    }
   }
-  std::vector<text::Finding> findings = rules::run_rules({.files = all}, is_about_written_keys);
-  std::map<std::string_view, std::string> stack_of;
-  for (const model::GivenStack& given : inputs.stacks) stack_of.emplace(given.name, given.stack);
-  for (text::Finding& finding : findings)
-    finding.place = stackfile::deployed_name(stack_of[finding.file], finding.place);
   return findings;
 }
 

@@ -13,9 +13,9 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/commands/lint/lint_stacks.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
 
-namespace planner::lint {
+namespace planner::pipeline {
 namespace {
 
 /// The client makes a number or a boolean of the text for some keys, and reads numbers as decimal ones.
@@ -100,4 +100,4 @@ stackfile::StackReading with_values(stackfile::StackFile file, const model::Vari
   return {std::move(stack), {}};
 }
 
-}  // namespace planner::lint
+}  // namespace planner::pipeline

@@ -1,4 +1,6 @@
 // The stack files of one deployment, as `docker stack deploy -c A -c B` merges them.
+#include "planner/commands/pipeline/merge_stacks.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,11 +8,10 @@
 #include <utility>
 
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/input/compose/merge_as_deploy.hpp"
 #include "planner/input/compose/steps.hpp"
 
-namespace planner::lint {
+namespace planner::pipeline {
 namespace {
 
 /// No file has this name. It means all of them, in the folder of the first, where docker begins their paths.
@@ -89,4 +90,4 @@ void name_origins(std::vector<text::Finding>& findings, const std::vector<std::s
     if (finding.file == merged) finding.file = names[static_cast<std::size_t>(std::max(finding.where.file, 1) - 1)];
 }
 
-}  // namespace planner::lint
+}  // namespace planner::pipeline
