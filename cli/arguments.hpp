@@ -96,6 +96,12 @@ struct SimulateArguments {
 /// Each list entry is a separate drill.
 struct RehearseArguments {
   std::string spec;
+  LiveArguments swarm;
+  planner::model::PlaceLabels places;  // of a dump
+  VariableArguments variables;
+  std::vector<std::string> images, update, secrets, configs;
+  std::string probe, write, read;
+  std::optional<int> wait;  // seconds
   std::vector<std::string> fail, stop, cut, drain, all, scale;
   std::vector<std::string> one_way, slow, lossy, flap;
   std::string engine;     // a folder

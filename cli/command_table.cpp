@@ -241,9 +241,34 @@ void add_simulate(Options& options, Arguments& arguments) {
   add_root(options, simulate.root);
 }
 
+void add_own_application(Options& options, RehearseArguments& rehearse) {
+  options.push_back({"--images", &rehearse.images, "FILE",
+                     "Run your own images, as root, from FILE, which docker save has written; repeatable"});
+  options.push_back({"--probe", &rehearse.probe, "[HOST:]PORT/PATH",
+                     "Send an HTTP request ten times a second to the nodes that are left; a status below 400 is an "
+                     "answer"});
+  options.push_back({"--write",
+                     &rehearse.write,
+                     "COMMAND",
+                     "Run COMMAND again and again with a new number as its argument, and the address of a node in "
+                     "SWARMPLAN_ENTRY; exit code 0 acknowledges the number"});
+  options.push_back({"--read",
+                     &rehearse.read,
+                     "COMMAND",
+                     "COMMAND prints the stored numbers, one on each line; acknowledged ones that it lacks are lost"});
+  options.push_back({"--secret", &rehearse.secrets, "NAME=FILE",
+                     "The external secret NAME gets the content of FILE in place of a random value; repeatable"});
+  options.push_back({"--config", &rehearse.configs, "NAME=FILE", "The same for an external config"});
+  options.push_back({"--wait", &rehearse.wait, "SECONDS",
+                     "How long the application may take to answer once Swarm has started its tasks; default 60"});
+}
+
 void add_rehearse(Options& options, Arguments& arguments) {
   RehearseArguments& rehearse = std::get<RehearseArguments>(arguments);
-  add_layout(options, rehearse.spec, nullptr);
+  add_layout(options, rehearse.spec, &rehearse.swarm);
+  add_stack_files(options, rehearse.swarm, rehearse.variables);
+  add_places(options, rehearse.places);
+  add_own_application(options, rehearse);
   options.push_back(
       {"--fail", &rehearse.fail, "REF[,REF]",
        "Drill: REF loses power; repeatable, each is a separate drill; a comma joins what fails together"});
@@ -257,6 +282,7 @@ void add_rehearse(Options& options, Arguments& arguments) {
   options.push_back({"--flap", &rehearse.flap, "A:B=TIME",
                      "Drill: traffic between A and B stops for TIME, passes for TIME, and so on"});
   options.push_back({"--drain", &rehearse.drain, "REF[,REF]", "Drill: REF is drained"});
+  options.push_back({"--update", &rehearse.update, "SERVICE", "Drill: a forced rolling update of SERVICE"});
   options.push_back({"--all", &rehearse.all, "LEVEL",
                      "One drill for each domain of LEVEL: group, region, zone, rack, node, or a declared kind"});
   options.push_back({"--scale", &rehearse.scale, "ROLE=N",
@@ -517,6 +543,8 @@ constexpr Example kSimulate[] = {{"simulate cluster.toml --fail fra.a", "zone fr
 constexpr Example kRehearse[] = {
     {"rehearse cluster.toml --scale worker=1", "needs root: try every group, region and the worst zones", 0},
     {"rehearse cluster.toml --fail fra.a --fail fra.a,fra.b", "two drills", 0},
+    {"rehearse stack.yml --images images.tar --probe 80/health", "your own application, with requests", 0},
+    {"rehearse cluster.toml stack.yml --images images.tar --write ./put.sh --read ./list.sh", "count lost writes", 0},
     {"rehearse network.toml --network", "edges: stop one home after another", 0}};
 constexpr Example kDns[] = {{"dns resolve cluster.toml --from FR", "for clients in France", 0},
                             {"dns resolve cluster.toml --from BR --down us.iad", "while us.iad is down", 0}};

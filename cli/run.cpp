@@ -43,12 +43,14 @@ std::string wrapped_help(std::string_view text, int columns) {
 bool runs_programs(const Arguments& arguments) {
   return std::visit(
       []<class Command>(const Command& command) {
-        if constexpr (requires { command.swarm.live; })
+        if constexpr (std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments>)
+          return true;
+        else if constexpr (requires { command.swarm.live; })
           return command.swarm.asked();
         else if constexpr (requires { command.from_live; })
           return !command.from_live.empty() && command.spec.empty();
         else
-          return std::is_same_v<Command, RehearseArguments> || std::is_same_v<Command, SnapshotArguments>;
+          return false;
       },
       arguments);
 }
@@ -67,6 +69,7 @@ void refuse_links_out(const Command& command) {
     if constexpr (requires { command.variables; }) std::ranges::for_each(command.variables.env_files, check);
     if constexpr (requires { command.database; }) check(command.database);
     if constexpr (requires { command.image_tar; }) check(command.image_tar);
+    if constexpr (requires { command.images; }) std::ranges::for_each(command.images, check);
     if constexpr (requires { command.directory; }) check(command.directory);
   }
 }

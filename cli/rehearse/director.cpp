@@ -17,6 +17,8 @@
 namespace cli::inline rehearse {
 namespace {
 
+constexpr const char* kAddressOfClients = "198.19.255.254";  // the last of the range for network tests
+
 std::string version_of(const RehearsalContext& context, const char* side) {
   std::string version =
       ask(context.programs, context.engines.front(), {"version", "--format", fmt::format("{{{{.{}.Version}}}}", side)})
@@ -55,6 +57,7 @@ void lay_all_cables(RehearsalContext& context) {
   CableEnds machines;
   for (const planner::drills::RehearsedEngine& engine : context.plan.engines)
     machines.push_back({engine.address, engine.zone});
+  if (context.plan.application) machines.push_back({kAddressOfClients, context.plan.zones.front()});
   const bool poor_links =
       std::ranges::any_of(context.plan.drills, [](const auto& drill) { return drill.link.has_value(); });
   if (!context.plan.distances && !poor_links) return lay_cables(context.programs, machines);
@@ -63,6 +66,12 @@ void lay_all_cables(RehearsalContext& context) {
 }
 
 }  // namespace
+
+void set_up_machines(RehearsalContext& context) {
+  furnish_machines(context.engines);
+  furnish_follower();
+  lay_all_cables(context);
+}
 
 void start_swarm(RehearsalContext& context) {
   boot_engines(context);
@@ -75,9 +84,7 @@ void direct(const planner::drills::RehearsalPlan& plan, const Programs& programs
   const Speaker speaker{messages};
   RehearsalContext context{plan, programs, group, speaker, engines_off(plan)};
   try {
-    furnish_machines(context.engines);
-    furnish_follower();
-    lay_all_cables(context);
+    set_up_machines(context);
     start_swarm(context);
     if (plan.distances) speaker.seen(time_changes(context));
     for (std::size_t i = 0; i < plan.drills.size(); ++i) speaker.seen(run_drill(context, static_cast<int>(i)));

@@ -19,6 +19,10 @@ Outcome ask(const Programs& programs, const Engine& engine, const std::vector<st
   return run_program(docker(programs, engine, arguments, limit));
 }
 
+HttpReply ask_api(const Engine& engine, const HttpRequest& request) {
+  return http_to_socket(socket_of(engine).substr(std::string_view("unix://").size()), request);
+}
+
 Command node_list(const Programs& programs, const Engine& engine) {
   return docker(programs, engine,
                 {"node", "ls", "--format", "{{.Hostname}}|{{.Status}}|{{.Availability}}|{{.ManagerStatus}}"}, 5);

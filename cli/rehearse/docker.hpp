@@ -6,6 +6,7 @@
 
 #include "cli/process/process.hpp"
 #include "cli/rehearse/engine.hpp"
+#include "cli/rehearse/http.hpp"
 
 namespace cli::inline rehearse {
 
@@ -14,6 +15,9 @@ Command docker(const Programs& programs, const Engine& engine, const std::vector
 
 Outcome ask(const Programs& programs, const Engine& engine, const std::vector<std::string>& arguments,
             double limit = 10);
+
+/// Asks the API of the engine itself, which costs less than a client.
+HttpReply ask_api(const Engine& engine, const HttpRequest& request);
 
 /// A line of `docker node ls`.
 struct NodeLine {

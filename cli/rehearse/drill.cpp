@@ -101,7 +101,8 @@ void Watched::happen() {
     case DrillKind::one_way:
     case DrillKind::slow:
     case DrillKind::lossy:
-    case DrillKind::flap: break;
+    case DrillKind::flap:
+    case DrillKind::update: break;
   }
   cut(context.programs, context.plan.engines, drill);
 }
@@ -113,7 +114,7 @@ void Watched::watch_nodes(QuorumWatch& side, const planner::drills::DrillSide& f
   for (const Engine& engine : context.engines)
     if (!std::ranges::binary_search(foretold.engines, engine.number)) expected.push_back(engine.number);
   std::ranges::set_difference(drill.drained, seen.were_drained, std::back_inserter(drained));
-  if (foretold.meshed)
+  if (foretold.meshed && !expected.empty())
     doing(fmt::format("waiting until {} Down",
                       expected.size() == 1 ? std::string("1 node is") : fmt::format("{} nodes are", expected.size())));
   const bool all = wait_until(kWatch, [&] {
@@ -205,7 +206,7 @@ void Watched::unlock() {
 
 void Watched::undo() {
   start_missing();
-  doing("starting all nodes again");
+  if (drill.kind != DrillKind::update) doing("starting all nodes again");
   const double from = now();
   heal(context.programs, context.plan.engines, drill);
   for (const EngineIndex engine : drill.down) {
@@ -283,7 +284,12 @@ void Watched::force_updates() {
 }  // namespace
 
 DrillSeen run_drill(RehearsalContext& context, int number) {
-  Watched watched{context, context.plan.drills[static_cast<std::size_t>(number)], number};
+  return run_drill(context, context.plan.drills[static_cast<std::size_t>(number)], number, [](double) {});
+}
+
+DrillSeen run_drill(RehearsalContext& context, const Drill& drill, int number,
+                    const std::function<void(double)>& meanwhile) {
+  Watched watched{context, drill, number};
   watched.doing("begins");
   keep_unlock_key(context);
   watched.deploy();
@@ -294,6 +300,7 @@ DrillSeen run_drill(RehearsalContext& context, int number) {
     watched.watch_quorum();
     watched.watch_services();
   }
+  meanwhile(watched.start);
   if (watched.drill.for_good) {
     watched.doing("following RUNBOOK.md without the dead managers");
     recover_for_good(context, watched.drill, watched.seen);

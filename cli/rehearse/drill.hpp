@@ -1,5 +1,6 @@
 #pragma once
 // One drill and its steps: causes the failure, waits for the predicted state or the timeout, and undoes the failure.
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -10,6 +11,11 @@ namespace cli::inline rehearse {
 
 /// `number` starts at 0.
 planner::drills::DrillSeen run_drill(RehearsalContext& context, int number);
+
+/// For a plan without placeholders. `meanwhile` runs when the managers have reacted and the lost nodes are still away;
+/// it gets the time of the loss.
+planner::drills::DrillSeen run_drill(RehearsalContext& context, const planner::drills::Drill& drill, int number,
+                                     const std::function<void(double lost_at)>& meanwhile);
 
 struct QuorumWatch {
   RehearsalContext& context;

@@ -10,16 +10,20 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include <algorithm>
 #include <cerrno>
 #include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
+#include <iterator>
 #include <sstream>
 #include <vector>
 
 #include "cli/console/error.hpp"
 #include "cli/process/process.hpp"
+#include "cli/rehearse/balancer.hpp"
+#include "cli/rehearse/machine_root.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/sandbox.hpp"
 #include "embedded/on_engine.sh.hpp"
@@ -33,26 +37,26 @@ constexpr double kShutDown = 60;  // seconds until a clean shutdown becomes a po
 
 std::string folder_of(const Engine& engine) { return fmt::format("{}/{}", kHome, engine.number.value()); }
 
+/// A node with a disk has the usual paths, because containers mount them.
+std::vector<std::string> options_of_storage(const Engine& engine) {
+  if (!engine.disk)
+    return {"--data-root=" + folder_of(engine) + "/data", fmt::format("--config-file={}/daemon.json", kHome),
+            "--storage-driver=vfs"};
+  return {"--host=unix:///run/docker.sock", "--storage-driver=overlay2"};
+}
+
 std::vector<std::string> arguments(const Engine& engine, const Programs& programs, const std::string& group) {
-  const std::string folder = folder_of(engine);
-  return {programs.dockerd,
-          "-H",
-          "unix://" + folder + "/sock",
-          "--data-root",
-          folder + "/data",
-          "--exec-root",
-          "/run/docker",
-          "--pidfile",
-          "/run/docker/pid",
-          "--config-file",
-          std::string(kHome) + "/daemon.json",
-          "--storage-driver",
-          "vfs",
-          "--bridge=none",
-          "--exec-opt",
-          "native.cgroupdriver=cgroupfs",
-          "--cgroup-parent",
-          "/" + group};
+  std::vector<std::string> words{programs.dockerd,
+                                 "--host=" + socket_of(engine),
+                                 "--exec-root=/run/docker",
+                                 "--pidfile=/run/docker/pid",
+                                 "--bridge=none",
+                                 "--exec-opt=native.cgroupdriver=cgroupfs",
+                                 "--cgroup-parent=/" + group};
+  std::ranges::move(options_of_storage(engine), std::back_inserter(words));
+  for (const std::string& label : engine.labels) words.push_back("--label=" + label);
+  if (engine.with_balancer) words.emplace_back("--log-level=warn");  // or each look of the balancer would be logged
+  return words;
 }
 
 volatile sig_atomic_t engine_process = 0;
@@ -62,13 +66,14 @@ void pass_on(int signal) {
 }
 
 /// Sets up the mounts of one machine. /proc and /run/docker come last: the network namespace is found through the old
-/// ones.
-bool settle(const Engine& engine) {
-  const int network = open(("/run/netns/" + network_of(machine_of(engine.number))).c_str(), O_RDONLY | O_CLOEXEC);
-  return network >= 0 && setns(network, CLONE_NEWNET) == 0 &&
-         sethostname(engine.name.c_str(), engine.name.size()) == 0 &&
-         mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) == 0 &&
-         mount("docker", "/run/docker", "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0;
+/// ones. Returns the step that failed; empty if none did.
+std::string settle(const Engine& engine, const Programs& programs) {
+  const int network = open(network_file(machine_of(engine.number)).c_str(), O_RDONLY | O_CLOEXEC);
+  if (network < 0 || setns(network, CLONE_NEWNET) != 0) return "its network";
+  if (sethostname(engine.name.c_str(), engine.name.size()) != 0) return "its name";
+  if (engine.disk) return enter_root(*engine.disk, folder_of(engine), programs);
+  if (mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0) return "/proc";
+  return mount("docker", "/run/docker", "tmpfs", MS_NOSUID | MS_NODEV, "mode=755") == 0 ? "" : "/run/docker";
 }
 
 /// The first process of the machine: starts the engine, reaps orphans, and exits with the engine.
@@ -80,10 +85,12 @@ bool settle(const Engine& engine) {
   dup2(nothing, STDIN_FILENO);
   dup2(log, STDOUT_FILENO);
   dup2(log, STDERR_FILENO);
-  if (!settle(engine)) {
-    dprintf(STDERR_FILENO, "the machine cannot be set up: %s\n", std::strerror(errno));
+  if (const std::string step = settle(engine, programs); !step.empty()) {
+    dprintf(STDERR_FILENO, "the machine cannot be set up: %s: %s\n", step.c_str(), std::strerror(errno));
     _exit(EXIT_FAILURE);
   }
+  if (engine.disk) mkdir("/run/docker", 0755);
+  if (engine.with_balancer && fork() == 0) be_balancer(programs);
   struct sigaction action {};
   action.sa_handler = pass_on;
   sigaction(SIGTERM, &action, nullptr);

@@ -3,7 +3,9 @@
 // the kernel ends all others, as a power cut does.
 #include <sys/types.h>
 
+#include <optional>
 #include <string>
+#include <vector>
 
 #include "cli/rehearse/programs.hpp"
 #include "planner/commands/drills/rehearsal.hpp"
@@ -12,12 +14,21 @@ namespace cli::inline rehearse {
 
 constexpr const char* kHome = "/run/rehearsal";  // what a rehearsal writes; /run is mounted anew for it
 
+/// Folders of the sandbox: the root of a node, and what it shares with the others of its zone and its region.
+struct MachineDisk {
+  std::string root, zone, region;
+};
+
 struct Engine {
   planner::drills::EngineIndex number{};
   std::string name;
   std::string address;
   pid_t first = -1;  // −1: off
   int exits = 0;     // how often docker has ended by itself
+  // Only with the user's own images.
+  std::optional<MachineDisk> disk = {};
+  std::vector<std::string> labels = {};  // "disk=ssd"
+  bool with_balancer = false;            // balancer.hpp
 
   bool on() const { return first > 0; }
 };

@@ -5,6 +5,7 @@
 #include <sys/utsname.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <fstream>
 #include <limits>
 #include <sstream>
@@ -16,6 +17,7 @@ namespace {
 
 constexpr std::int64_t kMiB = std::int64_t{1} << 20;
 constexpr std::int64_t kEngine = 100 * kMiB;
+constexpr std::int64_t kDiskOfEngine = 200 * kMiB;  // with some room for volumes and logs
 constexpr std::int64_t kBase = 300 * kMiB;  // client, scripts, and the rest of the machine
 
 std::int64_t number_in(const std::string& file) {
@@ -44,11 +46,27 @@ std::string scale_options(const planner::drills::SmallerLayout& layout) {
   return options;
 }
 
+std::int64_t bytes_in(const std::filesystem::path& path) {
+  namespace fs = std::filesystem;
+  std::error_code failed;
+  if (fs::is_regular_file(path, failed)) return static_cast<std::int64_t>(fs::file_size(path, failed));
+  std::int64_t bytes = 0;
+  for (fs::recursive_directory_iterator entry(path, failed), end; !failed && entry != end; entry.increment(failed))
+    if (std::error_code gone; fs::is_regular_file(entry->symlink_status(gone))) bytes += bytes_in(entry->path());
+  return bytes;
+}
+
+}  // namespace
+
 std::string gigabytes(std::int64_t bytes) {
   return fmt::format("{:.1f} GiB", static_cast<double>(bytes) / (1024.0 * static_cast<double>(kMiB)));
 }
 
-}  // namespace
+std::int64_t disk_needed(std::int64_t images, std::size_t engines, std::span<const std::string> copied) {
+  std::int64_t of_node = kDiskOfEngine;
+  for (const std::string& path : copied) of_node += bytes_in(path);
+  return 2 * images + static_cast<std::int64_t>(engines) * of_node;  // docker load keeps a copy while it unpacks
+}
 
 std::int64_t memory_needed(std::size_t engines) { return kBase + static_cast<std::int64_t>(engines) * kEngine; }
 
@@ -80,15 +98,19 @@ planner::pipeline::RehearsalMachine this_machine() {
 }
 
 std::string too_large(std::size_t engines, std::int64_t available,
-                      std::span<const planner::drills::SmallerLayout> smaller) {
-  if (memory_needed(engines) <= available) return "";
-  const std::string text =
-      fmt::format("{} engines need about {} of memory, and {} are available here", engines,
-                  gigabytes(memory_needed(engines)), gigabytes(std::max<std::int64_t>(available, 0)));
+                      std::span<const planner::drills::SmallerLayout> smaller, std::int64_t tasks) {
+  if (memory_needed(engines) + tasks <= available) return "";
+  const std::string text = fmt::format(
+      "{} engines{} need about {} of memory, and {} are available here", engines, tasks > 0 ? " and their tasks" : "",
+      gigabytes(memory_needed(engines) + tasks), gigabytes(std::max<std::int64_t>(available, 0)));
   for (const planner::drills::SmallerLayout& layout : smaller)
-    if (memory_needed(layout.engines) <= available)
+    if (memory_needed(layout.engines) + tasks <= available)
       return fmt::format("{}; {} would fit: {} engines, {}", text, scale_options(layout), layout.engines,
-                         gigabytes(memory_needed(layout.engines)));
+                         gigabytes(memory_needed(layout.engines) + tasks));
+  if (tasks > memory_needed(engines))
+    return fmt::format("{}; the tasks need {} of it, going by their reservations: lower these or the replicas in a "
+                       "second stack file",
+                       text, gigabytes(tasks));
   return fmt::format("{}; no {} makes it small enough: managers are never scaled", text,
                      option_of(planner::model::Asking::scale));
 }

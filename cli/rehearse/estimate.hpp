@@ -1,5 +1,5 @@
 #pragma once
-// Does the layout fit into this machine's memory? If not, which smaller layout does?
+// Does the layout fit into this machine's memory and disk? If not, which smaller layout does?
 #include <cstdint>
 #include <span>
 #include <string>
@@ -17,8 +17,15 @@ std::int64_t memory_available();
 /// CPUs and memory that each engine reports to its scheduler.
 planner::pipeline::RehearsalMachine this_machine();
 
-/// Returns why `engines` do not fit into `available` bytes, and which of the `smaller` layouts do. Empty if they fit.
+/// Returns why `engines` and `tasks` bytes do not fit into `available` bytes, and which of the `smaller` layouts do.
+/// Empty if they fit.
 std::string too_large(std::size_t engines, std::int64_t available,
-                      std::span<const planner::drills::SmallerLayout> smaller);
+                      std::span<const planner::drills::SmallerLayout> smaller, std::int64_t tasks = 0);
+
+/// Bytes of disk for images of this unpacked size, and for engines that each get a copy of the paths `copied`.
+std::int64_t disk_needed(std::int64_t images, std::size_t engines, std::span<const std::string> copied);
+
+/// "1.5 GiB"
+std::string gigabytes(std::int64_t bytes);
 
 }  // namespace cli::inline rehearse

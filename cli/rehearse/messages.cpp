@@ -4,10 +4,12 @@
 
 #include <nlohmann/json.hpp>
 
+#include "planner/output/languages/json_text.hpp"
+
 namespace cli::inline rehearse {
 namespace {
 
-using Json = nlohmann::json;
+using planner::Json;
 
 void say(int to, const Json& json) {
   const std::string line = json.dump(-1, ' ', true, Json::error_handler_t::replace) + "\n";
@@ -38,6 +40,53 @@ std::vector<EngineIndex> engines_of(const Json& numbers) {
   return engines;
 }
 
+Json of_client(const std::optional<planner::drills::ClientSeen>& client) {
+  if (!client) return nullptr;
+  return {{"sent", client->sent},
+          {"failed", client->failed},
+          {"gap", client->longest_gap_s},
+          {"fails", client->fails_at_end},
+          {"failure", client->last_failure}};
+}
+
+std::optional<planner::drills::ClientSeen> client_of(const Json& json) {
+  if (json.is_null()) return std::nullopt;
+  return {{json.at("sent"), json.at("failed"), json.at("gap"), json.at("fails"), json.at("failure")}};
+}
+
+Json of_application(const planner::drills::ApplicationSeen& seen) {
+  Json json = {{"requests", of_client(seen.requests)},
+               {"writer", of_client(seen.writer)},
+               {"hit", seen.hit},
+               {"interrupted", seen.interrupted},
+               {"without_task", seen.without_task},
+               {"moved_data", seen.moved_data},
+               {"restarted", of_time(seen.restarted_s)},
+               {"came_back", seen.came_back},
+               {"update_failure", seen.update_failure}};
+  if (!seen.writes) return json;
+  json["acknowledged"] = seen.writes->acknowledged;
+  json["acknowledged_before"] = seen.writes->acknowledged_before;
+  json["lost_before"] = seen.writes->lost_before;
+  if (seen.writes->lost) json["lost"] = *seen.writes->lost;
+  return json;
+}
+
+planner::drills::ApplicationSeen application_of(const Json& json) {
+  planner::drills::ApplicationSeen seen{client_of(json.at("requests")), client_of(json.at("writer"))};
+  json.at("hit").get_to(seen.hit);
+  json.at("interrupted").get_to(seen.interrupted);
+  json.at("without_task").get_to(seen.without_task);
+  json.at("moved_data").get_to(seen.moved_data);
+  seen.restarted_s = time_of(json.at("restarted"));
+  seen.came_back = json.at("came_back");
+  seen.update_failure = json.at("update_failure");
+  if (json.contains("acknowledged"))
+    seen.writes = {json.at("acknowledged"), json.at("acknowledged_before"), std::nullopt, json.at("lost_before")};
+  if (json.contains("lost")) seen.writes->lost = json.at("lost").get<int>();
+  return seen;
+}
+
 planner::drills::DrillSeen drill_of(const Json& json) {
   planner::drills::DrillSeen drill;
   for (const Json& side : json.at("sides"))
@@ -66,6 +115,7 @@ planner::drills::DrillSeen drill_of(const Json& json) {
   if (!json.at("leader").is_null()) drill.leader = EngineIndex(json.at("leader").get<int>());
   drill.link = {json.at("new_leaders"), json.at("changes_ms").get<std::vector<double>>(), json.at("refused"),
                 json.at("tasks_restarted")};
+  if (!json.at("application").is_null()) drill.application = application_of(json.at("application"));
   return drill;
 }
 
@@ -80,6 +130,14 @@ void Speaker::booted(const std::string& engine, const std::string& client, doubl
 void Speaker::formed(double seconds) const { say(to, {{"formed", seconds}}); }
 
 void Speaker::trouble(const std::string& what) const { say(to, {{"trouble", what}}); }
+
+void Speaker::started(double seconds) const { say(to, {{"started", seconds}}); }
+
+void Speaker::never_up(const std::string& why) const { say(to, {{"never_up", why}}); }
+
+void Speaker::chosen(std::size_t drill) const { say(to, {{"chosen", drill}}); }
+
+void Speaker::note(const std::string& sentence) const { say(to, {{"note", sentence}}); }
 
 void Speaker::seen(const planner::drills::DrillSeen& drill) const {
   Json sides = Json::array();
@@ -115,6 +173,7 @@ void Speaker::seen(const planner::drills::DrillSeen& drill) const {
              {"changes_ms", drill.link.changes_ms},
              {"refused", drill.link.refused},
              {"tasks_restarted", drill.link.tasks_restarted},
+             {"application", drill.application ? of_application(*drill.application) : Json(nullptr)},
              {"trouble", drill.trouble}}}});
 }
 
@@ -173,6 +232,10 @@ std::optional<Doing> hear(const std::string& line, planner::drills::RehearsalSee
   }
   if (json.contains("formed")) seen.formed = json.at("formed");
   if (json.contains("seen")) seen.drills.push_back(drill_of(json.at("seen")));
+  if (json.contains("started")) seen.started = json.at("started").get<double>();
+  if (json.contains("never_up")) seen.never_up = json.at("never_up");
+  if (json.contains("chosen")) seen.chosen.push_back(json.at("chosen"));
+  if (json.contains("note")) seen.notes.push_back(json.at("note"));
   if (json.contains("changes"))
     for (const Json& each : json.at("changes"))
       seen.changes.push_back({EngineIndex(each.at("asked").get<int>()), each.at("leads"),

@@ -24,6 +24,11 @@ struct Speaker {
   void seen(const std::vector<planner::drills::ChangesSeen>& changes) const;
   void seen(const planner::drills::SwitchSeen& frames) const;
   void trouble(const std::string& what) const;
+  /// Of a rehearsal of an application, as the fields of RehearsalSeen.
+  void started(double seconds) const;
+  void never_up(const std::string& why) const;
+  void chosen(std::size_t drill) const;
+  void note(const std::string& sentence) const;
   /// Of a rehearsal of the network: seconds until the tunnels were there, and until every edge was served.
   void served(double joined, double seconds) const;
   void seen(const planner::drills::NetworkDrillSeen& drill) const;

@@ -1,7 +1,10 @@
 #include "cli/rehearse/network.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
+#include <sched.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <cmath>
@@ -46,6 +49,19 @@ std::string plug_of(planner::drills::MachineIndex machine) { return fmt::format(
 }  // namespace
 
 std::string network_of(planner::drills::MachineIndex machine) { return fmt::format("e{}", machine.value()); }
+
+std::string network_file(planner::drills::MachineIndex machine) { return "/run/netns/" + network_of(machine); }
+
+InNetwork::InNetwork(const std::string& file) : before_(open("/proc/thread-self/ns/net", O_RDONLY | O_CLOEXEC)) {
+  const int other = open(file.c_str(), O_RDONLY | O_CLOEXEC);
+  entered_ = before_ >= 0 && other >= 0 && setns(other, CLONE_NEWNET) == 0;
+  close(other);
+}
+
+InNetwork::~InNetwork() {
+  if (entered_) setns(before_, CLONE_NEWNET);
+  close(before_);
+}
 
 std::string bridge_of(std::size_t zone) { return fmt::format("zone{}", zone); }
 

@@ -38,6 +38,24 @@ void heal(const Programs& programs, const planner::drills::RehearsedEngines& eng
 /// The name of a machine's network namespace, for `ip netns`.
 std::string network_of(planner::drills::MachineIndex machine);
 
+/// The file of that namespace.
+std::string network_file(planner::drills::MachineIndex machine);
+
+/// While it exists, this thread and the programs that it starts are in another network namespace.
+class InNetwork {
+ public:
+  explicit InNetwork(const std::string& file);
+  ~InNetwork();
+  InNetwork(const InNetwork&) = delete;
+  InNetwork& operator=(const InNetwork&) = delete;
+
+  bool entered() const { return entered_; }
+
+ private:
+  int before_;
+  bool entered_ = false;
+};
+
 /// Joins the bridges of the zones, until the sandbox ends. Throws Error.
 PacketSwitch join_zones(const Programs& programs, const planner::drills::RehearsalPlan& plan);
 

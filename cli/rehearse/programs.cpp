@@ -50,6 +50,10 @@ Missing missing_of(const std::string& path, const std::vector<Need>& needs) {
   return missing;
 }
 
+bool is_in_system(const std::string& file) {
+  return file.starts_with("/usr/") || file.starts_with("/bin/") || file.starts_with("/sbin/");
+}
+
 void require_root() {
   if (geteuid() != 0)
     throw Error(
@@ -77,7 +81,7 @@ Programs find_network_programs(bool tunnels, bool dns) {
   return programs;
 }
 
-Programs find_programs(const std::string& engine, bool placeholder) {
+Programs find_programs(const std::string& engine, bool placeholder, bool disks) {
   if (!engine.empty() && !fs::is_directory(engine))
     throw Error(ExitCode::machine, fmt::format("--engine {}: there is no such folder", engine));
   for (const char* program : {"dockerd", "containerd", "docker"})
@@ -92,6 +96,7 @@ Programs find_programs(const std::string& engine, bool placeholder) {
                           {"runc", "docker.io"},    {"iptables", "iptables"}, {"ip", "iproute2"},
                           {"bash", "bash"},         {"unshare", "util-linux"}};
   if (placeholder) needs.push_back({"busybox", "busybox-static"});
+  if (disks) needs.push_back({"mkfs.ext4", "e2fsprogs"});
   require_root();
   if (const Missing missing = missing_of(programs.path, needs); !missing.programs.empty())
     throw Error(ExitCode::machine,
@@ -103,6 +108,10 @@ Programs find_programs(const std::string& engine, bool placeholder) {
   programs.docker = find_program(programs.path, "docker");
   programs.ip = find_program(programs.path, "ip");
   programs.bash = find_program(programs.path, "bash");
+  if (!engine.empty()) programs.folders.push_back(fs::absolute(engine).lexically_normal().string());
+  for (const char* program : {"dockerd", "containerd", "runc", "iptables"})
+    if (const fs::path file = find_program(programs.path, program); !is_in_system(file) && engine.empty())
+      programs.folders.push_back(file.parent_path());
   programs.busybox = find_program(programs.path, "busybox");
   programs.environment = {"PATH=" + programs.path, "HOME=/run/rehearsal", "DOCKER_CONFIG=/run/rehearsal/config",
                           "LC_ALL=C"};

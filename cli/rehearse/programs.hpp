@@ -10,12 +10,13 @@ struct Programs {
   std::string image_tar;  // an image for `docker import` in place of the placeholder; empty: the placeholder
   std::string path;       // PATH for all programs
   std::vector<std::string> environment;  // PATH, HOME, DOCKER_CONFIG: the user's own settings do not reach an engine
+  std::vector<std::string> folders;      // of the engine's programs, where these are not in the system's folders
 };
 
 /// Searches the folder `engine` first, if given (also its usr/sbin, usr/bin, sbin and bin), then the system's folders.
 /// Throws Error with exit code 3 that lists all missing programs and their packages. `placeholder`: also requires
-/// busybox.
-Programs find_programs(const std::string& engine, bool placeholder);
+/// busybox. `disks`: also requires what formats the disks of the nodes.
+Programs find_programs(const std::string& engine, bool placeholder, bool disks = false);
 
 /// Those of a rehearsal of the network. `tunnels`: also requires WireGuard's; `dns`: gdnsd.
 Programs find_network_programs(bool tunnels, bool dns);

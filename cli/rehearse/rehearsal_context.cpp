@@ -55,6 +55,8 @@ std::vector<planner::drills::EngineIndex> managers_on(const RehearsalContext& co
   return managers;
 }
 
+const Engine& first_manager(const RehearsalContext& context) { return context.engines[managers_on(context).front()]; }
+
 std::optional<planner::drills::EngineIndex> leader_among(const RehearsalContext& context,
                                                          const std::vector<NodeLine>& nodes) {
   for (const NodeLine& node : nodes)

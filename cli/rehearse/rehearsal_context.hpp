@@ -11,6 +11,8 @@
 
 namespace cli::inline rehearse {
 
+constexpr double kAnswerOfManager = 120;  // seconds until managers with a quorum must have answered
+
 struct RehearsalContext {
   const planner::drills::RehearsalPlan& plan;
   const Programs& programs;
@@ -30,6 +32,9 @@ std::vector<planner::drills::EngineIndex> all_on(const RehearsalContext& context
 
 /// Managers whose engines are on.
 std::vector<planner::drills::EngineIndex> managers_on(const RehearsalContext& context);
+
+/// There must be one.
+const Engine& first_manager(const RehearsalContext& context);
 
 std::optional<planner::drills::EngineIndex> leader_among(const RehearsalContext& context,
                                                          const std::vector<NodeLine>& nodes);

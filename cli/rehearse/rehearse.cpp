@@ -2,11 +2,14 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 
+#include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
 #include "cli/rehearse/director.hpp"
 #include "cli/rehearse/estimate.hpp"
+#include "cli/rehearse/images.hpp"
 #include "cli/rehearse/messages.hpp"
 #include "cli/rehearse/programs.hpp"
 #include "cli/rehearse/stage.hpp"
@@ -23,6 +26,19 @@ std::vector<double> expected_parts(const planner::drills::RehearsalPlan& plan) {
   for (const planner::drills::Drill& drill : plan.drills)
     parts.push_back(stack + (drill.kept ? 60 : 75) + (drill.for_good ? 180 : 0) +
                     40 * static_cast<double>(drill.mend.size()));
+  return parts;
+}
+
+std::vector<double> expected_parts_of_application(const planner::drills::RehearsalPlan& plan, std::int64_t images) {
+  constexpr double kBytesPerSecond = 60e6, kDeploy = 25, kDrill = 80;
+  constexpr std::size_t kUsualDrills = 3;
+  const planner::drills::RehearsedApplication& application = *plan.application;
+  const auto engines = static_cast<double>(plan.engines.size());
+  std::vector<double> parts{6 + engines / 4 + static_cast<double>(images) / kBytesPerSecond, 5 + 2 * engines + kDeploy};
+  const std::size_t drills = application.chooses_drills
+                                 ? std::min({plan.drills.size(), application.services.size(), kUsualDrills})
+                                 : plan.drills.size();
+  parts.resize(parts.size() + drills, kDrill);
   return parts;
 }
 
@@ -46,8 +62,32 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
                [&](const std::string& group, int messages) { direct(plan, programs, group, options.keep, messages); },
                [&](const std::string& line) { return hear(line, rehearsed.seen); }},
               streams);
-  if (rehearsed.interrupted == 0 && rehearsed.seen.drills.size() < plan.drills.size() && rehearsed.seen.trouble.empty())
-    rehearsed.seen.trouble = "the rehearsal ended early";
+  return rehearsed;
+}
+
+/// What the user can fix without being root is checked first.
+Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
+                               Streams& streams) {
+  const planner::drills::RehearsalPlan& plan = planned.plan;
+  const planner::drills::RehearsedApplication& application = *plan.application;
+  for (const planner::drills::ExternalObject& object : application.externals)
+    if (std::error_code failed; !object.file.empty() && !std::filesystem::is_regular_file(object.file, failed))
+      throw Error(ExitCode::bad_input, fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
+  const std::int64_t images = check_archives(options.images, application.images);
+  const Programs programs = find_programs(options.engine, false, true);
+  const std::int64_t on_disk = disk_needed(images, plan.engines.size(), application.copied);
+  const Disk disk(on_disk);
+  const std::int64_t available = memory_available() - (disk.is_in_memory() ? on_disk : 0);
+  if (const std::string reason = too_large(plan.engines.size(), available, planned.smaller, application.memory);
+      !reason.empty())
+    throw Error(ExitCode::machine, reason);
+  Rehearsed rehearsed;
+  const auto work = [&](const std::string& group, int messages) {
+    direct_application(plan, programs, group, {disk, options.images}, options.keep, messages);
+  };
+  rehearsed.interrupted = perform({plan.engines.size() + 1, expected_parts_of_application(plan, images), work,
+                                   [&](const std::string& line) { return hear(line, rehearsed.seen); }},
+                                  streams);
   return rehearsed;
 }
 
@@ -55,12 +95,19 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
 
 ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
                         const std::string& format, Streams& streams) {
-  const Rehearsed rehearsed = rehearse(planned, options, streams);
-  const std::string text = planner::pipeline::print_rehearsal(planned.plan, rehearsed.seen, format,
-                                                              streams.columns_out.value_or(planner::text::kPageWidth));
-  return conclude({rehearsed.interrupted, rehearsed.seen.trouble,
-                   planner::pipeline::wrong_predictions(planned.plan, rehearsed.seen) == 0},
-                  format, text, streams);
+  Rehearsed rehearsed =
+      planned.plan.application ? rehearse_application(planned, options, streams) : rehearse(planned, options, streams);
+  planner::drills::RehearsalSeen& seen = rehearsed.seen;
+  const planner::drills::RehearsalPlan plan = planner::pipeline::plan_as_run(planned.plan, seen);
+  const bool is_complete = seen.drills.size() == plan.drills.size() && (!plan.application || seen.started);
+  if (rehearsed.interrupted == 0 && !is_complete && seen.trouble.empty() && seen.never_up.empty())
+    seen.trouble = "the rehearsal ended early";
+  const std::string text =
+      planner::pipeline::print_rehearsal(plan, seen, format, streams.columns_out.value_or(planner::text::kPageWidth));
+  if (!seen.never_up.empty() && format != "text")
+    tell(streams, "swarmplan: the application did not come up: {}\n", Lines{seen.never_up});
+  const bool as_predicted = seen.never_up.empty() && planner::pipeline::wrong_predictions(plan, seen) == 0;
+  return conclude({rehearsed.interrupted, seen.trouble, as_predicted}, format, text, streams);
 }
 
 ExitCode run_network_and_report(const planner::drills::NetworkPlan& plan, const std::string& engine,

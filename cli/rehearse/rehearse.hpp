@@ -2,6 +2,7 @@
 // Runs a rehearsal of the Swarm or of the network from outside: checks this machine, opens the sandbox, shows the
 // progress, cleans up.
 #include <string>
+#include <vector>
 
 #include "cli/console/error.hpp"
 #include "cli/console/streams.hpp"
@@ -14,6 +15,7 @@ struct RehearseOptions {
   std::string engine;     // a folder with the programs of an engine; empty: the system's
   std::string image_tar;  // replaces the placeholder image; empty: the placeholder
   bool keep = false;      // leave the Swarm running until interrupted
+  std::vector<std::string> images = {};  // archives of docker save
 };
 
 /// Runs the rehearsal and prints the result. Returns the exit code: 0 all predictions were right, 1 one was wrong, 3

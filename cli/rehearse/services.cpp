@@ -22,8 +22,6 @@ constexpr double kMend = 900;     // seconds for one service: an update replaces
 constexpr int kTasksShown = 6;
 constexpr int kQuiet = 3;  // consecutive polls that must find the same state
 
-const Engine& first_manager(const RehearsalContext& context) { return context.engines[managers_on(context).front()]; }
-
 /// Lists the tasks that should run, one line each, from any manager that answers.
 std::optional<std::vector<std::string>> tasks_wanted(const RehearsalContext& context) {
   for (const planner::drills::EngineIndex manager : managers_on(context)) {

@@ -47,6 +47,22 @@ model::Cluster shrink(const model::Cluster& cluster, const std::map<model::Role,
   return keep_nodes(cluster, kept_nodes(cluster.topology, at_most));
 }
 
+std::optional<model::Cluster> shrink_with_quorums(const model::Cluster& cluster,
+                                                  const std::map<model::Role, int>& at_most) {
+  model::Cluster small = shrink(cluster, at_most);
+  for (model::Pool& pool : small.topology.pools) pool.down = false;
+  small.quorums = cluster.quorums;
+  const auto& nodes = small.topology.nodes;
+  for (model::DataQuorum& quorum : small.quorums)
+    for (model::OutsideMember& member : quorum.members) {
+      if (!member.node) continue;
+      const auto same = std::ranges::find(nodes, cluster.topology.nodes[*member.node].id, &model::Node::id);
+      if (same == nodes.end()) return std::nullopt;
+      member.node = model::NodeIndex(static_cast<int>(same - nodes.begin()));
+    }
+  return small;
+}
+
 model::Cluster keep_nodes(const model::Cluster& cluster, const IndexedVector<model::NodeIndex, bool>& kept) {
   model::Cluster small = cluster;
   small.quorums.clear();  // their members may be on nodes that are left out
@@ -87,7 +103,11 @@ RehearsedEngines engines_of(const model::Cluster& cluster) {
     const model::Pool& pool = topology.pools[node.pool];
     if (!pool.in_swarm) continue;
     const model::PlaceIndex zone = model::ancestor(topology, pool.place, model::Level::zone).value_or(pool.place);
-    engines.push_back({node.id, node.address, true, topology.places[zone].id, pool.role});
+    const model::PlaceIndex region = model::ancestor(topology, zone, model::Level::region).value_or(zone);
+    RehearsedEngine engine{node.id, node.address, true, topology.places[zone].id, pool.role, topology.places[region].id};
+    for (const auto& [key, value] : pool.engine_labels.value_or(model::Labels()))
+      engine.engine_labels.push_back(key + "=" + value);
+    engines.push_back(std::move(engine));
     if (node.address.empty()) continue;
     usable = usable && is_ipv4(node.address) && taken.insert(node.address).second;
   }

@@ -24,6 +24,11 @@ std::string made_up_address(int number);
 /// because they have no names.
 model::Cluster shrink(const model::Cluster& cluster, const std::map<model::Role, int>& at_most);
 
+/// As `shrink`, for a layout whose services are known: it keeps its data quorums, and no node is down. Nullopt if a
+/// node that a quorum names is left out.
+std::optional<model::Cluster> shrink_with_quorums(const model::Cluster& cluster,
+                                                  const std::map<model::Role, int>& at_most);
+
 /// Returns one engine per Swarm node, in node order.
 RehearsedEngines engines_of(const model::Cluster& cluster);
 

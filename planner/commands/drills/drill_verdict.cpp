@@ -6,6 +6,8 @@
 #include <iterator>
 #include <numeric>
 
+#include "planner/commands/drills/application_verdict.hpp"
+
 namespace planner::drills {
 namespace {
 
@@ -153,6 +155,8 @@ std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& dri
         fmt::format("{} were started, which gives a majority, but no leader was elected",
                     seen.started == 1 ? std::string("1 manager") : fmt::format("{} managers", seen.started)));
   if (!seen.recovered) wrong.emplace_back("the Swarm did not recover after all engines had returned");
+  if (drill.application && seen.application)
+    std::ranges::move(broken_promises(drill, *seen.application), std::back_inserter(wrong));
   if (!seen.trouble.empty()) wrong.push_back(seen.trouble);
   return wrong;
 }

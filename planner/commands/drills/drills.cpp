@@ -4,10 +4,12 @@
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <utility>
 
 #include "planner/analysis/failure/simulation.hpp"
 #include "planner/base/text/index.hpp"
+#include "planner/commands/drills/application_verdict.hpp"
 
 namespace planner::drills {
 namespace {
@@ -37,6 +39,7 @@ std::string title_of(DrillKind kind, const std::vector<std::string>& names_asked
       names_asked.begin() + static_cast<std::ptrdiff_t>(std::min(names_asked.size(), kNamedInTitle)));
   std::string names = fmt::format("{}", fmt::join(shown, " + "));
   if (names_asked.size() > kNamedInTitle) names += fmt::format(" + {} more", names_asked.size() - kNamedInTitle);
+  if (kind == DrillKind::update) return "update of " + names;
   const char* singular[] = {"fails", "stops", "cut apart", "drained", "cut one way", "takes", "loses", "flaps every"};
   const char* plural[] = {"fail", "stop", "cut apart", "drained", "cut one way", "take", "lose", "flap every"};
   const auto which = static_cast<std::size_t>(kind);
@@ -72,13 +75,16 @@ bool leads_along(const model::Topology& topology, const std::vector<failure::Cut
 
 struct Planner {
   const model::Cluster& cluster;
-  const stackfile::Stack& stack;
-  const links::SiteMap map;
-  const EngineOfNode engine;
+  const stackfile::Stack* stack;                // of placeholders, whose tasks are predicted
+  const application::Application* application;  // the user's own; one of the two is null
+  const links::SiteMap map = links::map_sites(cluster, model::managers_of(cluster.topology));
+  const EngineOfNode engine = engine_of_node(cluster.topology);
 
   Drill plan(DrillKind kind, const failure::FailureQuestion& asked, const failure::Failure& failure) const;
   void add(const Step& step, DrillsChosen& chosen) const;
   void add_poor_link(const Step& step, DrillsChosen& chosen) const;
+  void add_update(const Step& step, DrillsChosen& chosen) const;
+  void add_all(const std::vector<Step>& steps, DrillsChosen& chosen) const;
   void part(Drill& drill, const failure::Failure& failure) const;
   void tell_sides(Drill& drill, const failure::Simulation& simulation) const;
 };
@@ -140,7 +146,11 @@ Drill Planner::plan(DrillKind kind, const failure::FailureQuestion& asked, const
     for (const model::NodeIndex node : each.leaders) own.leaders.push_back(*engine[node]);
     for (const model::NodeIndex node : each.down) own.down.push_back(*engine[node]);
   }
-  if (!is_poor_link(kind)) predict_services(cluster, stack, failure, simulation, drill);
+  const bool is_judged = !is_poor_link(kind) && kind != DrillKind::update;
+  if (stack != nullptr && is_judged) predict_services(cluster, *stack, failure, simulation, drill);
+  if (application != nullptr)
+    drill.application =
+        is_judged ? predict_application(cluster, *application, failure, simulation) : ApplicationPrediction();
   return drill;
 }
 
@@ -154,6 +164,7 @@ model::Asking asking_of(DrillKind kind) {
     case DrillKind::slow: return model::Asking::slow;
     case DrillKind::lossy: return model::Asking::lossy;
     case DrillKind::flap: return model::Asking::flap;
+    case DrillKind::update: return model::Asking::update;
   }
   return model::Asking::fail;
 }
@@ -201,6 +212,24 @@ void Planner::add_poor_link(const Step& step, DrillsChosen& chosen) const {
   drill.link = place_poor_link(*link, cluster, between, spared);
   if (drill.link->zones.empty()) return refuse("both places must be or contain zones with nodes of the Swarm");
   chosen.drills.push_back(std::move(drill));
+}
+
+void Planner::add_update(const Step& step, DrillsChosen& chosen) const {
+  Drill drill = plan(step.kind, {}, failure::read_failure(cluster.topology, {}).failure);
+  drill.names = step.names;
+  drill.title = title_of(step.kind, step.names);
+  chosen.drills.push_back(std::move(drill));
+}
+
+void Planner::add_all(const std::vector<Step>& steps, DrillsChosen& chosen) const {
+  for (const Step& step : steps) {
+    if (is_poor_link(step.kind))
+      add_poor_link(step, chosen);
+    else if (step.kind == DrillKind::update)
+      add_update(step, chosen);
+    else
+      add(step, chosen);
+  }
 }
 
 bool is_outside(const std::vector<model::NodeIndex>& inside, const model::Topology& topology) {
@@ -258,9 +287,8 @@ std::vector<Step> default_steps(const model::Topology& topology, const quorum::Q
   return steps;
 }
 
-std::vector<Step> steps_of(const model::Cluster& cluster, const quorum::Quorum& quorum, const DrillsAsked& asked,
+std::vector<Step> steps_of(const model::Cluster& cluster, const DrillsAsked& asked,
                            std::vector<model::QuestionError>& errors) {
-  if (asked.empty()) return default_steps(cluster.topology, quorum);
   std::vector<Step> steps;
   for (const std::string& list : asked.fail) steps.push_back({DrillKind::fail, {list}});
   for (const std::string& list : asked.stop) steps.push_back({DrillKind::stop, {list}});
@@ -270,6 +298,7 @@ std::vector<Step> steps_of(const model::Cluster& cluster, const quorum::Quorum& 
   for (const std::string& list : asked.lossy) steps.push_back({DrillKind::lossy, {list}});
   for (const std::string& list : asked.flap) steps.push_back({DrillKind::flap, {list}});
   for (const std::string& list : asked.drain) steps.push_back({DrillKind::drain, {list}});
+  for (const std::string& service : asked.update) steps.push_back({DrillKind::update, {service}});
   const std::vector<std::string>& levels = cluster.topology.levels;
   for (const std::string& level : asked.all) {
     if (std::ranges::find(levels, level) == levels.end())
@@ -285,14 +314,29 @@ std::vector<Step> steps_of(const model::Cluster& cluster, const quorum::Quorum& 
 DrillsChosen choose_drills(const model::Cluster& cluster, const quorum::Quorum& quorum, const stackfile::Stack& stack,
                            const DrillsAsked& asked) {
   DrillsChosen chosen;
-  const std::vector<model::NodeIndex> managers = model::managers_of(cluster.topology);
-  const Planner planner{cluster, stack, links::map_sites(cluster, managers), engine_of_node(cluster.topology)};
-  for (const Step& step : steps_of(cluster, quorum, asked, chosen.errors)) {
-    if (is_poor_link(step.kind))
-      planner.add_poor_link(step, chosen);
-    else
-      planner.add(step, chosen);
+  const Planner planner{cluster, &stack, nullptr};
+  planner.add_all(asked.empty() ? default_steps(cluster.topology, quorum) : steps_of(cluster, asked, chosen.errors),
+                  chosen);
+  return chosen;
+}
+
+DrillsChosen choose_drills(const model::Cluster& cluster, const application::Application& application,
+                           const DrillsAsked& asked) {
+  DrillsChosen chosen;
+  const Planner planner{cluster, nullptr, &application};
+  if (!asked.empty()) {
+    planner.add_all(steps_of(cluster, asked, chosen.errors), chosen);
+    return chosen;
   }
+  std::vector<Step> zones;
+  add_level(cluster.topology, "zone", zones);
+  planner.add_all(zones, chosen);
+  std::erase_if(chosen.drills, [](const Drill& drill) { return !drill.kept; });
+  std::set<EngineIndex> covered;
+  for (const Drill& drill : chosen.drills) covered.insert(drill.down.begin(), drill.down.end());
+  for (const model::NodeIndex node : planner.engine.indices())
+    if (planner.engine[node] && !covered.contains(*planner.engine[node]))
+      planner.add({DrillKind::fail, {cluster.topology.nodes[node].id}}, chosen);
   return chosen;
 }
 

@@ -23,10 +23,11 @@ struct DrillsAsked {
   std::vector<std::string> all;                               // levels; each domain of the level fails in its own drill
   std::vector<std::string> one_way = {};                      // "A:B"
   std::vector<std::string> slow = {}, lossy = {}, flap = {};  // "A:B=2s", "A:B=5%", "A:B=10s"
+  std::vector<std::string> update = {};                       // services
 
   bool empty() const {
     return fail.empty() && stop.empty() && drain.empty() && cut.empty() && all.empty() && one_way.empty() &&
-           slow.empty() && lossy.empty() && flap.empty();
+           slow.empty() && lossy.empty() && flap.empty() && update.empty();
   }
 };
 
@@ -39,6 +40,11 @@ struct DrillsChosen {
 /// region that is not the whole Swarm, the heaviest zones that may fail together, and the first set of zones that may
 /// not. If there is only one zone, it does the same with single managers.
 DrillsChosen choose_drills(const model::Cluster& cluster, const quorum::Quorum& quorum, const stackfile::Stack& stack,
+                           const DrillsAsked& asked);
+
+/// The same for the user's own application, with what the report says of it. By default it returns the candidates of
+/// RehearsedApplication::chooses_drills: the zones whose loss the managers survive, then the nodes of the other zones.
+DrillsChosen choose_drills(const model::Cluster& cluster, const application::Application& application,
                            const DrillsAsked& asked);
 
 /// Repeats the first drill that leaves no manager to spare, whose dead managers are replaced, and the first that loses

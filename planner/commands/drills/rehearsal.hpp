@@ -8,6 +8,7 @@
 
 #include "planner/base/model/topology.hpp"
 #include "planner/base/text/index.hpp"
+#include "planner/commands/drills/application_rehearsal.hpp"
 
 namespace planner::drills {
 
@@ -20,11 +21,14 @@ struct RehearsedEngine {
   bool address_given = true;
   std::string zone;
   model::Role role = model::Role::worker;
+  std::string region = {};
+  std::vector<std::string> engine_labels = {};   // "disk=ssd"
+  std::vector<std::string> assumed_labels = {};  // of the node, where the input does not show its labels
 };
 
 using RehearsedEngines = IndexedVector<EngineIndex, RehearsedEngine>;
 
-enum class DrillKind { fail, stop, cut, drain, one_way, slow, lossy, flap };
+enum class DrillKind { fail, stop, cut, drain, one_way, slow, lossy, flap, update };
 
 /// What is predicted of a link that works badly.
 enum class LinkEffect {
@@ -95,6 +99,7 @@ struct Drill {
   std::vector<std::string> mend;            // commands that spread the tasks again after the return, in this order
   std::vector<DownUnder> by_leader = {};
   std::optional<PoorLink> link = {};  // of slow, lossy and flap
+  std::optional<ApplicationPrediction> application = {};
 };
 
 /// The links from one zone to another, taken together.
@@ -129,6 +134,7 @@ struct RehearsalPlan {
   bool autolock = false;                   // managers ask for the unlock key after a restart
   std::vector<std::string> notes;          // sentences on what differs from the spec
   std::optional<ZoneDistances> distances;  // nullopt: the zones have no distance
+  std::optional<RehearsedApplication> application;  // nullopt: `stack` runs placeholders
 };
 
 /// A layout with fewer nodes per zone.
@@ -181,6 +187,7 @@ struct DrillSeen {
   int without_networks = 0;  // unlocked managers that lacked their overlay networks
   std::optional<EngineIndex> leader = {};  // at the end of the drill
   LinkSeen link = {};                      // with Drill::link; called_down then has all that were Down at any time
+  std::optional<ApplicationSeen> application = {};
 };
 
 /// How long the Swarm took for changes that one manager was asked for.
@@ -209,6 +216,11 @@ struct RehearsalSeen {
   std::vector<ChangesSeen> changes;  // with distance: the leader first, then a manager of each other zone
   std::optional<SwitchSeen> frames;  // with distance
   std::string trouble;               // why it ended early; empty if it did not
+  // Of the user's own application.
+  std::optional<double> started;    // seconds from the start of the rehearsal until the application answered
+  std::string never_up;             // why it did not come up: a sentence, then lines on its tasks
+  std::vector<std::size_t> chosen;  // the drills that were begun, by RehearsalPlan::drills
+  std::vector<std::string> notes;   // sentences on what differs from the stack file
 };
 
 }  // namespace planner::drills

@@ -1,7 +1,9 @@
 // `rehearse --format json`. Later versions may add keys, but never change the meaning of one.
 #include <algorithm>
+#include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "planner/commands/drills/application_verdict.hpp"
 #include "planner/commands/drills/drill_verdict.hpp"
 #include "planner/commands/drills/rehearsal_report.hpp"
 #include "planner/commands/drills/zone_distances.hpp"
@@ -62,6 +64,7 @@ const char* word_of(DrillKind kind) {
     case DrillKind::slow: return "slow";
     case DrillKind::lossy: return "lossy";
     case DrillKind::flap: return "flap";
+    case DrillKind::update: return "update";
     case DrillKind::drain: break;
   }
   return "drain";
@@ -74,6 +77,24 @@ Json json_poor_link(const PoorLink& link, const LinkSeen& seen) {
           {"changes_ms", seen.changes_ms},
           {"refused", seen.refused},
           {"tasks_restarted", seen.tasks_restarted}};
+}
+
+Json json_application(const Drill& drill, const ApplicationSeen& seen) {
+  const auto count = [](bool known, int number) { return known ? Json(number) : Json(nullptr); };
+  const std::optional<ClientSeen>& client = seen.requests ? seen.requests : seen.writer;
+  const WritesSeen writes = seen.writes.value_or(WritesSeen());
+  const std::optional<double> gap = longest_gap(seen);
+  return {{"predicted", application::name_of(drill.application->state)},
+          {"seen", application::name_of(state_seen(seen))},
+          {"longest_gap_s", gap ? Json(std::round(*gap * 10) / 10) : Json(nullptr)},
+          {"requests", count(client.has_value(), client.value_or(ClientSeen()).sent)},
+          {"failed_requests", count(client.has_value(), client.value_or(ClientSeen()).failed)},
+          {"acknowledged", count(seen.writes.has_value(), writes.acknowledged)},
+          {"lost", count(writes.lost.has_value(), writes.lost.value_or(0))},
+          {"services_hit", seen.hit},
+          {"services_without_task", seen.without_task},
+          {"came_back", seen.came_back},
+          {"summary", application_sentence(drill, seen)}};
 }
 
 Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* seen) {
@@ -94,6 +115,7 @@ Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* 
         json_side(plan, drill.sides[i], seen != nullptr && i < seen->sides.size() ? &seen->sides[i] : nullptr));
   json["tried"] = seen != nullptr;
   if (seen == nullptr) return json;
+  if (drill.application && seen->application) json["application"] = json_application(drill, *seen->application);
   json["observed"] = {{"nodes_down", drill.kept ? json_names(plan, seen->called_down) : Json(nullptr)},
                       {"noticed_s", time_of(seen->noticed)},
                       {"recovered_s", time_of(seen->recovered)}};
@@ -190,6 +212,8 @@ JsonText emit_rehearsal_json(const RehearsalPlan& plan, const RehearsalSeen& see
   json["drills"] = Json::array();
   for (std::size_t i = 0; i < plan.drills.size(); ++i)
     json["drills"].push_back(json_drill(plan, plan.drills[i], i < seen.drills.size() ? &seen.drills[i] : nullptr));
+  if (plan.application) json["started_s"] = time_of(seen.started);
+  if (!seen.never_up.empty()) json["never_up"] = seen.never_up;
   if (plan.distances || seen.frames) json["distance"] = json_distance(plan, seen);
   if (!seen.trouble.empty()) json["trouble"] = seen.trouble;
   json["notes"] = plan.notes;

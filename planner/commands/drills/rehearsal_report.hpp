@@ -10,6 +10,8 @@
 namespace planner::drills {
 
 report::Story rehearsal_story(const RehearsalPlan& plan, const RehearsalSeen& seen);
+/// Of a plan with an application.
+report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& seen);
 report::Story network_rehearsal_story(const NetworkPlan& plan, const NetworkSeen& seen);
 /// "3 engines of Docker 28.5.2 booted in 4 s; bootstrap.sh made them one Swarm in 9 s."
 std::string engines_sentence(const RehearsalPlan& plan, const RehearsalSeen& seen);
@@ -17,6 +19,8 @@ std::string engines_sentence(const RehearsalPlan& plan, const RehearsalSeen& see
 report::Section distance_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 /// Returns a section without blocks if no drill had a poor link or a partial cut.
 report::Section poor_links_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
+/// Returns a section without blocks if all drills took place and were as predicted.
+report::Section differences_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 /// Returns an empty section if no service was rehearsed.
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 

@@ -68,19 +68,6 @@ report::Table table_of(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   return table;
 }
 
-report::Section differences_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
-  report::Section section{"Not as predicted", {}};
-  for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i)
-    for (const std::string& line : differences(plan, plan.drills[i], seen.drills[i]))
-      section.blocks.emplace_back(report::Paragraph{line + ".", plan.drills[i].title + ":", "", 0});
-  for (std::size_t i = seen.drills.size(); i < plan.drills.size(); ++i)
-    section.blocks.emplace_back(report::Paragraph{"was not tried.", plan.drills[i].title + ":", "", 0});
-  std::istringstream lines(seen.trouble);
-  for (std::string line; std::getline(lines, line);)
-    if (!line.empty()) section.blocks.emplace_back(report::plain(line));
-  return section;
-}
-
 std::string promotion(const Drill& drill, const DrillSeen& seen) {
   if (drill.promoted.empty()) return "";
   const auto promoted = static_cast<int>(drill.promoted.size());
@@ -165,6 +152,19 @@ report::Section engine_answer_section(const RehearsalSeen& seen) {
 }
 
 }  // namespace
+
+report::Section differences_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  report::Section section{"Not as predicted", {}};
+  for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i)
+    for (const std::string& line : differences(plan, plan.drills[i], seen.drills[i]))
+      section.blocks.emplace_back(report::Paragraph{line + ".", plan.drills[i].title + ":", "", 0});
+  for (std::size_t i = seen.drills.size(); i < plan.drills.size(); ++i)
+    section.blocks.emplace_back(report::Paragraph{"was not tried.", plan.drills[i].title + ":", "", 0});
+  std::istringstream lines(seen.trouble);
+  for (std::string line; std::getline(lines, line);)
+    if (!line.empty()) section.blocks.emplace_back(report::plain(line));
+  return section;
+}
 
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   report::Table table{{"drill", "service", "when", "predicted", "seen"}, {}, {}};

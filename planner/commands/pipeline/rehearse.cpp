@@ -3,8 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <utility>
 
+#include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/docker/address.hpp"
 #include "planner/base/text/terminal_text.hpp"
@@ -16,6 +19,8 @@
 #include "planner/commands/drills/rehearsal_report.hpp"
 #include "planner/commands/drills/zone_distances.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
+#include "planner/commands/pipeline/rehearsed_application.hpp"
 #include "planner/input/intake/file_kind.hpp"
 #include "planner/input/layout/read_cluster.hpp"
 #include "planner/input/live/import_spec.hpp"
@@ -68,14 +73,27 @@ void fill_services(drills::RehearsalPlan& plan, const report::Report& report) {
   }
 }
 
-/// Adds the files for the engines of a rehearsal: scripts, hosts, the stack and the objects that it needs.
-/// `report` is that of the booted layout, with its cluster and stack; `plan` has its engines.
-void add_rehearsal_files(drills::RehearsalPlan& plan, const report::Report& report) {
+/// Adds the engines, the distances between them, and the files that make them a Swarm. `report` is that of the booted
+/// layout.
+void add_engines(PlannedRehearsal& planned, const report::Report& report, const RehearsalQuestion& question) {
+  const rules::Facts& facts = report.facts;
+  drills::RehearsalPlan& plan = planned.plan;
+  plan.name = facts.cluster.name;
+  plan.file = facts.file;
+  plan.autolock = facts.cluster.autolock;
+  plan.engines = drills::engines_of(facts.cluster);
   plan.hosts = hosts_file(plan.engines);
   plan.zones = drills::zones_of(plan.engines);
   plan.bootstrap = scripts::emit_bootstrap_script(report);
   plan.labels = scripts::emit_labels_script(report);
-  fill_services(plan, report);
+  if (!question.distance) return;
+  plan.distances = drills::distances_between(facts.cluster, plan.zones);
+  if (!plan.distances)
+    planned.errors.push_back({{},
+                              "",
+                              fmt::format("{}: the spec has no round trips: add [latency], rtt_ms to the links, or "
+                                          "location to the regions",
+                                          facts.file)});
 }
 
 /// Returns why there is nothing to boot; empty if there is.
@@ -154,13 +172,15 @@ std::string runbook_of(rules::Facts& facts, const drills::RehearsedEngines& engi
   return runbook::nothing_to_spare(facts.cluster, *facts.quorum) + runbook::quorum_lost_runbook(facts);
 }
 
+drills::DrillsAsked drills_asked(const RehearsalQuestion& question) {
+  return {question.fail,    question.stop, question.drain, question.cut, question.all,
+          question.one_way, question.slow, question.lossy, question.flap};
+}
+
 /// The drills, or the errors in the question.
 std::vector<drills::Drill> drills_of(const rules::Facts& facts, const RehearsalQuestion& question,
                                      std::vector<model::QuestionError>& errors) {
-  drills::DrillsChosen chosen =
-      drills::choose_drills(facts.cluster, *facts.quorum, facts.stack,
-                            {question.fail, question.stop, question.drain, question.cut, question.all, question.one_way,
-                             question.slow, question.lossy, question.flap});
+  drills::DrillsChosen chosen = drills::choose_drills(facts.cluster, *facts.quorum, facts.stack, drills_asked(question));
   errors.insert(errors.end(), chosen.errors.begin(), chosen.errors.end());
   if (errors.empty() && chosen.drills.empty())
     errors.push_back(
@@ -169,17 +189,71 @@ std::vector<drills::Drill> drills_of(const rules::Facts& facts, const RehearsalQ
 }
 
 /// The engines of a rehearsal all start, those that are down in the dump too.
+void note_nodes_down(const live::Dump& dump, std::vector<std::string>& notes) {
+  std::vector<std::string> down;
+  for (const live::DumpedNode& node : dump.nodes)
+    if (live::is_down(node)) down.push_back(live::name_of(node));
+  if (!down.empty())
+    notes.push_back(fmt::format("Every node was booted, also {}, which {} down in the dump.", text::enumerate(down),
+                                down.size() == 1 ? "is" : "are"));
+}
+
 PlannedRehearsal plan_rehearsal_of_dump(std::string_view dump, std::string_view file, const RehearsalQuestion& question,
                                         const model::InputFiles& inputs) {
   const Opened opened = open_dump(dump, file, inputs);
   if (!opened.cluster) return {false, opened.errors, {}, {}, {}};
   PlannedRehearsal planned = plan_rehearsal(live::import_spec(*opened.dump, *opened.cluster), file, question, inputs);
-  std::vector<std::string> down;
-  for (const live::DumpedNode& node : opened.dump->nodes)
-    if (live::is_down(node)) down.push_back(live::name_of(node));
-  if (!down.empty())
-    planned.plan.notes.push_back(fmt::format("Every node was booted, also {}, which {} down in the dump.",
-                                             text::enumerate(down), down.size() == 1 ? "is" : "are"));
+  note_nodes_down(*opened.dump, planned.plan.notes);
+  return planned;
+}
+
+/// Adds the application of `facts`, and the drills with what the report says of each.
+void add_application_drills(PlannedRehearsal& planned, report::Report& report, const RehearsalQuestion& question,
+                            const model::InputFiles& inputs) {
+  rules::Facts& facts = report.facts;
+  find_hazards(facts.cluster, facts.stack, inputs);
+  const application::Application application = failure::find_application(facts.cluster, facts.stack);
+  drills::DrillsAsked asked = drills_asked(question);
+  describe_application(planned, report, application, *question.application, inputs);
+  asked.update = services_to_update(planned, question.application->update);
+  planned.plan.application->chooses_drills = asked.empty();
+  drills::DrillsChosen chosen = drills::choose_drills(facts.cluster, application, asked);
+  std::ranges::move(chosen.errors, std::back_inserter(planned.errors));
+  planned.plan.drills = std::move(chosen.drills);
+}
+
+/// Opens the input as `report` does. Variables that are not given are empty, as for `docker stack deploy`.
+PlannedRehearsal plan_application_rehearsal(std::string_view text, std::string_view file,
+                                            const RehearsalQuestion& question, model::InputFiles inputs) {
+  if (!inputs.variables) inputs.variables.emplace();
+  inputs.variables->emplace("PWD", ".");  // every shell sets it
+  Opened opened = open_layout(text, file, inputs);
+  if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, {}};
+  if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, {}};
+  const model::Cluster& whole = *opened.cluster;
+  PlannedRehearsal planned;
+  planned.valid = true;
+  std::optional<model::Cluster> booted = drills::shrink_with_quorums(whole, at_most_of(question.scale, planned.errors));
+  if (std::string reason = refusal(whole, file); !reason.empty())
+    planned.errors.push_back({{}, "", std::move(reason)});
+  else if (std::ranges::all_of(whole.services, &model::Service::placeholder))
+    planned.errors.push_back({{}, "", fmt::format("{}: has no services to rehearse; name your stack file too", file)});
+  else if (!booted)
+    planned.errors.push_back({model::Asking::scale, "", "this leaves out a node that is a member of a data quorum"});
+  if (planned.errors.empty()) {
+    report::Report report;
+    rules::Facts& facts = report.facts;
+    facts.file = file;
+    facts.cluster = std::move(*booted);
+    planned.plan.notes = notes_on(whole, facts.cluster);
+    if (opened.dump) note_nodes_down(*opened.dump, planned.plan.notes);
+    judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
+    facts.stack = stackfile::make_stack(facts.cluster);
+    planned.smaller = drills::smaller_layouts(whole);
+    add_engines(planned, report, question);
+    add_application_drills(planned, report, question, inputs);
+  }
+  planned.errors = model::visible(std::move(planned.errors));
   return planned;
 }
 
@@ -188,9 +262,13 @@ PlannedRehearsal plan_rehearsal_of_dump(std::string_view dump, std::string_view 
 // The stages are those of assess.hpp. After the first, the layout shrinks to the nodes that are booted.
 PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, const RehearsalQuestion& question,
                                 const model::InputFiles& inputs) {
-  if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout, "rehearse"))
-    return {false, {std::move(*refused)}, {}, {}, {}};
-  if (intake::kind_of("-", text) == intake::FileKind::dump) return plan_rehearsal_of_dump(text, file, question, inputs);
+  if (inputs.stacks.empty()) {
+    if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout, "rehearse"))
+      return {false, {std::move(*refused)}, {}, {}, {}};
+    if (intake::kind_of("-", text) == intake::FileKind::dump)
+      return plan_rehearsal_of_dump(text, file, question, inputs);
+  }
+  if (question.application) return plan_application_rehearsal(text, file, question, inputs);
   layout::Reading reading = layout::read_cluster(text, file);
   if (!reading.cluster) return {false, std::move(reading.findings), {}, {}, {}};
   const model::Cluster& whole = *reading.cluster;
@@ -209,7 +287,6 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   facts.cluster = std::move(*opened.cluster);
   drills::RehearsalPlan& plan = planned.plan;
   plan.notes = notes_on(whole, facts.cluster);
-  plan.autolock = facts.cluster.autolock;
   leave_out(facts.cluster, plan.notes);
   if (question.machine) take_machine(facts.cluster.topology, *question.machine);
   judge_quorum(facts, {.figures = false, .chance = false, .within = {}});
@@ -218,22 +295,19 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   planned.errors = model::visible(std::move(planned.errors));
   if (!planned.errors.empty()) return planned;
   planned.smaller = drills::smaller_layouts(whole);
-  plan.name = facts.cluster.name;
-  plan.file = file;
-  plan.engines = drills::engines_of(facts.cluster);
-  if (question.distance) {
-    plan.distances = drills::distances_between(facts.cluster, drills::zones_of(plan.engines));
-    if (!plan.distances)
-      planned.errors.push_back({{},
-                                "",
-                                fmt::format("{}: the spec has no round trips: add [latency], rtt_ms to the links, or "
-                                            "location to the regions",
-                                            file)});
-  }
+  add_engines(planned, report, question);
   drills::add_losses_for_good(plan);
-  add_rehearsal_files(plan, report);
+  fill_services(plan, report);
   plan.runbook = runbook_of(facts, plan.engines);
   return planned;
+}
+
+drills::RehearsalPlan plan_as_run(drills::RehearsalPlan plan, const drills::RehearsalSeen& seen) {
+  plan.notes.insert(plan.notes.end(), seen.notes.begin(), seen.notes.end());
+  if (!plan.application || !plan.application->chooses_drills) return plan;
+  const std::vector<drills::Drill> candidates = std::exchange(plan.drills, {});
+  for (const std::size_t chosen : seen.chosen) plan.drills.push_back(candidates[chosen]);
+  return plan;
 }
 
 std::size_t wrong_predictions(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen) {
@@ -244,7 +318,7 @@ std::string print_rehearsal(const drills::RehearsalPlan& plan, const drills::Reh
                             std::string_view format, int columns) {
   if (format == "json") return drills::emit_rehearsal_json(plan, seen);
   if (format == "junit") return drills::emit_rehearsal_junit(plan, seen);
-  report::Story story = drills::rehearsal_story(plan, seen);
+  report::Story story = plan.application ? drills::application_story(plan, seen) : drills::rehearsal_story(plan, seen);
   story.columns = columns;
   return terminal_lines(report::story_text(story));
 }

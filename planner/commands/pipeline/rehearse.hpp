@@ -22,6 +22,14 @@ struct RehearsalMachine {
   std::string arch;         // amd64, arm64
 };
 
+/// What the user says about their own application.
+struct ApplicationQuestion {
+  std::string probe, write, read;
+  std::vector<std::string> update;            // services
+  std::vector<std::string> secrets, configs;  // "NAME=FILE"
+  double wait_s = 0;
+};
+
 /// Each entry is a separate drill; a comma joins simultaneous failures.
 struct RehearsalQuestion {
   std::vector<std::string> fail, stop, drain;                 // references
@@ -32,6 +40,7 @@ struct RehearsalQuestion {
   bool distance = false;                                      // the zones are as far from each other as in the spec
   std::vector<std::string> one_way = {};                      // "A:B"
   std::vector<std::string> slow = {}, lossy = {}, flap = {};  // "A:B=2s", "A:B=5%", "A:B=10s"
+  std::optional<ApplicationQuestion> application = {};        // nullopt: placeholders run in place of the images
 };
 
 struct PlannedRehearsal {
@@ -44,6 +53,9 @@ struct PlannedRehearsal {
 
 PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, const RehearsalQuestion& question,
                                 const model::InputFiles& inputs = {});
+
+/// The plan with the drills that were chosen at run time, and with the notes of the run.
+drills::RehearsalPlan plan_as_run(drills::RehearsalPlan plan, const drills::RehearsalSeen& seen);
 
 /// Number of drills that failed or contradicted the prediction.
 std::size_t wrong_predictions(const drills::RehearsalPlan& plan, const drills::RehearsalSeen& seen);

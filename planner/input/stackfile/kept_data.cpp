@@ -67,6 +67,10 @@ Reach reach_of_topology(const yaml::YamlValue& value) {
   return reach;
 }
 
+bool is_bind(const model::Mount& mount) {
+  return mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
+}
+
 /// Such a mount shows nothing about where a database keeps its own files.
 bool is_beside_database(const model::Mount& mount) {
   const std::string target = text::lower_case(*mount.target);
@@ -153,14 +157,19 @@ MountData DataPlaces::of_volume(const model::Mount& mount) const {
   return data;
 }
 
-MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
-  if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
-  const bool bind = mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
-  MountData data = bind ? of_path(*mount.source) : of_volume(mount);
+MountData DataPlaces::source_of(const model::Service& service, const model::Mount& mount) const {
+  if (mount.type == "tmpfs" || mount.type == "npipe") return {};
+  MountData data = is_bind(mount) ? of_path(*mount.source) : of_volume(mount);
   if (!data.path.empty() && !data.basis.empty() && catalogue::serves_network_storage(*service.image))
     data = {Reach::node, data.name, data.path};
+  return data;
+}
+
+MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
+  if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
+  MountData data = source_of(service, mount);
   const bool has_sockets =
-      !bind && mount.source->find("sock") != std::string::npos &&
+      !is_bind(mount) && mount.source->find("sock") != std::string::npos &&
       (catalogue::lies_under(*mount.target, "/run") || catalogue::lies_under(*mount.target, "/var/run"));
   if (*mount.read_only || has_sockets || catalogue::holds_no_data(data.path, *mount.target)) data.reach = Reach::none;
   data.certificates = data.reach > Reach::all && holds_only_certificates(service, mount);

@@ -50,6 +50,9 @@ class DataPlaces {
   DataPlaces(std::span<const yaml::YamlField> volumes, std::span<const std::string> shared);
   explicit DataPlaces(const Stack& stack) : DataPlaces(stack.definitions.volumes, stack.shared) {}
 
+  /// Which nodes reach the source of a mount, whether or not the service writes data to it.
+  MountData source_of(const model::Service& service, const model::Mount& mount) const;
+
   /// By the mount alone, whatever the service's label swarmplan.data says.
   MountData of(const model::Service& service, const model::Mount& mount) const;
 

@@ -1,0 +1,214 @@
+#include "cli/rehearse/application_clients.hpp"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sched.h>
+#include <signal.h>
+#include <sys/mman.h>
+#include <sys/mount.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+#include <functional>
+#include <map>
+#include <sstream>
+
+#include "cli/console/error.hpp"
+#include "cli/rehearse/http.hpp"
+#include "cli/rehearse/network.hpp"
+#include "cli/rehearse/sandbox.hpp"
+#include "planner/base/text/ascii.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+using planner::drills::LoggedRequest;
+
+constexpr const char* kRequestLog = "/run/rehearsal/requests";
+constexpr const char* kWriteLog = "/run/rehearsal/writes";
+
+// Seconds.
+constexpr double kBetweenRequests = 0.1;
+constexpr double kLongestRequest = 5;
+constexpr double kSlowWrite = 0.5;  // after this, the next one does not wait for it
+constexpr double kLongestWrite = 10;
+constexpr double kLongestRead = 30;
+constexpr double kAllReads = 60;
+constexpr int kMostReads = 3;  // that succeed; a replica may be behind for a moment
+
+/// One line is one write, so the lines of several processes do not mix.
+[[noreturn]] void log_and_end(const char* log, LoggedRequest request) {
+  request.end = now();
+  const std::string line = planner::drills::log_line(request);
+  const bool logged = write(open(log, O_WRONLY | O_APPEND | O_CLOEXEC), line.data(), line.size()) > 0;
+  _exit(logged && request.answered ? EXIT_SUCCESS : EXIT_FAILURE);
+}
+
+RequestLog read_log(const char* log) {
+  std::ostringstream text;
+  text << std::ifstream(log).rdbuf();
+  return planner::drills::read_request_log(text.str());
+}
+
+/// A port that only nodes with a task have is tried on the next node too, as a load balancer would do.
+[[noreturn]] void send_request(const planner::drills::Probe& probe, const std::vector<std::string>& entries,
+                               std::size_t turn) {
+  LoggedRequest request{.start = now(), .entry = "-", .failure = "no node is left"};
+  for (std::size_t tried = 0; tried < entries.size(); ++tried) {
+    request.entry = entries[(turn + tried) % entries.size()];
+    const HttpReply reply = http_to_address(request.entry, probe.port,
+                                            {.path = probe.path,
+                                             .host = probe.host.empty() ? request.entry : probe.host,
+                                             .limit = kLongestRequest,
+                                             .status_only = true});
+    request.answered = reply.ok();
+    request.number = reply.status;
+    request.failure = reply.status == 0 ? reply.failure : reply.ok() ? "" : fmt::format("status {}", reply.status);
+    if (!reply.refused || probe.on_mesh) break;
+  }
+  log_and_end(kRequestLog, request);
+}
+
+[[noreturn]] void be_probe(const planner::drills::Probe& probe, const std::vector<std::string>& entries) {
+  signal(SIGCHLD, SIG_IGN);
+  const double start = now();
+  for (std::size_t turn = 0;; ++turn) {
+    pause_for(std::max(0.0, start + static_cast<double>(turn) * kBetweenRequests - now()));
+    if (fork() == 0) send_request(probe, entries, turn);
+  }
+}
+
+/// It has the user's variables, except those that would lead it out of the rehearsal.
+Command users_command(const std::string& line, const std::string& entry, double limit) {
+  Command command{{"/bin/sh", "-c", line, "sh"}, {"SWARMPLAN_ENTRY=" + entry}};
+  for (char** variable = environ; *variable != nullptr; ++variable) {
+    const std::string text = *variable, name = planner::text::lower_case(text.substr(0, text.find('=')));
+    if (!name.ends_with("_proxy") && !name.starts_with("docker_") && name != "swarmplan_entry")
+      command.environment.push_back(text);
+  }
+  command.limit = limit;
+  return command;
+}
+
+std::string failure_of(const Outcome& outcome, double limit) {
+  if (outcome.timed_out) return fmt::format("no end within {} s", limit);
+  const std::string& said = outcome.err.empty() ? outcome.out : outcome.err;
+  const std::string first_line = said.substr(0, said.find('\n'));
+  constexpr std::size_t kLongestLine = 300;
+  return fmt::format("exit code {}{}{}", outcome.code, first_line.empty() ? "" : ", ", first_line.substr(0, kLongestLine));
+}
+
+[[noreturn]] void send_write(const std::string& line, const std::string& entry, std::int64_t number) {
+  const bool uses_number = line.find("$1") != std::string::npos || line.find("${1") != std::string::npos;
+  Command command = users_command(uses_number ? line : line + " \"$1\"", entry, kLongestWrite);
+  command.argv.push_back(std::to_string(number));
+  const double start = now();
+  const Outcome outcome = run_program(command);
+  log_and_end(kWriteLog, {start, 0, outcome.ok(), number, entry, outcome.ok() ? "" : failure_of(outcome, kLongestWrite)});
+}
+
+/// It stays with an entry until a write fails there.
+[[noreturn]] void be_writer(const std::string& line, const std::vector<std::string>& entries, std::int64_t& number) {
+  std::map<pid_t, std::size_t> turn_of;
+  for (std::size_t turn = 0;;) {
+    const double start = now();
+    const std::int64_t own = ++number;
+    const pid_t latest = fork();
+    if (latest == 0) send_write(line, entries.empty() ? "0.0.0.0" : entries[turn % entries.size()], own);
+    turn_of[latest] = turn;
+    while (now() < start + (turn_of.contains(latest) ? kSlowWrite : kBetweenRequests)) {
+      pause_for(kBetweenRequests / 10);
+      int status = 0;
+      const auto ended = turn_of.extract(waitpid(-1, &status, WNOHANG));
+      if (ended && status != 0 && ended.mapped() == turn) ++turn;
+    }
+  }
+}
+
+/// All that it starts ends with it, because it is the first process of a namespace.
+pid_t start_client(const std::string& network, const std::function<void()>& work) {
+  const pid_t client = fork_into(CLONE_NEWPID | CLONE_NEWNS);
+  if (client < 0) throw Error(ExitCode::machine, fmt::format("a client cannot be started: {}", std::strerror(errno)));
+  if (client > 0) return client;
+  const InNetwork inside(network);
+  if (inside.entered() && mount("proc", "/proc", "proc", 0, nullptr) == 0) work();
+  _exit(EXIT_FAILURE);
+}
+
+}  // namespace
+
+planner::drills::MachineIndex machine_of_clients(const planner::drills::RehearsalPlan& plan) {
+  return machine_of(plan.engines.next());
+}
+
+ApplicationClients::ApplicationClients(const RehearsalContext& context)
+    : context_(context),
+      application_(*context.plan.application),
+      last_number_(static_cast<std::int64_t*>(
+          mmap(nullptr, sizeof(std::int64_t), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0))) {
+  if (last_number_ == MAP_FAILED) throw Error(ExitCode::machine, "there is no memory for the clients");
+}
+
+ApplicationClients::~ApplicationClients() {
+  stop();
+  munmap(last_number_, sizeof(std::int64_t));
+}
+
+void ApplicationClients::start(const std::vector<planner::drills::EngineIndex>& engines) {
+  stop();
+  const RequestLog before = writes();
+  entries_.clear();
+  for (const planner::drills::EngineIndex engine : engines) entries_.push_back(context_.engines[engine].address);
+  // The writer goes on where it has last succeeded.
+  const auto last = std::find_if(before.rbegin(), before.rend(), std::mem_fn(&LoggedRequest::answered));
+  if (const auto same = last == before.rend() ? entries_.end() : std::ranges::find(entries_, last->entry);
+      same != entries_.end())
+    std::ranges::rotate(entries_, same);
+  for (const char* log : {kRequestLog, kWriteLog}) std::ofstream{log};
+  const std::string network = network_file(machine_of_clients(context_.plan));
+  if (application_.probe) running_.push_back(start_client(network, [&] { be_probe(*application_.probe, entries_); }));
+  if (!application_.write.empty())
+    running_.push_back(start_client(network, [&] { be_writer(application_.write, entries_, *last_number_); }));
+}
+
+void ApplicationClients::stop() {
+  for (const pid_t client : running_) {
+    kill(client, SIGKILL);
+    while (waitpid(client, nullptr, 0) < 0 && errno == EINTR) continue;
+  }
+  running_.clear();
+}
+
+RequestLog ApplicationClients::requests() const { return read_log(kRequestLog); }
+
+RequestLog ApplicationClients::writes() const { return read_log(kWriteLog); }
+
+bool ApplicationClients::are_steady() const {
+  return (!application_.probe || planner::drills::is_steady(requests(), now())) &&
+         (application_.write.empty() || planner::drills::is_steady(writes(), now()));
+}
+
+std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(std::set<std::int64_t> numbers,
+                                                            std::string& failure) const {
+  const InNetwork inside(network_file(machine_of_clients(context_.plan)));
+  if (!inside.entered() || entries_.empty()) return std::nullopt;
+  int succeeded = 0;
+  std::size_t turn = 0;
+  wait_until(kAllReads, [&] {
+    const Outcome outcome =
+        run_program(users_command(application_.read, entries_[turn++ % entries_.size()], kLongestRead));
+    if (!outcome.ok()) {
+      failure = failure_of(outcome, kLongestRead);
+      return succeeded == 0 && turn >= kMostReads * entries_.size();
+    }
+    for (const std::int64_t number : planner::drills::numbers_in(outcome.out)) numbers.erase(number);
+    return ++succeeded >= std::max<int>(kMostReads, static_cast<int>(entries_.size())) || numbers.empty();
+  });
+  return succeeded == 0 ? std::nullopt : std::optional(std::move(numbers));
+}
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,52 @@
+#pragma once
+// The clients of the rehearsed application: the probe, the writer and the reader. They run on a machine of their own
+// that no drill touches.
+#include <sys/types.h>
+
+#include <cstdint>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "cli/rehearse/rehearsal_context.hpp"
+#include "planner/commands/drills/request_log.hpp"
+
+namespace cli::inline rehearse {
+
+using RequestLog = std::vector<planner::drills::LoggedRequest>;
+
+/// The machine of the clients follows those of the engines.
+planner::drills::MachineIndex machine_of_clients(const planner::drills::RehearsalPlan& plan);
+
+class ApplicationClients {
+ public:
+  /// Keeps the reference.
+  explicit ApplicationClients(const RehearsalContext& context);
+  ~ApplicationClients();
+  ApplicationClients(const ApplicationClients&) = delete;
+  ApplicationClients& operator=(const ApplicationClients&) = delete;
+
+  /// Starts the probe and the writer anew, with empty logs. They ask these engines.
+  void start(const std::vector<planner::drills::EngineIndex>& engines);
+  void stop();
+
+  RequestLog requests() const;
+  RequestLog writes() const;
+
+  /// True if nothing has failed for a while, and without clients.
+  bool are_steady() const;
+
+  /// Runs --read until it has shown all `numbers`, or a few times. Returns those that it never showed; nullopt if it
+  /// never succeeded, and then `failure` says why.
+  std::optional<std::set<std::int64_t>> find_missing(std::set<std::int64_t> numbers, std::string& failure) const;
+
+ private:
+  const RehearsalContext& context_;
+  const planner::drills::RehearsedApplication& application_;
+  std::vector<std::string> entries_;  // addresses
+  std::vector<pid_t> running_;
+  std::int64_t* last_number_;  // shared with the writers, so that no number is used twice
+};
+
+}  // namespace cli::inline rehearse

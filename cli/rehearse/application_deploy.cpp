@@ -1,0 +1,185 @@
+#include "cli/rehearse/application_deploy.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <filesystem>
+#include <fstream>
+#include <nlohmann/json.hpp>
+#include <random>
+
+#include "cli/console/error.hpp"
+#include "cli/rehearse/estimate.hpp"
+#include "cli/rehearse/machine_root.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+using planner::Json;
+using planner::drills::Deployment;
+
+constexpr int kFirstNewClient = 23;
+
+/// The client would ask another engine, or not start.
+constexpr std::array kVariablesOfClient{"DOCKER_HOST=",       "DOCKER_CONTEXT=",     "DOCKER_CONFIG=", "DOCKER_TLS",
+                                        "DOCKER_CERT_PATH=", "DOCKER_API_VERSION=", "LD_"};
+/// A manager that has just joined, or that is busy, refuses with these words for a while.
+constexpr std::array kPassingRefusals{"no VNI provided", "out of sequence", "deadline exceeded"};
+
+void run_on_manager(RehearsalContext& context, const std::vector<std::string>& arguments) {
+  if (std::string refusal; !through_a_manager(context, arguments, kAnswerOfManager, refusal))
+    throw Error(ExitCode::machine, fmt::format("docker {} failed: {}", fmt::join(arguments, " "), refusal));
+}
+
+Json call_api(const RehearsalContext& context, const HttpRequest& request) {
+  HttpReply reply;
+  if (!wait_until(kAnswerOfManager, [&] { return (reply = ask_api(first_manager(context), request)).ok(); }))
+    throw Error(ExitCode::machine, Message("Docker refused {} {}: {}{}", request.method, request.path, reply.failure,
+                                           Lines{reply.body}));
+  return Json::parse(reply.body, nullptr, false);
+}
+
+/// Letters and digits, which every program takes as a password.
+std::string random_value() {
+  std::random_device source;
+  return fmt::format("{:08x}{:08x}{:08x}{:08x}", source(), source(), source(), source());
+}
+
+void create_externals(RehearsalContext& context) {
+  const std::string random_file = std::string(kHome) + "/value";
+  for (const planner::drills::ExternalObject& object : context.plan.application->externals) {
+    if (object.kind == "network") {
+      run_on_manager(context, {"network", "create", "--driver", "overlay", "--attachable", "--", object.name});
+      continue;
+    }
+    std::ofstream(random_file) << random_value();
+    const std::string file = object.file.empty() ? random_file : std::filesystem::absolute(object.file).string();
+    expect_success(ask(context.programs, first_manager(context), {object.kind, "create", "--", object.name, file}, kAnswerOfManager),
+                   fmt::format("docker {} create {}", object.kind, object.name));
+  }
+}
+
+/// The first file comes through standard input, so that relative paths begin in the working directory.
+Command deploy_command(const RehearsalContext& context, const Deployment& deployment) {
+  const Engine& manager = first_manager(context);
+  const std::string client = ask(context.programs, manager, {"version", "--format", "{{.Client.Version}}"}).out;
+  const bool is_old = std::atoi(client.c_str()) < kFirstNewClient;
+  Command command = docker(context.programs, manager, {"stack", "deploy", "--resolve-image", "never"}, kAnswerOfManager);
+  for (std::size_t i = 0; i < deployment.files.size(); ++i) {
+    const planner::drills::DeployedFile& file = deployment.files[i];
+    const std::string path = fmt::format("{}/stack-{}.yml", kHome, i);
+    std::ofstream(path) << (is_old && !file.for_old_client.empty() ? file.for_old_client : file.text);
+    command.argv.insert(command.argv.end(), {"-c", i == 0 ? "-" : path});
+    if (i == 0) command.input_file = path;
+  }
+  command.argv.push_back(deployment.stack);
+  command.directory = deployment.folder;
+  command.environment = {"DOCKER_CONFIG=/run/rehearsal/config"};
+  for (const std::string& variable : context.plan.application->environment)
+    if (std::ranges::none_of(kVariablesOfClient, [&](const char* start) { return variable.starts_with(start); }))
+      command.environment.push_back(variable);
+  return command;
+}
+
+/// Returns Docker's words if it refuses the stack.
+std::string deploy(const RehearsalContext& context, const Deployment& deployment) {
+  const Command command = deploy_command(context, deployment);
+  Outcome outcome;
+  wait_until(kAnswerOfManager, [&] {
+    outcome = run_program(command);
+    return outcome.ok() || std::ranges::none_of(kPassingRefusals, [&](const char* words) {
+             return outcome.err.find(words) != std::string::npos;
+           });
+  });
+  return outcome.ok() ? "" : fmt::format("docker stack deploy refused the stack {}.\n{}", deployment.stack, outcome.err);
+}
+
+/// A stack may need a network of another, so one that is refused is tried again after the others.
+std::string deploy_all(const RehearsalContext& context) {
+  std::vector<Deployment> left = context.plan.application->deployments;
+  std::string refusal;
+  const auto is_deployed = [&](const Deployment& each) { return (refusal = deploy(context, each)).empty(); };
+  while (!left.empty())
+    if (std::erase_if(left, is_deployed) == 0) return refusal;
+  return "";
+}
+
+std::vector<Json> take_services(const RehearsalContext& context) {
+  std::vector<Json> specs;
+  for (const Json& service : call_api(context, {"/services"})) {
+    specs.push_back(service.at("Spec"));
+    call_api(context, {"/services/" + service.at("ID").get<std::string>(), "DELETE"});
+  }
+  std::ranges::sort(specs, {}, [](const Json& spec) { return spec.value("Name", ""); });
+  if (!wait_until(kAnswerOfManager, [&] { return call_api(context, {"/tasks"}).empty(); }))
+    throw Error(ExitCode::machine, "the tasks of the first deploy are not removed");
+  return specs;
+}
+
+/// Encryption needs IPsec in the kernel, and changes nothing that a drill shows.
+void remove_encryption(const RehearsalContext& context, std::vector<Json>& specs) {
+  for (Json network : call_api(context, {"/networks"})) {
+    if (!network["Options"].is_object() || network["Options"].erase("encrypted") == 0) continue;
+    const std::string id = network.at("Id");
+    network["Options"].erase("com.docker.network.driver.overlay.vxlanid_list");
+    network.erase("ConfigFrom");
+    call_api(context, {"/networks/" + id, "DELETE"});
+    const Json created = call_api(context, {"/networks/create", "POST", network.dump()});
+    for (Json& spec : specs)
+      for (Json& attachment : spec["TaskTemplate"]["Networks"])
+        if (attachment["Target"] == id) attachment["Target"] = created.at("Id");
+    context.speaker.note(fmt::format("The network {} was not encrypted.", network.value("Name", "")));
+  }
+}
+
+void note_absent_copies(const RehearsalContext& context) {
+  std::vector<std::string> absent = context.plan.application->copied;
+  std::erase_if(absent, [](const std::string& path) { return std::filesystem::exists(path); });
+  if (!absent.empty())
+    context.speaker.note(fmt::format("These relative paths do not exist here, so they started empty: {}.",
+                                     planner::text::enumerate(absent)));
+}
+
+}  // namespace
+
+DeployedApplication deploy_application(RehearsalContext& context) {
+  for (const planner::drills::RehearsedEngine& engine : context.plan.engines)
+    for (const std::string& label : engine.assumed_labels)
+      run_on_manager(context, {"node", "update", "--label-add", label, engine.name});
+  create_externals(context);
+  std::vector<std::string> active;
+  for (const Json& node : call_api(context, {"/nodes"}))
+    if (node["Spec"]["Availability"] == "active") active.push_back(node.at("ID"));
+  for (const std::string& node : active) run_on_manager(context, {"node", "update", "--availability", "pause", node});
+  DeployedApplication deployed{deploy_all(context)};
+  if (!deployed.refusal.empty()) return deployed;
+
+  std::vector<Json> specs = take_services(context);
+  remove_encryption(context, specs);
+  planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus);
+  changer.change(specs);
+  for (const Engine& engine : context.engines) provide_paths(engine, context.programs, changer.paths());
+  for (const std::string& note : changer.notes()) context.speaker.note(note);
+  note_absent_copies(context);
+
+  for (const std::string& node : active) run_on_manager(context, {"node", "update", "--availability", "active", node});
+  for (const Json& spec : specs) {
+    deployed.services.emplace_back(spec.at("Name"), spec.dump());
+    call_api(context, {"/services/create", "POST", spec.dump()});
+  }
+  return deployed;
+}
+
+void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed) {
+  const std::vector<planner::drills::ApplicationService>& services = context.plan.application->services;
+  for (const auto& [name, spec] : deployed.services) {
+    const auto service = std::ranges::find(services, name, &planner::drills::ApplicationService::deployed);
+    if (service == services.end() || service->has_local_data) continue;
+    call_api(context, {"/services/" + name, "DELETE"});
+    call_api(context, {"/services/create", "POST", spec});
+  }
+}
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,22 @@
+#pragma once
+// Deploys the user's own stack files. Docker's client reads them as they are, while no node takes tasks. Then each service
+// is created again from what Docker has made of it, with the changes that keep it inside the rehearsal.
+#include <string>
+#include <vector>
+
+#include "cli/rehearse/rehearsal_context.hpp"
+
+namespace cli::inline rehearse {
+
+struct DeployedApplication {
+  std::string refusal;  // what Docker said if it refused a stack: a sentence, then its lines
+  std::vector<std::pair<std::string, std::string>> services = {};  // the name and the ServiceSpec of each
+};
+
+/// Does not wait for the tasks. Reports what it has changed as notes. Throws Error.
+DeployedApplication deploy_application(RehearsalContext& context);
+
+/// Removes and creates again the services that have no data on a node. Throws Error.
+void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed);
+
+}  // namespace cli::inline rehearse

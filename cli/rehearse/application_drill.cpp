@@ -1,0 +1,182 @@
+#include "cli/rehearse/application_drill.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "cli/console/error.hpp"
+#include "cli/rehearse/application_watch.hpp"
+#include "cli/rehearse/drill.hpp"
+#include "cli/rehearse/forced_update.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+using planner::drills::ApplicationSeen;
+using planner::drills::ApplicationService;
+using planner::drills::Drill;
+using planner::drills::EngineIndex;
+using planner::drills::TaskCensus;
+using Numbers = std::set<std::int64_t>;
+
+// Seconds.
+constexpr double kFirstRequests = 15;
+
+bool is_up(const RehearsalContext& context, const ApplicationWatch& watch) {
+  return context.plan.application->has_clients() ? watch.answers : watch.complete;
+}
+
+planner::drills::ClientSeen client_seen(const RequestLog& log, double from, double to) {
+  planner::drills::ClientSeen seen = planner::drills::client_seen(log, from, to);
+  seen.fails_at_end = !planner::drills::is_steady(log, to);
+  return seen;
+}
+
+class ApplicationDrill {
+ public:
+  ApplicationDrill(RunningApplication& running, const Drill& drill, int number)
+      : running_(running), drill_(drill), number_(number) {}
+
+  planner::drills::DrillSeen run();
+
+ private:
+  void doing(const std::string& what) const { context_.speaker.doing(2 + number_, drill_.title + ": " + what); }
+  void begin();
+  void update();
+  void watch_loss(double lost_at);
+  void compare_tasks(const TaskCensus& after);
+  void watch_return();
+  void add_acknowledged(double lost_at);
+  void count_writes();
+
+  RunningApplication& running_;
+  const Drill& drill_;
+  int number_;
+  RehearsalContext& context_ = running_.context;
+  ApplicationClients& clients_ = running_.clients;
+  const planner::drills::RehearsedApplication& application_ = *context_.plan.application;
+  const std::vector<EngineIndex> left_ = planner::drills::engines_left(drill_), all_engines_ = all_on(context_);
+
+  TaskCensus before_;
+  ApplicationSeen seen_;
+  Numbers acknowledged_, before_loss_;
+  std::optional<Numbers> lost_;
+};
+
+void ApplicationDrill::add_acknowledged(double lost_at) {
+  const RequestLog writes = clients_.writes();
+  acknowledged_.merge(planner::drills::acknowledged_until(writes, now()));
+  before_loss_.merge(planner::drills::acknowledged_until(writes, lost_at));
+}
+
+/// A write that was missing once stays lost, even if the old data comes back with its node.
+void ApplicationDrill::count_writes() {
+  if (application_.write.empty()) return;
+  doing("reading the stored numbers");
+  std::string failure;
+  std::optional<Numbers> missing = clients_.find_missing(acknowledged_, failure);
+  if (missing && !lost_) lost_.emplace();
+  if (missing) lost_->merge(*missing);
+  if (!missing) context_.speaker.note(fmt::format("In the drill \"{}\", --read failed ({}).", drill_.title, failure));
+}
+
+void ApplicationDrill::begin() {
+  const bool counted = wait_until(kAnswerOfManager, [&] {
+    std::optional<TaskCensus> census = take_census(context_, all_on(context_));
+    if (census) before_ = std::move(*census);
+    return census.has_value();
+  });
+  if (!counted) throw Error(ExitCode::machine, "no manager lists the tasks");
+  clients_.stop();
+  add_acknowledged(now());
+  clients_.start(left_);
+  wait_until(kFirstRequests, [&] {
+    return (!application_.probe || !clients_.requests().empty()) &&
+           (application_.write.empty() || !clients_.writes().empty());
+  });
+}
+
+void ApplicationDrill::update() {
+  doing("waiting until the update has ended");
+  seen_.update_failure = force_update(
+      context_, *std::ranges::find(application_.services, drill_.names.front(), &ApplicationService::name));
+}
+
+void ApplicationDrill::compare_tasks(const TaskCensus& after) {
+  const std::vector<EngineIndex> lost = planner::drills::engines_lost(context_.plan, drill_);
+  const std::set<std::size_t> kept = services_on(before_, left_), running = services_on(after, left_);
+  for (const std::size_t index : services_on(before_, lost)) {
+    const ApplicationService& service = application_.services[index];
+    seen_.hit.push_back(service.name);
+    if (service.needed && !kept.contains(index)) seen_.interrupted.push_back(service.name);
+    if (service.has_local_data && !kept.contains(index) && running.contains(index))
+      seen_.moved_data.push_back(service.name);
+  }
+  for (const std::size_t index : services_on(before_, all_engines_))
+    if (application_.services[index].needed && !running.contains(index))
+      seen_.without_task.push_back(application_.services[index].name);
+}
+
+void ApplicationDrill::watch_loss(double lost_at) {
+  if (drill_.kind == planner::drills::DrillKind::update) update();
+  doing("waiting until the application answers");
+  if (drill_.kept) {
+    const auto side = std::ranges::find(drill_.sides, true, &planner::drills::DrillSide::kept);
+    const ApplicationWatch watch = watch_application(context_, clients_, left_, side->engines);
+    compare_tasks(watch.tasks.census());
+    if (const std::optional<double> started = watch.tasks.all_started(); started && !seen_.interrupted.empty())
+      seen_.restarted_s = *started - lost_at;
+  } else {
+    compare_tasks(before_);  // without a quorum, Swarm neither lists tasks nor starts any
+    wait_until(seen_.without_task.empty() ? application_.wait_s : 0, [&] { return clients_.are_steady(); });
+  }
+  clients_.stop();
+  if (application_.probe) seen_.requests = client_seen(clients_.requests(), lost_at, now());
+  if (application_.write.empty()) return;
+  seen_.writer = client_seen(clients_.writes(), lost_at, now());
+  add_acknowledged(lost_at);
+  if (!seen_.writer->fails_at_end) count_writes();
+}
+
+void ApplicationDrill::watch_return() {
+  doing("waiting until the application answers with all nodes");
+  clients_.start(all_engines_);
+  seen_.came_back = running_.works = is_up(context_, watch_application(context_, clients_, all_engines_, all_engines_));
+  if (application_.write.empty()) return;
+  clients_.stop();
+  add_acknowledged(0);
+  if (!running_.works && !lost_) bring_back(running_);
+  clients_.stop();
+  if (running_.works) count_writes();
+  const auto is_from_before = [&](std::int64_t number) { return before_loss_.contains(number); };
+  seen_.writes = {static_cast<int>(acknowledged_.size()), static_cast<int>(before_loss_.size())};
+  if (!lost_) return;
+  seen_.writes->lost = static_cast<int>(lost_->size());
+  seen_.writes->lost_before = static_cast<int>(std::ranges::count_if(*lost_, is_from_before));
+}
+
+planner::drills::DrillSeen ApplicationDrill::run() {
+  begin();
+  planner::drills::DrillSeen seen = run_drill(context_, drill_, number_, [&](double lost_at) { watch_loss(lost_at); });
+  watch_return();
+  seen.application = std::move(seen_);
+  return seen;
+}
+
+}  // namespace
+
+planner::drills::DrillSeen run_application_drill(RunningApplication& running, const Drill& drill, int number) {
+  return ApplicationDrill(running, drill, number).run();
+}
+
+std::string bring_back(RunningApplication& running) {
+  RehearsalContext& context = running.context;
+  context.speaker.doing("restarting the services that have no data");
+  restart_services_without_data(context, running.deployed);
+  running.clients.start(all_on(context));
+  const ApplicationWatch watch = watch_application(context, running.clients, all_on(context), all_on(context));
+  running.works = is_up(context, watch);
+  return running.works ? "" : why_not_up(context, running.clients, watch);
+}
+
+}  // namespace cli::inline rehearse

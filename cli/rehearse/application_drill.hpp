@@ -1,0 +1,22 @@
+#pragma once
+// One drill of the user's own application: its clients run through the loss and the return, and its writes are counted.
+#include "cli/rehearse/application_deploy.hpp"
+#include "cli/rehearse/application_clients.hpp"
+
+namespace cli::inline rehearse {
+
+struct RunningApplication {
+  RehearsalContext& context;
+  ApplicationClients& clients;
+  const DeployedApplication& deployed;
+  bool works = true;  // false after a drill from which it has not come back
+};
+
+/// The application must work, and the log of its clients must have the writes since the last drill.
+planner::drills::DrillSeen run_application_drill(RunningApplication& running, const planner::drills::Drill& drill,
+                                                 int number);
+
+/// Restarts what has no data, and sets `works`. Returns why it still does not work; empty if it does.
+std::string bring_back(RunningApplication& running);
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,125 @@
+#include "cli/rehearse/application_watch.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "planner/base/text/wording.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+using planner::drills::ApplicationService;
+using planner::drills::CensusTask;
+using planner::drills::EngineIndex;
+using planner::drills::TaskPhase;
+using planner::drills::TaskProgress;
+
+// Seconds.
+constexpr double kAtRest = 4;
+constexpr double kHopeless = 12;       // at rest while a needed service has no task
+constexpr double kLongestWatch = 900;  // besides --wait; a health check may have a long start period
+constexpr std::size_t kServicesShown = 4;
+constexpr const char* kLogLines = "10";
+
+bool lacks_task(const planner::drills::RehearsedApplication& application, const TaskProgress& tasks,
+                bool ApplicationService::*kind) {
+  return std::ranges::any_of(tasks.without_task(), [&](std::size_t each) { return application.services[each].*kind; });
+}
+
+std::string indented(const std::string& text) {
+  constexpr std::size_t kLongestLine = 300;
+  std::string lines;
+  std::istringstream all(text);
+  for (std::string line; std::getline(all, line);)
+    if (!line.empty()) lines += "  " + line.substr(0, kLongestLine) + "\n";
+  return lines;
+}
+
+/// Of the latest task that has failed, or else of the latest one.
+std::string task_lines(const RehearsalContext& context, const TaskProgress& tasks, std::size_t service) {
+  const CensusTask* shown = nullptr;
+  const auto has_ended = [](const CensusTask& task) { return task.phase >= TaskPhase::complete; };
+  for (const CensusTask& task : tasks.census())
+    if (task.service == service && task.phase != TaskPhase::ended &&
+        (shown == nullptr || has_ended(task) || !has_ended(*shown)))
+      shown = &task;
+  const std::string& name = context.plan.application->services[service].name;
+  if (shown == nullptr) return name + ": Swarm has made no task, so no node meets its constraints\n";
+  if (!shown->engine) return fmt::format("{}: {}\n", name, shown->state);
+  const Engine& engine = context.engines[*shown->engine];
+  const std::string head = fmt::format("{} on {}: {}\n", name, engine.name, shown->state);
+  if (shown->container.empty()) return head;
+  const Outcome logs = ask(context.programs, engine, {"logs", "--tail", kLogLines, shown->container});
+  const char* last_check = "{{with .State.Health}}{{range .Log}}{{if .ExitCode}}health check: exit code {{.ExitCode}} "
+                           "{{json .Output}}\n{{end}}{{end}}{{end}}";
+  const std::string checks = ask(context.programs, engine, {"inspect", "--format", last_check, shown->container}).out;
+  return head + indented(logs.out + logs.err + checks.substr(0, checks.find('\n')));
+}
+
+/// Empty if the client is steady.
+std::string client_failure(const std::string& client, const RequestLog& log) {
+  if (planner::drills::is_steady(log, now())) return "";
+  const planner::drills::ClientSeen seen = planner::drills::client_seen(log, 0, now());
+  if (seen.failed == seen.sent) return fmt::format("{} never succeeded ({}).", client, seen.last_failure);
+  return fmt::format("{} kept failing, {} of {} times ({}).", client, seen.failed, seen.sent, seen.last_failure);
+}
+
+}  // namespace
+
+std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
+                                                       const std::vector<EngineIndex>& engines) {
+  for (const EngineIndex manager : managers_on(context)) {
+    if (!std::ranges::binary_search(engines, manager)) continue;
+    const Engine& engine = context.at(manager);
+    const HttpReply tasks = ask_api(engine, {"/tasks"});
+    if (!tasks.ok()) continue;
+    if (auto census = planner::drills::read_census(context.plan, tasks.body, ask_api(engine, {"/services"}).body,
+                                                   ask_api(engine, {"/nodes"}).body))
+      return census;
+  }
+  return std::nullopt;
+}
+
+ApplicationWatch watch_application(RehearsalContext& context, const ApplicationClients& clients,
+                                   const std::vector<EngineIndex>& engines, const std::vector<EngineIndex>& asked) {
+  const planner::drills::RehearsedApplication& application = *context.plan.application;
+  ApplicationWatch watch{TaskProgress(application, engines, now())};
+  TaskProgress& tasks = watch.tasks;
+  wait_until(kLongestWatch + application.wait_s, [&] {
+    restart_exited(context);
+    if (auto census = take_census(context, asked)) tasks.look(std::move(*census), now());
+    const double at_rest = tasks.at_rest_for(now());
+    watch.answers = clients.are_steady();
+    watch.complete = at_rest >= kAtRest && !lacks_task(application, tasks, &ApplicationService::to_hit);
+    if (watch.answers && (watch.complete || at_rest >= kHopeless)) return true;
+    if (at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::needed)) return true;
+    return tasks.is_rejected() || tasks.without_progress_for(now()) > application.wait_s + kHopeless;
+  });
+  return watch;
+}
+
+std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch) {
+  const planner::drills::RehearsedApplication& application = *context.plan.application;
+  std::set<std::size_t> broken = watch.complete ? std::set<std::size_t>() : watch.tasks.failing();
+  for (const std::size_t service : watch.tasks.without_task()) broken.insert(service);
+  std::vector<std::size_t> shown;
+  std::vector<std::string> names;
+  for (const std::size_t service : broken)
+    if (application.services[service].to_hit) names.push_back(application.services[shown.emplace_back(service)].name);
+  std::string text = fmt::format("no task of {} keeps running.", planner::text::join(names, " or "));
+  if (names.empty()) {
+    text = application.probe ? client_failure("the probe", clients.requests()) : "";
+    if (text.empty() && !application.write.empty()) text = client_failure("--write", clients.writes());
+    text = text.empty() ? "its tasks did not come to rest." : text + " If it only needs longer, raise --wait.";
+    shown.assign(broken.begin(), broken.end());
+    for (std::size_t service = 0; service < application.services.size(); ++service)
+      if (application.services[service].to_hit) shown.push_back(service);
+  }
+  text += "\n";
+  for (std::size_t i = 0; i < shown.size() && i < kServicesShown; ++i) text += task_lines(context, watch.tasks, shown[i]);
+  return text;
+}
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,30 @@
+#pragma once
+// Waits until the rehearsed application works or clearly does not, and says why it does not.
+#include <string>
+#include <vector>
+
+#include "cli/rehearse/application_clients.hpp"
+#include "planner/commands/drills/task_progress.hpp"
+
+namespace cli::inline rehearse {
+
+/// From the first of these engines that is a manager and answers.
+std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
+                                                       const std::vector<planner::drills::EngineIndex>& engines);
+
+struct ApplicationWatch {
+  planner::drills::TaskProgress tasks;
+  bool answers = false;   // the clients are steady
+  bool complete = false;  // the services that matter have a task, and Swarm is at rest
+};
+
+/// Ends when Swarm is at rest and the clients are steady, or when nothing more is to be expected. Only the tasks on
+/// `engines` count. The managers among `asked` have the quorum.
+ApplicationWatch watch_application(RehearsalContext& context, const ApplicationClients& clients,
+                                   const std::vector<planner::drills::EngineIndex>& engines,
+                                   const std::vector<planner::drills::EngineIndex>& asked);
+
+/// A sentence, then the state and the last log lines of the tasks that may be the cause.
+std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch);
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,140 @@
+#include "cli/rehearse/balancer.hpp"
+
+#include <fmt/format.h>
+#include <signal.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <nlohmann/json.hpp>
+#include <set>
+#include <sstream>
+
+#include "cli/process/process.hpp"
+#include "cli/rehearse/http.hpp"
+#include "cli/rehearse/network.hpp"
+#include "planner/commands/drills/balancer_rules.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+using planner::drills::TaskEndpoint;
+
+constexpr double kPause = 0.25;  // seconds; Swarm gives the nodes 2 s to learn that a task will stop
+constexpr std::size_t kDigitsOfNetwork = 9;
+constexpr int kDiagnosticPort = 23771;
+constexpr const char* kInputFile = "/run/balancer";
+constexpr const char* kIngress = "ingress_sbox";
+
+/// The namespace in which an engine balances for one network. The engine creates it anew with the network's first task.
+struct BalancedNetwork {
+  std::string id;
+  std::string rules = {};  // those that it has; empty: none yet
+  std::set<std::string> addresses = {};
+};
+
+std::string id_of_network(const std::string& namespace_name) {
+  const HttpReply reply = http_to_socket("/run/docker.sock", {.path = "/networks", .limit = 2});
+  const nlohmann::json networks = nlohmann::json::parse(reply.body, nullptr, false);
+  if (!networks.is_array()) return "";
+  for (const nlohmann::json& network : networks) {
+    const std::string id = network.value("Id", "");
+    if (namespace_name == (network.value("Ingress", false) ? kIngress : "lb_" + id.substr(0, kDigitsOfNetwork)))
+      return id;
+  }
+  return "";
+}
+
+/// An engine starts the server that shows its tables only when it reads its settings again.
+void ask_for_diagnostics() {
+  std::ofstream("/etc/docker/daemon.json") << nlohmann::json{{"network-diagnostic-port", kDiagnosticPort}};
+  if (pid_t engine = 0; std::ifstream("/run/docker/pid") >> engine) kill(engine, SIGHUP);
+}
+
+bool feed(const Programs& programs, std::vector<std::string> words, const std::string& input) {
+  std::ofstream(kInputFile) << input;
+  words.front() = find_program(programs.path, words.front());
+  Command command{std::move(words), programs.environment};
+  command.input_file = kInputFile;
+  const Outcome outcome = run_program(command);
+  if (!outcome.ok()) fmt::print(stderr, "the balancer cannot set its rules: {}\n", outcome.err);
+  return outcome.ok();
+}
+
+bool set_rules(const Programs& programs, const std::string& rules) {
+  return feed(programs, {"iptables-restore", "--wait", "--noflush"}, rules);
+}
+
+/// The address of this namespace on the bridge of the node; empty if it has none yet.
+std::string address_on_bridge(const Programs& programs) {
+  std::istringstream words(run_program({{programs.ip, "-4", "-brief", "address", "show", "eth1"}, {}}).out);
+  std::string device, state, address;
+  words >> device >> state >> address;
+  return address.substr(0, address.find('/'));
+}
+
+/// Makes this namespace answer for the virtual addresses, and pass on their connections.
+bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints, BalancedNetwork& network) {
+  std::set<std::string> addresses;
+  for (const TaskEndpoint& endpoint : endpoints)
+    if (!endpoint.virtual_address.empty()) addresses.insert(endpoint.virtual_address);
+  std::string changes;
+  for (const std::string& address : addresses) changes += fmt::format("address replace {}/32 dev eth0\n", address);
+  for (const std::string& address : network.addresses)
+    if (!addresses.contains(address)) changes += fmt::format("address delete {}/32 dev eth0\n", address);
+  if (!feed(programs, {"ip", "-batch", "-"}, changes)) return false;
+  network.addresses = std::move(addresses);
+  std::ofstream("/proc/sys/net/ipv4/ip_forward") << 1;
+  for (const char* device : {"all", "eth0"})
+    std::ofstream(fmt::format("/proc/sys/net/ipv4/conf/{}/send_redirects", device)) << 0;
+  return set_rules(programs, planner::drills::balancer_rules(endpoints, network.rules.empty()));
+}
+
+void balance(const Programs& programs, const std::filesystem::path& namespace_file, BalancedNetwork& network) {
+  const HttpReply table = http_to_address(
+      "127.0.0.1", kDiagnosticPort, {.path = "/gettable?json&tname=endpoint_table&nid=" + network.id, .limit = 2});
+  if (table.refused) ask_for_diagnostics();
+  if (!table.ok()) return;
+  const std::vector<TaskEndpoint> endpoints = planner::drills::read_endpoint_table(table.body);
+  std::string rules = planner::drills::balancer_rules(endpoints, false), on_bridge;
+  if (rules == network.rules || (endpoints.empty() && network.rules.empty())) return;
+  if (const InNetwork inside(namespace_file); !inside.entered() || !serve(programs, endpoints, network))
+    return;
+  else if (namespace_file.filename() == kIngress)
+    on_bridge = address_on_bridge(programs);
+  if (!on_bridge.empty()) {
+    std::ofstream("/proc/sys/net/ipv4/conf/docker_gwbridge/route_localnet") << 1;
+    set_rules(programs, planner::drills::node_rules(endpoints, on_bridge, network.rules.empty()));
+  }
+  network.rules = std::move(rules);
+}
+
+}  // namespace
+
+bool kernel_has_ipvs(const Programs& programs) {
+  if (const std::string modprobe = find_program(programs.path, "modprobe"); !modprobe.empty())
+    run_program({{modprobe, "-q", "ip_vs"}, programs.environment});
+  return access("/proc/net/ip_vs", F_OK) == 0;
+}
+
+void be_balancer(const Programs& programs) {
+  std::map<std::pair<std::string, ino_t>, BalancedNetwork> known;
+  for (;; pause_for(kPause)) {
+    decltype(known) present;
+    std::error_code failed;
+    for (const std::filesystem::directory_entry& file :
+         std::filesystem::directory_iterator("/run/docker/netns", failed)) {
+      const std::string name = file.path().filename();
+      struct stat status {};
+      if ((name != kIngress && !name.starts_with("lb_")) || stat(file.path().c_str(), &status) != 0) continue;
+      BalancedNetwork& network = present[{name, status.st_ino}] = std::move(known[{name, status.st_ino}]);
+      if (network.id.empty()) network.id = id_of_network(name);
+      if (!network.id.empty()) balance(programs, file.path(), network);
+    }
+    known = std::move(present);
+  }
+}
+
+}  // namespace cli::inline rehearse

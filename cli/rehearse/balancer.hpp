@@ -1,0 +1,14 @@
+#pragma once
+// Swarm passes connections for virtual addresses and published ports to tasks with IPVS. Where the kernel lacks it, as in
+// many sandboxes and small virtual machines, a process on each node does that with iptables.
+#include "cli/rehearse/programs.hpp"
+
+namespace cli::inline rehearse {
+
+/// Loads the module if it must, as an engine does.
+bool kernel_has_ipvs(const Programs& programs);
+
+/// Runs on a node, until that ends.
+[[noreturn]] void be_balancer(const Programs& programs);
+
+}  // namespace cli::inline rehearse

@@ -1,0 +1,150 @@
+#include "cli/rehearse/machine_root.hpp"
+
+#include <fmt/format.h>
+#include <sys/mount.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <map>
+
+#include "cli/console/error.hpp"
+#include "cli/process/process.hpp"
+#include "cli/rehearse/disk.hpp"
+
+namespace cli::inline rehearse {
+namespace {
+
+namespace fs = std::filesystem;
+using planner::drills::folder_of;
+using planner::drills::NodePath;
+using planner::drills::Sharing;
+
+/// What dockerd, runc and iptables need to run. Those that this machine lacks are left out.
+constexpr std::array kPrograms{"/usr",   "/bin",    "/sbin",           "/lib",           "/lib32",
+                               "/lib64", "/libx32", "/etc/alternatives", "/etc/apparmor.d", "/etc/ld.so.cache",
+                               "/etc/protocols"};
+constexpr std::array kDevices{"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty"};
+
+void furnish_root(const fs::path& root) {
+  for (const char* folder : {"etc/docker", "proc", "dev", "run", "tmp", "var/lib/docker"})
+    fs::create_directories(root / folder);
+  fs::permissions(root / "tmp", fs::perms::all | fs::perms::sticky_bit);
+  fs::create_symlink("../run", root / "var/run");
+  std::ofstream(root / "etc/passwd") << "root:x:0:0::/root:/bin/sh\n";
+  std::ofstream(root / "etc/group") << "root:x:0:\n";
+  std::ofstream(root / "etc/hosts") << "127.0.0.1 localhost\n";
+  std::ofstream(root / "etc/resolv.conf") << "nameserver 127.0.0.1\n";
+  std::ofstream(root / "etc/docker/daemon.json") << "{}\n";
+}
+
+bool mount_same(const std::string& from, const std::string& to, unsigned long flags) {
+  std::error_code failed;
+  fs::create_directories(fs::is_directory(from, failed) ? fs::path(to) : fs::path(to).parent_path(), failed);
+  if (!fs::exists(to, failed)) std::ofstream{to};
+  if (mount(from.c_str(), to.c_str(), nullptr, MS_BIND | (flags & MS_REC), nullptr) != 0) return false;
+  return (flags & MS_RDONLY) == 0 || mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
+}
+
+bool mount_new(const char* type, const std::string& to, const char* options) {
+  mkdir(to.c_str(), 0755);
+  return mount(type, to.c_str(), type, MS_NOSUID, options) == 0;
+}
+
+bool mount_devices(const std::string& root) {
+  return mount_new("tmpfs", root + "/dev", "mode=755") && mount_new("tmpfs", root + "/dev/shm", "mode=1777") &&
+         mount_new("devpts", root + "/dev/pts", "newinstance,ptmxmode=0666") &&
+         symlink("pts/ptmx", (root + "/dev/ptmx").c_str()) == 0 &&
+         std::ranges::all_of(kDevices, [&](const char* device) { return mount_same(device, root + device, 0); });
+}
+
+std::map<std::string, std::string> shared_folders(const MachineDisk& disk) {
+  return {{folder_of(Sharing::zone), disk.zone},
+          {folder_of(Sharing::region), disk.region},
+          {folder_of(Sharing::all), std::string(kDisk) + "/all"}};
+}
+
+/// Where the sandbox sees a path of a node. Throws Error if a copied link leads it off the disk.
+fs::path seen_from_sandbox(const MachineDisk& disk, const std::string& path) {
+  fs::path seen = disk.root + path;
+  for (const auto& [on_node, on_disk] : shared_folders(disk))
+    if (path.starts_with(on_node + "/")) seen = on_disk + path.substr(on_node.size());
+  if (!fs::weakly_canonical(seen).string().starts_with(std::string(kDisk) + "/"))
+    throw Error(ExitCode::machine,
+                fmt::format("{} is behind a symbolic link to a place that the nodes of a rehearsal do not have", path));
+  return seen;
+}
+
+/// Anybody may write to it, because the user of an image is not known.
+void create_empty(const fs::path& path, const NodePath& wanted) {
+  if (wanted.is_file)
+    std::ofstream{path};
+  else
+    fs::create_directory(path);
+  chmod(path.c_str(), wanted.is_file ? 0666 : 0777);
+  unsigned user = 0, group = 0;
+  if (std::sscanf(wanted.user.c_str(), "%u:%u", &user, &group) > 0 && chown(path.c_str(), user, group) != 0)
+    throw Error(ExitCode::machine, fmt::format("{} cannot be given to the user {}", wanted.path, wanted.user));
+}
+
+}  // namespace
+
+void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan) {
+  std::map<std::string, std::size_t> numbers;
+  const auto folder = [&](const char* kind, const std::string& name) {
+    return fmt::format("{}/{}-{}", kDisk, kind, numbers.emplace(name, numbers.size()).first->second);
+  };
+  fs::create_directories(kLayersOnDisk);
+  for (Engine& engine : engines) {
+    const planner::drills::RehearsedEngine& planned = plan.engines[engine.number];
+    engine.disk = {folder("node", planned.name), folder("zone", planned.zone), folder("region", planned.region)};
+    furnish_root(engine.disk->root);
+    for (const auto& [on_node, on_disk] : shared_folders(*engine.disk)) fs::create_directories(on_disk);
+  }
+}
+
+std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs) {
+  const std::string& root = disk.root;
+  // Otherwise the end of the old root would also unmount the network namespaces of the sandbox.
+  if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !mount_same(root, root, 0)) return root;
+  std::vector<std::string> read_only(kPrograms.begin(), kPrograms.end());
+  read_only.insert(read_only.end(), programs.folders.begin(), programs.folders.end());
+  for (const std::string& path : read_only)
+    if (access(path.c_str(), F_OK) == 0 && !mount_same(path, root + path, MS_RDONLY)) return path;
+  for (const auto& [on_node, on_disk] : shared_folders(disk))
+    if (!mount_same(on_disk, root + on_node, 0)) return on_node;
+  if (!mount_same(kLayersOnDisk, root + kLayersOnNode, MS_RDONLY)) return kLayersOnNode;
+  if (!mount_same("/sys", root + "/sys", MS_REC)) return "/sys";  // for the control groups
+  if (!mount_new("proc", root + "/proc", nullptr)) return "/proc";
+  if (!mount_devices(root)) return "/dev";
+  if (!mount_new("tmpfs", root + "/run", "mode=755") || !mount_same(folder, root + folder, 0)) return "/run";
+  if (chdir(root.c_str()) != 0 || syscall(SYS_pivot_root, ".", ".") != 0 || umount2(".", MNT_DETACH) != 0 ||
+      chdir("/") != 0)
+    return "pivot_root";
+  return mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) == 0 ? "" : "/";  // as systemd does
+}
+
+void provide_paths(const Engine& engine, const Programs& programs, std::vector<NodePath> paths) {
+  // Copies come first, and a folder before what is in it.
+  std::ranges::sort(paths, {}, [](const NodePath& each) { return std::pair(each.copy_of.empty(), each.path); });
+  for (const NodePath& wanted : paths)
+    for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name)) {
+      const fs::path path = seen_from_sandbox(*engine.disk, on_node);
+      if (fs::exists(path)) continue;
+      fs::create_directories(path.parent_path());
+      if (wanted.copy_of.empty() || !fs::exists(wanted.copy_of)) {
+        create_empty(path, wanted);
+        continue;
+      }
+      Command copy{{find_program(programs.path, "cp"), "-a", "-H", "-T", wanted.copy_of, path}, programs.environment};
+      copy.limit = 600;
+      expect_success(run_program(copy), "cp of " + wanted.copy_of);
+    }
+}
+
+}  // namespace cli::inline rehearse

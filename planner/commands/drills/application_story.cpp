@@ -1,0 +1,133 @@
+// The report of a rehearsal of the user's own application: the worst that was seen, one row and one sentence for each
+// drill, broken promises, and what differed from a real Swarm.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <sstream>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/drills/application_verdict.hpp"
+#include "planner/commands/drills/drill_verdict.hpp"
+#include "planner/commands/drills/rehearsal_report.hpp"
+
+namespace planner::drills {
+namespace {
+
+struct Tried {
+  const Drill& drill;
+  const ApplicationSeen& seen;
+};
+
+std::vector<Tried> tried_drills(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  std::vector<Tried> tried;
+  for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i)
+    if (seen.drills[i].application) tried.push_back({plan.drills[i], *seen.drills[i].application});
+  return tried;
+}
+
+std::string words_of(application::State state) {
+  if (state == application::State::unknown) return "not known";
+  return state == application::State::may_stop ? "may stop" : std::string(application::name_of(state));
+}
+
+report::Section never_up_section(const std::string& why) {
+  std::istringstream lines(why);
+  std::string sentence;
+  std::getline(lines, sentence);
+  report::Section section{"", {report::Paragraph{sentence, "THE APPLICATION DID NOT COME UP:", "", 0}}};
+  report::Listing tasks;
+  for (std::string line; std::getline(lines, line);) tasks.lines.push_back(line);
+  if (!tasks.lines.empty()) section.blocks.emplace_back(std::move(tasks));
+  return section;
+}
+
+/// The worst drill comes first, because that is what a user should know.
+report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& seen, const std::vector<Tried>& tried) {
+  if (!seen.never_up.empty()) return never_up_section(seen.never_up);
+  report::Section section;
+  if (!tried.empty()) {
+    const Tried& worst =
+        *std::ranges::max_element(tried, {}, [](const Tried& each) { return weight_of(each.drill, each.seen); });
+    section.blocks.emplace_back(report::plain(
+        fmt::format("{} That was the drill \"{}\"{}.", application_sentence(worst.drill, worst.seen), worst.drill.title,
+                    tried.size() == 1 ? "" : fmt::format(", the worst of {}", tried.size()))));
+  }
+  const std::string drills = text::counted(static_cast<int>(plan.drills.size()), "drill");
+  if (!seen.trouble.empty())
+    section.blocks.emplace_back(report::Paragraph{"", "THE REHEARSAL ENDED EARLY.", "", 0});
+  else if (const std::size_t wrong = count_differing(plan, seen); wrong > 0)
+    section.blocks.emplace_back(report::Paragraph{"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0});
+  else
+    section.blocks.emplace_back(report::plain(fmt::format("No promise of the report was broken in {}.", drills)));
+  return section;
+}
+
+std::string failed_cell(const ApplicationSeen& seen) {
+  const std::optional<ClientSeen>& client = seen.requests ? seen.requests : seen.writer;
+  return client ? fmt::format("{} of {}", client->failed, client->sent) : "-";
+}
+
+std::string lost_cell(const ApplicationSeen& seen) {
+  if (!seen.writes) return "-";
+  return fmt::format("{} of {}", seen.writes->lost ? std::to_string(*seen.writes->lost) : "?", seen.writes->acknowledged);
+}
+
+report::Section table_section(const std::vector<Tried>& tried) {
+  report::Table table{{"drill", "predicted", "seen", "no answer", "failed", "writes gone"}, {}, {}};
+  for (const auto& [drill, seen] : tried) {
+    const std::optional<double> gap = longest_gap(seen);
+    const application::State state = state_seen(seen);
+    const char* over = state == application::State::stops ? "over " : "";
+    table.rows.push_back({drill.title, words_of(drill.application->state), words_of(state),
+                          gap ? fmt::format("{}{:.1f} s", over, *gap) : "-", failed_cell(seen), lost_cell(seen)});
+  }
+  if (table.rows.empty()) return {};
+  return {"", {std::move(table)}};
+}
+
+report::Section drills_section(const std::vector<Tried>& tried) {
+  report::Section section{"What was seen", {}};
+  for (const auto& [drill, seen] : tried) {
+    std::string sentences = tried.size() == 1 ? "" : application_sentence(drill, seen) + " ";
+    if (drill.kind != DrillKind::update && !drill.link)
+      sentences += seen.hit.empty() ? "No task ran there. "
+                                    : fmt::format("It took tasks of {}. ", text::enumerate(seen.hit));
+    if (!drill.kept) sentences += "The managers lost their quorum, so Swarm could start no task. ";
+    if (sentences.empty()) continue;
+    sentences.pop_back();
+    section.blocks.emplace_back(report::Paragraph{sentences, drill.title + ":", "", 0});
+  }
+  return section;
+}
+
+report::Section notes_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  report::Section section{"How it was run", {}};
+  if (!seen.engine.empty()) section.blocks.emplace_back(report::plain(engines_sentence(plan, seen)));
+  for (const std::string& note : plan.notes) section.blocks.emplace_back(report::plain(note));
+  if (!seen.started) return section;
+  if (!plan.application->has_clients())
+    section.blocks.emplace_back(report::plain("Only the tasks were watched. --probe PORT/PATH sends requests."));
+  if (plan.application->write.empty())
+    section.blocks.emplace_back(report::plain("No write was counted. --write and --read do that."));
+  section.blocks.emplace_back(report::plain(
+      "Not shown: load, anything outside the stack, and writes that a real power cut takes from a disk's cache."));
+  return section;
+}
+
+}  // namespace
+
+report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  const std::vector<Tried> tried = tried_drills(plan, seen);
+  report::Story story{plan.name, "rehearsed", plan.file, {}};
+  story.sections = {verdict_section(plan, seen, tried),
+                    table_section(tried),
+                    seen.never_up.empty() ? differences_section(plan, seen) : report::Section(),
+                    drills_section(tried),
+                    distance_section(plan, seen),
+                    poor_links_section(plan, seen),
+                    notes_section(plan, seen)};
+  std::erase_if(story.sections, [](const report::Section& section) { return section.blocks.empty(); });
+  return story;
+}
+
+}  // namespace planner::drills

@@ -1,0 +1,153 @@
+#include "planner/commands/drills/application_verdict.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::drills {
+namespace {
+
+using application::State;
+
+// Until the nodes have noticed a loss, the routing mesh sends some requests to it. That is not an interruption while
+// others are answered. A writer has fewer requests under way than the probe, so its pauses are longer.
+constexpr double kPauseOfRequests = 2;
+constexpr double kPauseOfWrites = 5;
+constexpr double kSlowMachine = 10;  // seconds that a restart may be late, because all engines share one machine
+
+bool has_paused(const std::optional<ClientSeen>& client, double pause) {
+  return client && client->failed > 0 && client->longest_gap_s >= pause;
+}
+
+bool fails_at_end(const std::optional<ClientSeen>& client) { return client && client->fails_at_end; }
+
+int lost_writes(const ApplicationSeen& seen) { return seen.writes ? seen.writes->lost.value_or(0) : 0; }
+
+std::string have_no_task(const std::vector<std::string>& services) {
+  return fmt::format("{} {} no task", text::enumerate(services), services.size() == 1 ? "had" : "each had");
+}
+
+std::string writes_gone(int lost, int of, const char* which) {
+  return fmt::format("{} of {}{} {} gone", lost, text::counted(of, "write"), which, lost == 1 ? "is" : "are");
+}
+
+std::string loss_sentence(const ApplicationSeen& seen) {
+  const WritesSeen& writes = *seen.writes;
+  if (!seen.moved_data.empty() && writes.lost_before > 0 && writes.lost_before == writes.acknowledged_before)
+    return fmt::format("{} came back empty: {}.", text::join(seen.moved_data, " or "),
+                       writes_gone(writes.lost_before, writes.acknowledged_before, " from before the loss"));
+  return writes_gone(*writes.lost, writes.acknowledged, " that the application acknowledged") + ".";
+}
+
+std::string stop_sentence(const ApplicationSeen& seen) {
+  if (!seen.without_task.empty())
+    return fmt::format("The application stopped, because {}.", have_no_task(seen.without_task));
+  const bool by_probe = fails_at_end(seen.requests);
+  const ClientSeen& client = by_probe ? *seen.requests : *seen.writer;
+  return fmt::format("The application stopped, although every service that it needs had a task: {} kept failing ({}).",
+                     by_probe ? "requests" : "writes", client.last_failure);
+}
+
+std::string failures_of(const ApplicationSeen& seen) {
+  const ClientSeen& client = seen.requests ? *seen.requests : *seen.writer;
+  const std::string sent = text::counted(client.sent, seen.requests ? "request" : "write");
+  return client.failed == 0 ? fmt::format("none of {} failed", sent)
+                            : fmt::format("{} of {} failed", client.failed, sent);
+}
+
+std::string answer_sentence(const ApplicationSeen& seen) {
+  const State state = state_seen(seen);
+  if (state == State::stops) return stop_sentence(seen);
+  if (!seen.requests && !seen.writer)
+    return state == State::works ? "Every service that the application needs kept a task."
+                                 : fmt::format("Swarm started {} again.", text::enumerate(seen.interrupted));
+  if (state == State::works) return fmt::format("The application kept answering, and {}.", failures_of(seen));
+  if (seen.requests && !has_paused(seen.requests, kPauseOfRequests))
+    return fmt::format("Writes paused for {:.0f} s, and {}.", seen.writer->longest_gap_s, failures_of(seen));
+  return fmt::format("The application answered again after {:.0f} s, and {}.", *longest_gap(seen), failures_of(seen));
+}
+
+}  // namespace
+
+ApplicationPrediction predict_application(const model::Cluster& cluster, const application::Application& application,
+                                          const failure::Failure& failure, failure::Simulation simulation) {
+  failure::add_application(cluster, application, failure, simulation);
+  ApplicationPrediction prediction{simulation.application.state};
+  for (const application::Part* part : simulation.application.because) prediction.because.push_back(part->id);
+  for (std::size_t i = 0; i < application.parts.size(); ++i) {
+    const application::Part& part = application.parts[i];
+    const std::optional<double>& seconds = simulation.parts[i].seconds;
+    if (seconds && part.required && part.kind == application::Kind::service)
+      prediction.restart_s = std::max(prediction.restart_s.value_or(0), *seconds);
+  }
+  prediction.may_fail_over = std::ranges::any_of(
+      simulation.quorums, [](const failure::DataQuorumAfter& quorum) { return quorum.left < quorum.members; });
+  return prediction;
+}
+
+State state_seen(const ApplicationSeen& seen) {
+  if (!seen.requests && !seen.writer) {
+    if (!seen.without_task.empty()) return State::stops;
+    return seen.interrupted.empty() ? State::works : State::recovers;
+  }
+  if (fails_at_end(seen.requests) || fails_at_end(seen.writer)) return State::stops;
+  const bool paused = has_paused(seen.requests, kPauseOfRequests) || has_paused(seen.writer, kPauseOfWrites);
+  return paused ? State::recovers : State::works;
+}
+
+std::optional<double> longest_gap(const ApplicationSeen& seen) {
+  if (!seen.requests) return seen.writer ? std::optional(seen.writer->longest_gap_s) : std::nullopt;
+  const double of_writes = has_paused(seen.writer, kPauseOfWrites) ? seen.writer->longest_gap_s : 0;
+  return std::max(seen.requests->longest_gap_s, of_writes);
+}
+
+std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen) {
+  const ApplicationPrediction& predicted = *drill.application;
+  std::vector<std::string> broken;
+  if (!predicted.promised()) return broken;
+  const State state = state_seen(seen);
+  const std::string promise =
+      fmt::format("the report says that the application {}", application::name_of(predicted.state));
+  if (state == State::stops)
+    broken.push_back(promise + ", but it stopped");
+  else if (!seen.without_task.empty())
+    broken.push_back(fmt::format("{}, but {}", promise, have_no_task(seen.without_task)));
+  else if (predicted.state == State::works && state == State::recovers && !predicted.may_fail_over)
+    broken.push_back(promise + ", but it was interrupted");
+  if (lost_writes(seen) > 0)
+    broken.push_back(fmt::format("{}, but {}", promise, writes_gone(lost_writes(seen), seen.writes->acknowledged, "")));
+  if (predicted.restart_s && seen.restarted_s && *seen.restarted_s > *predicted.restart_s + kSlowMachine)
+    broken.push_back(fmt::format("the report says that the lost tasks start within {:.0f} s, but it took {:.0f} s",
+                                 *predicted.restart_s, *seen.restarted_s));
+  return broken;
+}
+
+std::string application_sentence(const Drill& drill, const ApplicationSeen& seen) {
+  std::vector<std::string> sentences;
+  if (lost_writes(seen) > 0) sentences.push_back(loss_sentence(seen));
+  if (!seen.update_failure.empty()) sentences.push_back(fmt::format("The update failed: {}.", seen.update_failure));
+  sentences.push_back(answer_sentence(seen));
+  if (state_seen(seen) != State::stops && !seen.without_task.empty())
+    sentences.push_back(
+        fmt::format("But {}, which these requests did not notice.", have_no_task(seen.without_task)));
+  if (seen.writes && seen.writes->lost == 0)
+    sentences.push_back(fmt::format("None of {} is gone.", text::counted(seen.writes->acknowledged, "write")));
+  if (seen.writes && !seen.writes->lost) sentences.emplace_back("The writes could not be read, so none was counted.");
+  if (!seen.writes && !seen.moved_data.empty())
+    sentences.push_back(fmt::format("{} started on another node, without the data of the lost one.",
+                                    text::enumerate(seen.moved_data)));
+  if (!seen.came_back && drill.kind != DrillKind::update)
+    sentences.emplace_back("It did not work again by itself when all nodes were back.");
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
+int weight_of(const Drill& drill, const ApplicationSeen& seen) {
+  constexpr int kLostWrites = 20, kBrokenPromise = 10;
+  return (lost_writes(seen) > 0 ? kLostWrites : 0) + (broken_promises(drill, seen).empty() ? 0 : kBrokenPromise) +
+         static_cast<int>(state_seen(seen));
+}
+
+}  // namespace planner::drills

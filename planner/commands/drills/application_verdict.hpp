@@ -1,0 +1,31 @@
+#pragma once
+// What the report predicts of the application in a drill, what was seen, and whether a promise was broken.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/failure/simulation.hpp"
+#include "planner/commands/drills/rehearsal.hpp"
+
+namespace planner::drills {
+
+/// Asks the judge, as `simulate` does.
+ApplicationPrediction predict_application(const model::Cluster& cluster, const application::Application& application,
+                                          const failure::Failure& failure, failure::Simulation simulation);
+
+/// Works, recovers or stops. The clients decide, and without any the tasks of the needed services.
+application::State state_seen(const ApplicationSeen& seen);
+
+/// Seconds without an answer; nullopt without clients.
+std::optional<double> longest_gap(const ApplicationSeen& seen);
+
+/// One clause for each. What is better than predicted, or was not promised, breaks nothing.
+std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen);
+
+/// What a user should know first: "db came back empty: 212 of 212 writes from before the loss are gone."
+std::string application_sentence(const Drill& drill, const ApplicationSeen& seen);
+
+/// Higher for what a user should read first.
+int weight_of(const Drill& drill, const ApplicationSeen& seen);
+
+}  // namespace planner::drills

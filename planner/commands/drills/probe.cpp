@@ -1,0 +1,87 @@
+#include "planner/commands/drills/probe.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <regex>
+#include <set>
+
+#include "planner/base/text/wording.hpp"
+
+namespace planner::drills {
+namespace {
+
+constexpr int kLastPort = 65535, kHttpPort = 80;
+constexpr std::size_t kLongestProbe = 2000;
+
+std::optional<Probe> parse_probe(const std::string& written) {
+  static const std::regex as_option(R"((?:([\w.-]*):)?(\d{1,5})(/[!-~]*)?)");
+  static const std::regex as_address(R"(http://([\w.-]+)(?::(\d{1,5}))?(/[!-~]*)?)");
+  std::smatch parts;
+  if (written.size() > kLongestProbe ||
+      (!std::regex_match(written, parts, as_option) && !std::regex_match(written, parts, as_address)))
+    return std::nullopt;
+  Probe probe{parts[1], parts[2].matched ? std::stoi(parts[2]) : kHttpPort, parts[3].matched ? parts[3].str() : "/"};
+  if (probe.port == 0 || probe.port > kLastPort) return std::nullopt;
+  return probe;
+}
+
+/// The host names in the rules of Traefik's routers.
+std::set<std::string> routed_hosts(std::span<const model::Service> services) {
+  constexpr std::string_view kStart = "Host(`";
+  std::set<std::string> hosts;
+  for (const model::Service& service : services)
+    for (const model::Pair& label : service.labels) {
+      const std::size_t at = label.value->find(kStart);
+      if (!label.name->starts_with("traefik.http.routers.") || at == std::string::npos) continue;
+      const std::string rest = label.value->substr(at + kStart.size());
+      if (const std::optional<Probe> probe = parse_probe("http://" + rest.substr(0, rest.find('`'))))
+        hosts.insert(probe->host);
+    }
+  return hosts;
+}
+
+bool may_use_host_network(const model::Service& service) {
+  return std::ranges::any_of(service.networks,
+                             [](const model::Attachment& each) { return each.name->find("host") != std::string::npos; });
+}
+
+/// Sets Probe::on_mesh. Returns why no node can answer; empty if one may.
+std::string find_port(Probe& probe, std::span<const model::Service> services) {
+  std::set<int> published;
+  for (const model::Service& service : services)
+    for (const model::PortMapping& port : service.ports) {
+      if (!port.published || *port.protocol != "tcp") continue;
+      published.insert(*port.published);
+      if (probe.port < *port.published || probe.port > port.last_published()) continue;
+      probe.on_mesh = !port.is_host();
+      return "";
+    }
+  probe.on_mesh = false;
+  if (std::ranges::any_of(services, may_use_host_network)) return "";
+  if (published.empty()) return "no service publishes a TCP port, so no client can reach the application";
+  std::vector<std::string> numbers;
+  for (const int port : published) numbers.push_back(std::to_string(port));
+  return fmt::format("no service publishes the port {}; the stack publishes {}", probe.port, text::enumerate(numbers));
+}
+
+}  // namespace
+
+ProbeReading read_probe(std::string_view written, std::span<const model::Service> services) {
+  if (written.starts_with("https://"))
+    return {std::nullopt, "the probe speaks plain HTTP; give it such a port, or use curl in --write and --read"};
+  ProbeReading reading{parse_probe(std::string(written))};
+  if (!reading.probe)
+    return {std::nullopt, "write PORT/PATH, such as 80/health, or with a host name, such as shop.example:80/health"};
+  if (std::string error = find_port(*reading.probe, services); !error.empty()) return {std::nullopt, std::move(error)};
+  if (const std::set<std::string> hosts = routed_hosts(services); reading.probe->host.empty() && !hosts.empty()) {
+    reading.probe->host = *hosts.begin();
+    reading.note = fmt::format("The probe asked for the host {}, which a router of Traefik names.", *hosts.begin());
+    if (hosts.size() > 1)
+      reading.note += fmt::format(" For another one, write --probe {}:{}{}.", *hosts.rbegin(), reading.probe->port,
+                                  reading.probe->path);
+  }
+  return reading;
+}
+
+}  // namespace planner::drills

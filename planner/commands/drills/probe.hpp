@@ -1,0 +1,23 @@
+#pragma once
+// Reads --probe, and completes it from the stack: the kind of the port, and the host name that a proxy expects.
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/model/service.hpp"
+#include "planner/commands/drills/application_rehearsal.hpp"
+
+namespace planner::drills {
+
+struct ProbeReading {
+  std::optional<Probe> probe;
+  std::string error = {};  // why there is none
+  std::string note = {};   // a sentence on what was assumed
+};
+
+/// "80/health", "shop.example:80/health" or "http://shop.example/health".
+ProbeReading read_probe(std::string_view written, std::span<const model::Service> services);
+
+}  // namespace planner::drills

@@ -1,0 +1,88 @@
+#include "planner/commands/drills/request_log.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+#include <sstream>
+
+namespace planner::drills {
+namespace {
+
+constexpr double kSteady = 6;  // seconds; longer than a request of the probe waits for its answer
+
+}  // namespace
+
+std::string log_line(const LoggedRequest& request) {
+  std::string failure = request.failure;
+  std::ranges::replace(failure, '\n', ' ');
+  return fmt::format("{:.3f} {:.3f} {:d} {} {} {}\n", request.start, request.end, request.answered, request.number,
+                     request.entry, failure);
+}
+
+std::vector<LoggedRequest> read_request_log(std::string_view text) {
+  std::vector<LoggedRequest> requests;
+  std::istringstream lines{std::string(text.substr(0, text.rfind('\n') + 1))};
+  for (std::string line; std::getline(lines, line);) {
+    std::istringstream words(line);
+    LoggedRequest request;
+    if (!(words >> request.start >> request.end >> request.answered >> request.number >> request.entry)) continue;
+    std::getline(words >> std::ws, request.failure);
+    requests.push_back(std::move(request));
+  }
+  return requests;
+}
+
+bool is_steady(std::span<const LoggedRequest> requests, double now) {
+  double last_failure = 0, last_answer = 0;
+  for (const LoggedRequest& request : requests) {
+    double& last = request.answered ? last_answer : last_failure;
+    last = std::max(last, request.end);
+  }
+  const auto begins_the_run = [&](const LoggedRequest& request) {
+    return request.answered && request.end > last_failure && request.end <= now - kSteady;
+  };
+  return last_answer > now - kSteady && std::ranges::any_of(requests, begins_the_run);
+}
+
+ClientSeen client_seen(std::span<const LoggedRequest> requests, double from, double to) {
+  ClientSeen seen;
+  std::vector<double> answers{from, to};
+  for (const LoggedRequest& request : requests) {
+    if (request.end < from || request.end > to) continue;
+    ++seen.sent;
+    if (request.answered) {
+      answers.push_back(request.end);
+    } else {
+      ++seen.failed;
+      seen.last_failure = request.failure;
+    }
+  }
+  std::ranges::sort(answers);
+  for (std::size_t i = 1; i < answers.size(); ++i)
+    seen.longest_gap_s = std::max(seen.longest_gap_s, answers[i] - answers[i - 1]);
+  return seen;
+}
+
+std::set<std::int64_t> numbers_in(std::string_view text) {
+  constexpr const char* kAround = " \t\r\"";
+  std::set<std::int64_t> numbers;
+  std::istringstream lines{std::string(text)};
+  for (std::string line; std::getline(lines, line);) {
+    line.erase(line.find_last_not_of(kAround) + 1);
+    line.erase(0, line.find_first_not_of(kAround));
+    std::int64_t number = 0;
+    const auto [end, failed] = std::from_chars(line.data(), line.data() + line.size(), number);
+    if (failed == std::errc() && end == line.data() + line.size()) numbers.insert(number);
+  }
+  return numbers;
+}
+
+std::set<std::int64_t> acknowledged_until(std::span<const LoggedRequest> writes, double time) {
+  std::set<std::int64_t> numbers;
+  for (const LoggedRequest& write : writes)
+    if (write.answered && write.end <= time) numbers.insert(write.number);
+  return numbers;
+}
+
+}  // namespace planner::drills

@@ -1,0 +1,213 @@
+#include "planner/commands/drills/service_spec.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <regex>
+
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/text/path.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/commands/drills/saved_images.hpp"
+
+namespace planner::drills {
+namespace {
+
+constexpr const char* kEmptyPaths = "These paths started empty on each node";
+constexpr const char* kSharedStorage = "A folder that never fails stood in for the shared storage of";
+constexpr const char* kLocalVolumes = "A local volume stood in for the driver or the device of";
+constexpr const char* kLogs = "The logs stayed on the nodes, whatever the logging driver of";
+constexpr const char* kReservations = "All nodes share this machine, so nothing was reserved for";
+constexpr const char* kCapabilities = "The capabilities for the clock and the kernel of this machine were taken from";
+constexpr const char* kConstraints = "Constraints on ids, addresses and processors were changed or left out for";
+
+/// A node has these from the real machine, or needs them for its engine.
+constexpr std::array kSystemFolders{"/usr",  "/bin", "/sbin", "/lib", "/lib32", "/lib64",   "/libx32",
+                                    "/proc", "/sys", "/dev",  "/etc", "/run",   "/var/run", "/.rehearsal"};
+constexpr std::array kOfTheEngine{"/var/run/docker.sock", "/run/docker.sock", "/var/lib/docker"};
+constexpr std::array kFilesWithoutEnding{"localtime", "timezone",   "machine-id", "hostname", "hosts",
+                                         "passwd",    "os-release", "group",      "Caddyfile"};
+constexpr std::array kEndingsOfFiles{"cfg", "cnf", "conf", "crt", "env",  "htpasswd", "ini", "js",  "json",
+                                     "key", "log", "pem",  "php", "sh",   "sock",     "sql", "toml", "txt",
+                                     "xml", "yaml", "yml", "py",  "html", "properties"};
+constexpr std::array kMachineCapabilities{"CAP_SYS_TIME", "CAP_SYS_MODULE", "CAP_SYS_BOOT", "CAP_SYS_RAWIO"};
+
+template <class Words>
+bool is_one_of(const Words& words, std::string_view word) {
+  return std::ranges::find(words, word) != words.end();
+}
+
+template <class Folders>
+bool lies_under_any(const Folders& folders, const std::string& path) {
+  return std::ranges::any_of(folders, [&](const char* folder) { return catalogue::lies_under(path, folder); });
+}
+
+bool looks_like_file(const std::string& path) {
+  const std::string name = path.substr(path.rfind('/') + 1);
+  const std::size_t dot = name.rfind('.');
+  return is_one_of(kFilesWithoutEnding, name) || (dot != name.npos && is_one_of(kEndingsOfFiles, name.substr(dot + 1)));
+}
+
+/// Absolute, and without "." and "..".
+std::string plain_path(const std::string& path) {
+  std::string plain = "/" + text::path_from("", path.substr(std::min(path.find_first_not_of('/'), path.size())));
+  while (plain.starts_with("/../")) plain.erase(0, 3);
+  return plain == "/." || plain == "/.." ? "/" : plain;
+}
+
+std::string text_at(const Json& json, const char* pointer) { return json.value(Json::json_pointer(pointer), ""); }
+
+Json& mounts_of(Json& spec) { return spec["TaskTemplate"]["ContainerSpec"]["Mounts"]; }
+
+/// The folder on the node that a local volume binds; empty if it binds none.
+std::string bound_folder(const Json& mount) {
+  const std::vector<std::string> options = docker::split_options(text_at(mount, "/VolumeOptions/DriverConfig/Options/o"));
+  if (is_one_of(options, "bind") || is_one_of(options, "rbind"))
+    return text_at(mount, "/VolumeOptions/DriverConfig/Options/device");
+  return text_at(mount, "/VolumeOptions/DriverConfig/Options/mountpoint");
+}
+
+}  // namespace
+
+std::string folder_of(Sharing sharing) {
+  constexpr const char* kNames[] = {"node", "zone", "region", "all"};
+  return std::string("/.rehearsal/") + kNames[static_cast<std::size_t>(sharing)];
+}
+
+const ApplicationService* SpecChanger::service_of(const Json& spec) const {
+  const auto found = std::ranges::find(application_.services, text_at(spec, "/Name"), &ApplicationService::deployed);
+  return found == application_.services.end() ? nullptr : &*found;
+}
+
+PlannedMount SpecChanger::planned_mount(const Json& spec, const Json& mount) const {
+  if (const ApplicationService* service = service_of(spec))
+    for (const PlannedMount& planned : service->mounts)
+      if (plain_path(planned.target) == plain_path(text_at(mount, "/Target"))) return planned;
+  return {};
+}
+
+/// A path inside a shared one is shared too.
+Sharing SpecChanger::sharing_of(const Json& mount) const {
+  Sharing widest = Sharing::node;
+  for (const auto& [source, sharing] : shared_)
+    if (const std::string own = text_at(mount, "/Source"); own == source || catalogue::lies_under(own, source))
+      widest = std::max(widest, sharing);
+  return widest;
+}
+
+/// Returns where the path is on a node.
+std::string SpecChanger::provide(const Json& spec, NodePath path, Sharing sharing) {
+  path.path = plain_path(path.path);
+  if (sharing != Sharing::node || path.path == "/" || lies_under_any(kSystemFolders, path.path))
+    path.path = folder_of(sharing) + path.path;
+  path.user = text_at(spec, "/TaskTemplate/ContainerSpec/User");
+  path.service = text_at(spec, "/Name");
+  path.slots = spec.value(Json::json_pointer("/Mode/Replicated/Replicas"), 1);
+  return paths_.emplace_back(std::move(path)).path;
+}
+
+void SpecChanger::change_bind(const Json& spec, Json& mount) {
+  const std::string source = plain_path(text_at(mount, "/Source"));
+  if (lies_under_any(kOfTheEngine, source)) return;
+  const bool copied = planned_mount(spec, mount).copied;
+  const Sharing sharing = sharing_of(mount);
+  if (sharing != Sharing::node)
+    changed_[kSharedStorage].insert(source);
+  else if (!copied)
+    changed_[kEmptyPaths].insert(source);
+  const bool is_file = looks_like_file(source) || looks_like_file(text_at(mount, "/Target"));
+  mount["Source"] = provide(spec, {source, copied ? source : "", is_file}, sharing);
+}
+
+void SpecChanger::change_volume(const Json& spec, Json& mount) {
+  const std::string name = text_at(mount, "/Source");
+  const Sharing sharing = sharing_of(mount);
+  std::string folder = bound_folder(mount);
+  const bool had_driver = mount.contains(Json::json_pointer("/VolumeOptions/DriverConfig/Options")) ||
+                          !is_one_of(std::array{"", "local"}, text_at(mount, "/VolumeOptions/DriverConfig/Name"));
+  if (text_at(mount, "/VolumeOptions/DriverConfig/Options/type") == "tmpfs") return;
+  if (sharing != Sharing::node)
+    changed_[kSharedStorage].insert(name);
+  else if (folder.empty() && (had_driver || mount["Type"] == "cluster"))
+    changed_[kLocalVolumes].insert(name);
+  mount["Type"] = "volume";
+  mount.erase("ClusterOptions");
+  if (mount.contains("VolumeOptions")) mount["VolumeOptions"].erase("DriverConfig");
+  if (folder.empty() && sharing != Sharing::node) folder = "/volumes/" + name;
+  if (folder.empty()) return;
+  const std::string device = provide(spec, {folder, ""}, sharing);
+  mount["VolumeOptions"]["DriverConfig"] = {{"Name", "local"},
+                                            {"Options", {{"type", "none"}, {"o", "bind"}, {"device", device}}}};
+}
+
+void SpecChanger::change_container(Json& spec) {
+  Json& container = spec["TaskTemplate"]["ContainerSpec"];
+  container["Image"] = wanted_image(text_at(container, "/Image")).tagged;
+  Json allowed = Json::array();
+  for (const Json& capability : container.value("CapabilityAdd", Json::array())) {
+    if (is_one_of(kMachineCapabilities, capability.get<std::string>()))
+      changed_[kCapabilities].insert(text_at(spec, "/Name"));
+    else
+      allowed.push_back(capability);
+  }
+  container["CapabilityAdd"] = std::move(allowed);
+}
+
+void SpecChanger::change_task(Json& spec) {
+  const std::string name = text_at(spec, "/Name");
+  Json& task = spec["TaskTemplate"];
+  if (!is_one_of(std::array{"", "json-file", "local", "none"}, text_at(task, "/LogDriver/Name"))) {
+    task.erase("LogDriver");
+    changed_[kLogs].insert(name);
+  }
+  if (!task.value(Json::json_pointer("/Resources/Reservations"), Json::object()).empty()) {
+    task["Resources"].erase("Reservations");
+    changed_[kReservations].insert(name);
+  }
+  const Json::json_pointer limit("/Resources/Limits/NanoCPUs");
+  if (task.value(limit, 0.0) > cpus_ * 1e9) task[limit] = 0;  // the engine refuses more than it has
+  const ApplicationService* service = service_of(spec);
+  if (service == nullptr || !service->constraints || task["Placement"]["Constraints"] == *service->constraints) return;
+  task["Placement"]["Constraints"] = *service->constraints;
+  changed_[kConstraints].insert(name);
+}
+
+void SpecChanger::change(std::vector<Json>& specs) {
+  for (Json& spec : specs)
+    for (const Json& mount : mounts_of(spec))
+      if (const Sharing sharing = planned_mount(spec, mount).sharing;
+          sharing != Sharing::node && !text_at(mount, "/Source").empty())
+        shared_[text_at(mount, "/Source")] = std::max(sharing, sharing_of(mount));
+  for (Json& spec : specs) {
+    change_container(spec);
+    change_task(spec);
+    for (Json& mount : mounts_of(spec)) {
+      if (mount["Type"] == "bind") change_bind(spec, mount);
+      if (mount["Type"] == "volume" || mount["Type"] == "cluster") change_volume(spec, mount);
+    }
+  }
+}
+
+std::vector<std::string> SpecChanger::notes() const {
+  std::vector<std::string> sentences;
+  for (const auto& [words, things] : changed_)
+    sentences.push_back(fmt::format("{}{} {}.", words, words == kEmptyPaths ? ":" : "",
+                                    text::enumerate({things.begin(), things.end()})));
+  return sentences;
+}
+
+std::vector<std::string> paths_on_node(const NodePath& path, const std::string& hostname) {
+  if (path.path.find("{{") == std::string::npos) return {path.path};
+  const auto fill = [](const std::string& text, const char* field, const std::string& value) {
+    return std::regex_replace(text, std::regex(fmt::format(R"(\{{\{{ *\.{} *\}}\}})", field)), value);
+  };
+  const std::string named = fill(fill(path.path, "Node.Hostname", hostname), "Service.Name", path.service);
+  std::vector<std::string> paths;
+  for (int slot = 1; slot <= path.slots; ++slot) paths.push_back(fill(named, "Task.Slot", std::to_string(slot)));
+  return paths;
+}
+
+}  // namespace planner::drills

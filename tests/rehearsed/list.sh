@@ -1,0 +1,3 @@
+#!/bin/sh
+# Prints the numbers of put.sh.
+exec psql -X -A -t -h "$SWARMPLAN_ENTRY" -U postgres -c 'select n from numbers'

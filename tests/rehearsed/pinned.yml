@@ -1,0 +1,6 @@
+# Holds the database of postgres.yml to one node.
+services:
+  db:
+    deploy:
+      placement:
+        constraints: [node.labels.zone == eu.c]
