@@ -33,6 +33,9 @@ struct BalancedNetwork {
   std::string id;
   std::string rules = {};  // those that it has; empty: none yet
   std::set<std::string> addresses = {};
+  // Of the ingress network.
+  std::string on_bridge = {};
+  std::string node_rules = {};
 };
 
 std::string id_of_network(const std::string& namespace_name) {
@@ -92,23 +95,29 @@ bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints,
   return set_rules(programs, planner::drills::balancer_rules(endpoints, network.rules.empty()));
 }
 
+/// Leads the published ports of the node to the ingress network.
+void publish_ports(const Programs& programs, const std::string& namespace_file,
+                   const std::vector<TaskEndpoint>& endpoints, BalancedNetwork& ingress) {
+  if (ingress.on_bridge.empty())
+    if (const InNetwork inside(namespace_file); inside.entered()) ingress.on_bridge = address_on_bridge(programs);
+  std::string rules = planner::drills::node_rules(endpoints, ingress.on_bridge, false);
+  if (ingress.on_bridge.empty() || rules == ingress.node_rules) return;
+  std::ofstream("/proc/sys/net/ipv4/conf/docker_gwbridge/route_localnet") << 1;
+  if (set_rules(programs, planner::drills::node_rules(endpoints, ingress.on_bridge, ingress.node_rules.empty())))
+    ingress.node_rules = std::move(rules);
+}
+
 void balance(const Programs& programs, const std::filesystem::path& namespace_file, BalancedNetwork& network) {
   const HttpReply table = http_to_address(
       "127.0.0.1", kDiagnosticPort, {.path = "/gettable?json&tname=endpoint_table&nid=" + network.id, .limit = 2});
   if (table.refused) ask_for_diagnostics();
   if (!table.ok()) return;
   const std::vector<TaskEndpoint> endpoints = planner::drills::read_endpoint_table(table.body);
-  std::string rules = planner::drills::balancer_rules(endpoints, false), on_bridge;
-  if (rules == network.rules || (endpoints.empty() && network.rules.empty())) return;
-  if (const InNetwork inside(namespace_file); !inside.entered() || !serve(programs, endpoints, network))
-    return;
-  else if (namespace_file.filename() == kIngress)
-    on_bridge = address_on_bridge(programs);
-  if (!on_bridge.empty()) {
-    std::ofstream("/proc/sys/net/ipv4/conf/docker_gwbridge/route_localnet") << 1;
-    set_rules(programs, planner::drills::node_rules(endpoints, on_bridge, network.rules.empty()));
+  if (std::string rules = planner::drills::balancer_rules(endpoints, false); rules != network.rules) {
+    const InNetwork inside(namespace_file);
+    if (inside.entered() && serve(programs, endpoints, network)) network.rules = std::move(rules);
   }
-  network.rules = std::move(rules);
+  if (namespace_file.filename() == kIngress) publish_ports(programs, namespace_file, endpoints, network);
 }
 
 }  // namespace

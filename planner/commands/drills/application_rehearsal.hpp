@@ -84,7 +84,6 @@ struct RehearsedApplication {
 /// What the report says of a drill.
 struct ApplicationPrediction {
   application::State state = application::State::unknown;
-  std::vector<std::string> because = {};  // the parts in that state
   std::optional<double> restart_s = {};   // at most, until Swarm has started the lost tasks elsewhere
   bool may_fail_over = false;             // a data quorum loses a member, and may pause to elect another
 
@@ -120,6 +119,9 @@ struct ApplicationSeen {
   std::optional<double> restarted_s = {};      // until Swarm had started all tasks that it could
   bool came_back = true;                       // it answered again once all nodes were back
   std::string update_failure = {};             // why an update did not end well
+
+  /// The one whose requests are counted.
+  const std::optional<ClientSeen>& main_client() const { return requests ? requests : writer; }
 };
 
 }  // namespace planner::drills

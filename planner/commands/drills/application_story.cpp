@@ -63,7 +63,7 @@ report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& 
 }
 
 std::string failed_cell(const ApplicationSeen& seen) {
-  const std::optional<ClientSeen>& client = seen.requests ? seen.requests : seen.writer;
+  const std::optional<ClientSeen>& client = seen.main_client();
   return client ? fmt::format("{} of {}", client->failed, client->sent) : "-";
 }
 

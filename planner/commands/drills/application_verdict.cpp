@@ -52,7 +52,7 @@ std::string stop_sentence(const ApplicationSeen& seen) {
 }
 
 std::string failures_of(const ApplicationSeen& seen) {
-  const ClientSeen& client = seen.requests ? *seen.requests : *seen.writer;
+  const ClientSeen& client = *seen.main_client();
   const std::string sent = text::counted(client.sent, seen.requests ? "request" : "write");
   return client.failed == 0 ? fmt::format("none of {} failed", sent)
                             : fmt::format("{} of {} failed", client.failed, sent);
@@ -64,7 +64,9 @@ std::string answer_sentence(const ApplicationSeen& seen) {
   if (!seen.requests && !seen.writer)
     return state == State::works ? "Every service that the application needs kept a task."
                                  : fmt::format("Swarm started {} again.", text::enumerate(seen.interrupted));
-  if (state == State::works) return fmt::format("The application kept answering, and {}.", failures_of(seen));
+  const bool some_failed = seen.main_client().value_or(ClientSeen()).failed > 0;
+  if (state == State::works)
+    return fmt::format("The application kept answering, {} {}.", some_failed ? "but" : "and", failures_of(seen));
   if (seen.requests && !has_paused(seen.requests, kPauseOfRequests))
     return fmt::format("Writes paused for {:.0f} s, and {}.", seen.writer->longest_gap_s, failures_of(seen));
   return fmt::format("The application answered again after {:.0f} s, and {}.", *longest_gap(seen), failures_of(seen));
@@ -76,7 +78,6 @@ ApplicationPrediction predict_application(const model::Cluster& cluster, const a
                                           const failure::Failure& failure, failure::Simulation simulation) {
   failure::add_application(cluster, application, failure, simulation);
   ApplicationPrediction prediction{simulation.application.state};
-  for (const application::Part* part : simulation.application.because) prediction.because.push_back(part->id);
   for (std::size_t i = 0; i < application.parts.size(); ++i) {
     const application::Part& part = application.parts[i];
     const std::optional<double>& seconds = simulation.parts[i].seconds;
@@ -144,10 +145,9 @@ std::string application_sentence(const Drill& drill, const ApplicationSeen& seen
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
-int weight_of(const Drill& drill, const ApplicationSeen& seen) {
-  constexpr int kLostWrites = 20, kBrokenPromise = 10;
-  return (lost_writes(seen) > 0 ? kLostWrites : 0) + (broken_promises(drill, seen).empty() ? 0 : kBrokenPromise) +
-         static_cast<int>(state_seen(seen));
+std::tuple<bool, bool, State, int> weight_of(const Drill& drill, const ApplicationSeen& seen) {
+  const int failed = seen.main_client().value_or(ClientSeen()).failed;
+  return {lost_writes(seen) > 0, !broken_promises(drill, seen).empty(), state_seen(seen), failed};
 }
 
 }  // namespace planner::drills

@@ -2,6 +2,7 @@
 // What the report predicts of the application in a drill, what was seen, and whether a promise was broken.
 #include <optional>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "planner/analysis/failure/simulation.hpp"
@@ -25,7 +26,7 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
 /// What a user should know first: "db came back empty: 212 of 212 writes from before the loss are gone."
 std::string application_sentence(const Drill& drill, const ApplicationSeen& seen);
 
-/// Higher for what a user should read first.
-int weight_of(const Drill& drill, const ApplicationSeen& seen);
+/// Higher for what a user should read first: lost writes, a broken promise, the state, failed requests.
+std::tuple<bool, bool, application::State, int> weight_of(const Drill& drill, const ApplicationSeen& seen);
 
 }  // namespace planner::drills

@@ -81,7 +81,7 @@ Json json_poor_link(const PoorLink& link, const LinkSeen& seen) {
 
 Json json_application(const Drill& drill, const ApplicationSeen& seen) {
   const auto count = [](bool known, int number) { return known ? Json(number) : Json(nullptr); };
-  const std::optional<ClientSeen>& client = seen.requests ? seen.requests : seen.writer;
+  const std::optional<ClientSeen>& client = seen.main_client();
   const WritesSeen writes = seen.writes.value_or(WritesSeen());
   const std::optional<double> gap = longest_gap(seen);
   return {{"predicted", application::name_of(drill.application->state)},

@@ -1,0 +1,97 @@
+// A service that asks for updates without a gap, behind a Traefik that learns too late that a task has stopped.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/rules/assumed.hpp"
+#include "planner/rules/rule.hpp"
+#include "planner/rules/service_words.hpp"
+#include "planner/rules/traefik_providers.hpp"
+
+namespace planner::rules::proxy_keeps_stopped_tasks {
+namespace {
+
+/// Swarm waits 2 s between taking a task out of service and stopping it.
+bool looks_often_enough(const model::Service& proxy) {
+  constexpr std::array kShortEnough{"1", "1s", "1000ms"};
+  return std::ranges::any_of(words_of(proxy), [&](const std::string& word) {
+    const std::size_t option = word.find("refreshseconds=");
+    if (option == std::string::npos) return false;
+    const std::string value = word.substr(word.find('=', option) + 1, word.find(' ', option) - word.find('=', option) - 1);
+    const bool is_under_a_second = value.ends_with("ms") && value.size() <= std::string_view("999ms").size();
+    return is_under_a_second || value.find('$') != std::string::npos || std::ranges::count(kShortEnough, value) > 0;
+  });
+}
+
+/// Null if some Traefik looks often enough, because labels do not say for which proxy they are.
+const model::Service* slow_proxy(const FileAndLayout& in) {
+  std::vector<const stackfile::StackFile*> files{&in.stack};
+  for (const stackfile::StackFile& file : in.files) files.push_back(&file);
+  const model::Service* slow = nullptr;
+  for (const stackfile::StackFile* file : files)
+    for (const model::Service& service : file->services) {
+      if (!providers_of(service).services) continue;
+      if (looks_often_enough(service)) return nullptr;
+      if (slow == nullptr) slow = &service;
+    }
+  return slow;
+}
+
+bool has_label(const model::Service& service, bool (*wanted)(const std::string& key, const model::Text& value)) {
+  return std::ranges::any_of(service.labels,
+                             [&](const model::Pair& label) { return wanted(text::lower_case(*label.name), label.value); });
+}
+
+/// Traefik then sends requests to the virtual address, or to one that the label gives.
+bool is_not_reached_by_task(const std::string& key, const model::Text& value) {
+  return key.starts_with("traefik.") && ((key.ends_with(".lbswarm") && text::lower_case(*value) != "false") ||
+                                         key.ends_with(".loadbalancer.server.url"));
+}
+
+std::string help_for(const model::Service& service, const model::Service& proxy) {
+  const bool is_version_2 = std::ranges::any_of(
+      words_of(proxy), [](const std::string& word) { return word.find("swarmmode") != std::string::npos; });
+  const std::string help = fmt::format(
+      "add {} to the command of {}",
+      is_version_2 ? "--providers.docker.swarmModeRefreshSeconds=1s" : "--providers.swarm.refreshSeconds=1s", proxy.name);
+  const auto is_sticky = [](const std::string& key, const model::Text&) { return key.find(".sticky") != key.npos; };
+  if (service.endpoint_mode == "dnsrr" || has_label(service, is_sticky)) return help;
+  // Traefik refuses a service that has labels of both families.
+  const auto is_older = [](const std::string& key, const model::Text&) { return key.starts_with("traefik.docker."); };
+  return fmt::format("{}, or give the service the label traefik.{}.lbswarm=true", help,
+                     is_version_2 || has_label(service, is_older) ? "docker" : "swarm");
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  const model::Service* proxy = slow_proxy(in);
+  std::vector<text::Finding> findings;
+  for (const model::Service& service : in.stack.services) {
+    if (proxy == nullptr || service.update_order() != "start-first" || providers_of(service).services) continue;
+    if (route_label(split_defaults(service.labels)) == nullptr || has_label(service, is_not_reached_by_task)) continue;
+    findings.push_back(
+        {.severity = text::Severity::warning,
+         .message = fmt::format("services.{} updates start-first, but {} goes on sending requests to a stopped task "
+                                "until it reads the tasks again, by default every 15 s: an update drops requests",
+                                service.name, proxy->name),
+         .where = service.update_order().where,
+         .place = service.name,
+         .help = help_for(service, *proxy)});
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // proxy_keeps_stopped_tasks.md
+
+extern const Rule rule{
+    .name = "proxy-keeps-stopped-tasks",
+    .severity = text::Severity::warning,
+    .harm = model::Harm::none,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::proxy_keeps_stopped_tasks

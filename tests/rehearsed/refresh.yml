@@ -1,0 +1,8 @@
+# A fix of proxy-keeps-stopped-tasks for traefik.yml.
+services:
+  traefik:
+    command:
+      - --providers.swarm=true
+      - --providers.swarm.exposedByDefault=false
+      - --providers.swarm.refreshSeconds=1s
+      - --entrypoints.web.address=:80

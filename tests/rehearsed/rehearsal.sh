@@ -1,0 +1,30 @@
+# Sourced by the tests that rehearse the stacks of this folder. They set swarmplan and images, and may set engine.
+# shellcheck shell=bash
+# shellcheck disable=SC2154  # the tests set the variables
+
+inputs=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+# shellcheck source=tests/swarm/engines.sh
+. "$inputs/../swarm/engines.sh"
+engines_or_skip
+
+fail() {
+  printf 'FAILED: %s\n' "$*" >&2
+  cat "$work/result" "$work/said" >&2
+  exit 1
+}
+
+# rehearse CODE ARGUMENT...: runs in this folder, and must end with CODE. The JSON must fit its schema.
+rehearse() {
+  local code=0
+  (cd "$inputs" && exec "$swarmplan" rehearse "${@:2}" --images "$images" ${engine:+--engine "$engine"} --format json) \
+    >"$work/result" 2>"$work/said" || code=$?
+  ((code == $1)) || fail "rehearse ${*:2} ended with $code, not with $1"
+  /usr/bin/python3 -m jsonschema --instance "$work/result" "$inputs/../../schemas/rehearse.schema.json" 2>>"$work/said" ||
+    fail 'the JSON does not fit its schema'
+  jq -r '.never_up // (.drills[] | "\(.drill): \(.application.summary)")' "$work/result"
+}
+
+# expect FILTER: jq must find it true of the last result.
+expect() { jq -e "$1" "$work/result" >/dev/null || fail "this does not hold: $1"; }

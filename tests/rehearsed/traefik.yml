@@ -1,0 +1,36 @@
+# Traefik in front of a service that has all that Swarm asks for an update without a gap.
+services:
+  traefik:
+    image: traefik:local
+    command:
+      - --providers.${PROVIDER:-swarm}=true
+      - --providers.${PROVIDER:-swarm}.exposedByDefault=false
+      - --entrypoints.web.address=:80
+    ports: ["80:80"]
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
+    deploy:
+      mode: global
+      placement:
+        constraints: [node.role == manager]
+
+  site:
+    image: shell:local
+    init: true
+    command: [httpd, -f, -h, /www]
+    configs:
+      - {source: page, target: /www/index.html}
+    healthcheck:
+      test: [CMD, wget, -q, -O, /dev/null, "http://127.0.0.1/"]
+      interval: 2s
+    deploy:
+      replicas: 2
+      update_config:
+        order: start-first
+      labels:
+        traefik.enable: "true"
+        traefik.http.routers.site.rule: Host(`www.shop.example`)
+        traefik.http.services.site.loadbalancer.server.port: "80"
+
+configs:
+  page:
+    external: true
