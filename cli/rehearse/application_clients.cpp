@@ -99,7 +99,8 @@ std::string failure_of(const Outcome& outcome, double limit) {
   const std::string& said = outcome.err.empty() ? outcome.out : outcome.err;
   const std::string first_line = said.substr(0, said.find('\n'));
   constexpr std::size_t kLongestLine = 300;
-  return fmt::format("exit code {}{}{}", outcome.code, first_line.empty() ? "" : ", ", first_line.substr(0, kLongestLine));
+  return fmt::format("exit code {}{}{}", outcome.code, first_line.empty() ? "" : ", ",
+                     first_line.substr(0, kLongestLine));
 }
 
 [[noreturn]] void send_write(const std::string& line, const std::string& entry, std::int64_t number) {
@@ -108,7 +109,8 @@ std::string failure_of(const Outcome& outcome, double limit) {
   command.argv.push_back(std::to_string(number));
   const double start = now();
   const Outcome outcome = run_program(command);
-  log_and_end(kWriteLog, {start, 0, outcome.ok(), number, entry, outcome.ok() ? "" : failure_of(outcome, kLongestWrite)});
+  log_and_end(kWriteLog,
+              {start, 0, outcome.ok(), number, entry, outcome.ok() ? "" : failure_of(outcome, kLongestWrite)});
 }
 
 /// It stays with an entry until a write fails there.
@@ -193,7 +195,7 @@ bool ApplicationClients::are_steady() const {
 }
 
 std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(std::set<std::int64_t> numbers,
-                                                            std::string& failure) const {
+                                                                       std::string& failure) const {
   const InNetwork inside(network_file(machine_of_clients(context_.plan)));
   if (!inside.entered() || entries_.empty()) return std::nullopt;
   int succeeded = 0;

@@ -23,8 +23,9 @@ using planner::drills::Deployment;
 constexpr int kFirstNewClient = 23;
 
 /// The client would ask another engine, or not start.
-constexpr std::array kVariablesOfClient{"DOCKER_HOST=",       "DOCKER_CONTEXT=",     "DOCKER_CONFIG=", "DOCKER_TLS",
-                                        "DOCKER_CERT_PATH=", "DOCKER_API_VERSION=", "LD_"};
+constexpr std::array kVariablesOfClient{
+    "DOCKER_HOST=", "DOCKER_CONTEXT=", "DOCKER_CONFIG=", "DOCKER_TLS", "DOCKER_CERT_PATH=", "DOCKER_API_VERSION=",
+    "LD_"};
 /// A manager that has just joined, or that is busy, refuses with these words for a while.
 constexpr std::array kPassingRefusals{"no VNI provided", "out of sequence", "deadline exceeded"};
 
@@ -36,8 +37,8 @@ void run_on_manager(RehearsalContext& context, const std::vector<std::string>& a
 Json call_api(const RehearsalContext& context, const HttpRequest& request) {
   HttpReply reply;
   if (!wait_until(kAnswerOfManager, [&] { return (reply = ask_api(first_manager(context), request)).ok(); }))
-    throw Error(ExitCode::machine, Message("Docker refused {} {}: {}{}", request.method, request.path, reply.failure,
-                                           Lines{reply.body}));
+    throw Error(ExitCode::machine,
+                Message("Docker refused {} {}: {}{}", request.method, request.path, reply.failure, Lines{reply.body}));
   return Json::parse(reply.body, nullptr, false);
 }
 
@@ -56,7 +57,8 @@ void create_externals(RehearsalContext& context) {
     }
     std::ofstream(random_file) << random_value();
     const std::string file = object.file.empty() ? random_file : std::filesystem::absolute(object.file).string();
-    expect_success(ask(context.programs, first_manager(context), {object.kind, "create", "--", object.name, file}, kAnswerOfManager),
+    expect_success(ask(context.programs, first_manager(context), {object.kind, "create", "--", object.name, file},
+                       kAnswerOfManager),
                    fmt::format("docker {} create {}", object.kind, object.name));
   }
 }
@@ -66,7 +68,8 @@ Command deploy_command(const RehearsalContext& context, const Deployment& deploy
   const Engine& manager = first_manager(context);
   const std::string client = ask(context.programs, manager, {"version", "--format", "{{.Client.Version}}"}).out;
   const bool is_old = std::atoi(client.c_str()) < kFirstNewClient;
-  Command command = docker(context.programs, manager, {"stack", "deploy", "--resolve-image", "never"}, kAnswerOfManager);
+  Command command =
+      docker(context.programs, manager, {"stack", "deploy", "--resolve-image", "never"}, kAnswerOfManager);
   for (std::size_t i = 0; i < deployment.files.size(); ++i) {
     const planner::drills::DeployedFile& file = deployment.files[i];
     const std::string path = fmt::format("{}/stack-{}.yml", kHome, i);
@@ -93,7 +96,8 @@ std::string deploy(const RehearsalContext& context, const Deployment& deployment
              return outcome.err.find(words) != std::string::npos;
            });
   });
-  return outcome.ok() ? "" : fmt::format("docker stack deploy refused the stack {}.\n{}", deployment.stack, outcome.err);
+  return outcome.ok() ? ""
+                      : fmt::format("docker stack deploy refused the stack {}.\n{}", deployment.stack, outcome.err);
 }
 
 /// A stack may need a network of another, so one that is refused is tried again after the others.

@@ -1,6 +1,6 @@
 #pragma once
-// Deploys the user's own stack files. Docker's client reads them as they are, while no node takes tasks. Then each service
-// is created again from what Docker has made of it, with the changes that keep it inside the rehearsal.
+// Deploys the user's own stack files. Docker's client reads them as they are, while no node takes tasks. Then each
+// service is created again from what Docker has made of it, with the changes that keep it inside the rehearsal.
 #include <string>
 #include <vector>
 

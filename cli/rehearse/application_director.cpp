@@ -1,5 +1,5 @@
-// Runs a whole rehearsal of the user's own application inside the sandbox: loads the images, forms the Swarm, deploys the
-// stack, and runs drills until every service that matters has lost a task.
+// Runs a whole rehearsal of the user's own application inside the sandbox: loads the images, forms the Swarm, deploys
+// the stack, and runs drills until every service that matters has lost a task.
 #include <fmt/format.h>
 #include <unistd.h>
 
@@ -39,16 +39,18 @@ void start_nodes(RehearsalContext& context, const ApplicationFiles& files) {
   start_swarm(context);
 }
 
-void note_what_is_not_tried(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch) {
+void note_what_is_not_tried(const RehearsalContext& context, const ApplicationClients& clients,
+                            const ApplicationWatch& watch) {
   std::vector<std::string> idle;
   for (const std::size_t service : watch.tasks.without_task())
     idle.push_back(context.plan.application->services[service].name);
   if (!idle.empty())
     context.speaker.note(fmt::format("No task of {} ran when the drills began.", planner::text::join(idle, " or ")));
   if (const RequestLog requests = clients.requests(); !requests.empty() && requests.back().number >= kFirstRedirect)
-    context.speaker.note(fmt::format("The probe got the status {}. A proxy sends such a redirect even when the services "
-                                     "behind it are down, so choose a path that they answer.",
-                                     requests.back().number));
+    context.speaker.note(
+        fmt::format("The probe got the status {}. A proxy sends such a redirect even when the services "
+                    "behind it are down, so choose a path that they answer.",
+                    requests.back().number));
 }
 
 /// Without this check, a mistake in the commands would look like lost writes.
@@ -137,7 +139,8 @@ void rehearse_application(RehearsalContext& context, const ApplicationFiles& fil
   context.speaker.doing(1, "deploying the stack");
   const DeployedApplication deployed = deploy_application(context);
   ApplicationClients clients(context);
-  if (const std::string why = deployed.refusal.empty() ? wait_until_up(context, clients) : deployed.refusal; !why.empty())
+  if (const std::string why = deployed.refusal.empty() ? wait_until_up(context, clients) : deployed.refusal;
+      !why.empty())
     return context.speaker.never_up(why);
   context.speaker.started(now() - start);
   run_drills({context, clients, deployed});

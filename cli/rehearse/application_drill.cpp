@@ -148,11 +148,10 @@ void ApplicationDrill::watch_return() {
   if (!running_.works && !lost_) bring_back(running_);
   clients_.stop();
   if (running_.works) count_writes();
-  const auto is_from_before = [&](std::int64_t number) { return before_loss_.contains(number); };
-  seen_.writes = {static_cast<int>(acknowledged_.size()), static_cast<int>(before_loss_.size())};
+  seen_.writes = {static_cast<int>(acknowledged_.size())};
   if (!lost_) return;
   seen_.writes->lost = static_cast<int>(lost_->size());
-  seen_.writes->lost_before = static_cast<int>(std::ranges::count_if(*lost_, is_from_before));
+  seen_.writes->all_earlier_lost = !before_loss_.empty() && std::ranges::includes(*lost_, before_loss_);
 }
 
 planner::drills::DrillSeen ApplicationDrill::run() {

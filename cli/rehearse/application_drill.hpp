@@ -1,7 +1,7 @@
 #pragma once
 // One drill of the user's own application: its clients run through the loss and the return, and its writes are counted.
-#include "cli/rehearse/application_deploy.hpp"
 #include "cli/rehearse/application_clients.hpp"
+#include "cli/rehearse/application_deploy.hpp"
 
 namespace cli::inline rehearse {
 

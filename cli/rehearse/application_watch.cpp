@@ -52,8 +52,9 @@ std::string task_lines(const RehearsalContext& context, const TaskProgress& task
   const std::string head = fmt::format("{} on {}: {}\n", name, engine.name, shown->state);
   if (shown->container.empty()) return head;
   const Outcome logs = ask(context.programs, engine, {"logs", "--tail", kLogLines, shown->container});
-  const char* last_check = "{{with .State.Health}}{{range .Log}}{{if .ExitCode}}health check: exit code {{.ExitCode}} "
-                           "{{json .Output}}\n{{end}}{{end}}{{end}}";
+  const char* last_check =
+      "{{with .State.Health}}{{range .Log}}{{if .ExitCode}}health check: exit code {{.ExitCode}} "
+      "{{json .Output}}\n{{end}}{{end}}{{end}}";
   const std::string checks = ask(context.programs, engine, {"inspect", "--format", last_check, shown->container}).out;
   return head + indented(logs.out + logs.err + checks.substr(0, checks.find('\n')));
 }
@@ -100,7 +101,8 @@ ApplicationWatch watch_application(RehearsalContext& context, const ApplicationC
   return watch;
 }
 
-std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch) {
+std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients,
+                       const ApplicationWatch& watch) {
   const planner::drills::RehearsedApplication& application = *context.plan.application;
   std::set<std::size_t> broken = watch.complete ? std::set<std::size_t>() : watch.tasks.failing();
   for (const std::size_t service : watch.tasks.without_task()) broken.insert(service);
@@ -118,7 +120,8 @@ std::string why_not_up(const RehearsalContext& context, const ApplicationClients
       if (application.services[service].to_hit) shown.push_back(service);
   }
   text += "\n";
-  for (std::size_t i = 0; i < shown.size() && i < kServicesShown; ++i) text += task_lines(context, watch.tasks, shown[i]);
+  for (std::size_t i = 0; i < shown.size() && i < kServicesShown; ++i)
+    text += task_lines(context, watch.tasks, shown[i]);
   return text;
 }
 

@@ -25,6 +25,7 @@ ApplicationWatch watch_application(RehearsalContext& context, const ApplicationC
                                    const std::vector<planner::drills::EngineIndex>& asked);
 
 /// A sentence, then the state and the last log lines of the tasks that may be the cause.
-std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients, const ApplicationWatch& watch);
+std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients,
+                       const ApplicationWatch& watch);
 
 }  // namespace cli::inline rehearse

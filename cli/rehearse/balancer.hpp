@@ -1,6 +1,6 @@
 #pragma once
-// Swarm passes connections for virtual addresses and published ports to tasks with IPVS. Where the kernel lacks it, as in
-// many sandboxes and small virtual machines, a process on each node does that with iptables.
+// Swarm passes connections for virtual addresses and published ports to tasks with IPVS. Where the kernel lacks it, as
+// in many sandboxes and small virtual machines, a process on each node does that with iptables.
 #include "cli/rehearse/programs.hpp"
 
 namespace cli::inline rehearse {

@@ -1,6 +1,6 @@
 #pragma once
-// The disk of a rehearsal: a file without a name, with a file system that only the sandbox has mounted. The kernel frees
-// both when the last process ends, also after kill -9.
+// The disk of a rehearsal: a file without a name, with a file system that only the sandbox has mounted. The kernel
+// frees both when the last process ends, also after kill -9.
 #include <cstdint>
 #include <string>
 

@@ -35,9 +35,9 @@ std::string pending_task(RehearsalContext& context, const std::string& service) 
 
 std::string force_update(RehearsalContext& context, const planner::drills::ApplicationService& service) {
   const std::string earlier = update_status(context, service.deployed).value("StartedAt", "");
-  if (std::string refusal; !through_a_manager(
-          context, {"service", "update", "--force", "--detach", "--no-resolve-image", service.deployed},
-          kAnswerOfManager, refusal))
+  if (std::string refusal;
+      !through_a_manager(context, {"service", "update", "--force", "--detach", "--no-resolve-image", service.deployed},
+                         kAnswerOfManager, refusal))
     return refusal;
   std::string failure = fmt::format("it did not end within {:.0f} s", kLongestUpdate);
   double last_moved = now();

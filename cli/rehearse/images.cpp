@@ -71,9 +71,8 @@ std::int64_t check_archives(const std::vector<std::string>& archives,
   std::int64_t bytes = 0;
   for (const std::string& archive : archives) {
     if (std::error_code failed; !fs::is_regular_file(archive, failed))
-      throw Error(ExitCode::bad_input,
-                  Message("--images {}: there is no such file. This writes it:\n{}", archive,
-                          Lines{planner::drills::commands_to_save(wanted, archive)}));
+      throw Error(ExitCode::bad_input, Message("--images {}: there is no such file. This writes it:\n{}", archive,
+                                               Lines{planner::drills::commands_to_save(wanted, archive)}));
     if (!std::ifstream(archive))
       throw Error(ExitCode::bad_input, Message("--images {}: cannot be read; run this with sudo", archive));
     const std::string manifest = file_in(archive, "manifest.json");
@@ -90,11 +89,11 @@ std::int64_t check_archives(const std::vector<std::string>& archives,
   if (missing.empty()) return bytes;
   std::string file = "images.tar";
   for (int number = 2; fs::exists(file); ++number) file = fmt::format("images-{}.tar", number);
-  throw Error(ExitCode::bad_input,
-              Message("a rehearsal reaches no registry, and {} missing. Pull or build {}, run this, and add --images {}:\n{}",
-                      missing.size() == 1 ? "1 image is" : fmt::format("{} images are", missing.size()),
-                      missing.size() == 1 ? "it" : "them", file,
-                      Lines{planner::drills::commands_to_save(missing, file)}));
+  throw Error(
+      ExitCode::bad_input,
+      Message("a rehearsal reaches no registry, and {} missing. Pull or build {}, run this, and add --images {}:\n{}",
+              missing.size() == 1 ? "1 image is" : fmt::format("{} images are", missing.size()),
+              missing.size() == 1 ? "it" : "them", file, Lines{planner::drills::commands_to_save(missing, file)}));
 }
 
 void load_images(RehearsalContext& context, const std::vector<std::string>& archives) {

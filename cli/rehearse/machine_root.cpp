@@ -26,8 +26,16 @@ using planner::drills::NodePath;
 using planner::drills::Sharing;
 
 /// What dockerd, runc and iptables need to run. Those that this machine lacks are left out.
-constexpr std::array kPrograms{"/usr",   "/bin",    "/sbin",           "/lib",           "/lib32",
-                               "/lib64", "/libx32", "/etc/alternatives", "/etc/apparmor.d", "/etc/ld.so.cache",
+constexpr std::array kPrograms{"/usr",
+                               "/bin",
+                               "/sbin",
+                               "/lib",
+                               "/lib32",
+                               "/lib64",
+                               "/libx32",
+                               "/etc/alternatives",
+                               "/etc/apparmor.d",
+                               "/etc/ld.so.cache",
                                "/etc/protocols"};
 constexpr std::array kDevices{"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty"};
 
@@ -48,7 +56,8 @@ bool mount_same(const std::string& from, const std::string& to, unsigned long fl
   fs::create_directories(fs::is_directory(from, failed) ? fs::path(to) : fs::path(to).parent_path(), failed);
   if (!fs::exists(to, failed)) std::ofstream{to};
   if (mount(from.c_str(), to.c_str(), nullptr, MS_BIND | (flags & MS_REC), nullptr) != 0) return false;
-  return (flags & MS_RDONLY) == 0 || mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
+  return (flags & MS_RDONLY) == 0 ||
+         mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
 }
 
 bool mount_new(const char* type, const std::string& to, const char* options) {

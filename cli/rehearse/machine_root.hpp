@@ -17,8 +17,8 @@ constexpr const char* kLayersOnNode = "/.rehearsal/layers";
 /// Creates the folders of all engines on the disk, and sets Engine::disk.
 void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan);
 
-/// Makes it the root of this process, which must have mounts of its own. `folder` of the sandbox keeps its path. Returns
-/// the step that failed, with errno set; empty if none did.
+/// Makes it the root of this process, which must have mounts of its own. `folder` of the sandbox keeps its path.
+/// Returns the step that failed, with errno set; empty if none did.
 std::string enter_root(const MachineDisk& disk, const std::string& folder, const Programs& programs);
 
 /// Creates or copies what does not exist yet. Throws Error.

@@ -66,8 +66,7 @@ Json of_application(const planner::drills::ApplicationSeen& seen) {
                {"update_failure", seen.update_failure}};
   if (!seen.writes) return json;
   json["acknowledged"] = seen.writes->acknowledged;
-  json["acknowledged_before"] = seen.writes->acknowledged_before;
-  json["lost_before"] = seen.writes->lost_before;
+  json["all_earlier_lost"] = seen.writes->all_earlier_lost;
   if (seen.writes->lost) json["lost"] = *seen.writes->lost;
   return json;
 }
@@ -82,7 +81,7 @@ planner::drills::ApplicationSeen application_of(const Json& json) {
   seen.came_back = json.at("came_back");
   seen.update_failure = json.at("update_failure");
   if (json.contains("acknowledged"))
-    seen.writes = {json.at("acknowledged"), json.at("acknowledged_before"), std::nullopt, json.at("lost_before")};
+    seen.writes = {json.at("acknowledged"), std::nullopt, json.at("all_earlier_lost")};
   if (json.contains("lost")) seen.writes->lost = json.at("lost").get<int>();
   return seen;
 }

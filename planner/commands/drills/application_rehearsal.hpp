@@ -12,7 +12,8 @@ namespace planner::drills {
 /// One file of `docker stack deploy`.
 struct DeployedFile {
   std::string text;
-  std::string for_old_client = {};  // the same with the version 3.9; empty if `text` has a version that all clients read
+  std::string for_old_client =
+      {};  // the same with the version 3.9; empty if `text` has a version that all clients read
 };
 
 /// One call of `docker stack deploy`.
@@ -39,11 +40,11 @@ struct PlannedMount {
 };
 
 struct ApplicationService {
-  std::string name;              // as the report calls it
-  std::string deployed;          // "shop_api"
-  bool needed = false;           // the application does not work without a task of it
-  bool to_hit = false;           // it is needed, or a member of a data quorum that is
-  bool has_local_data = false;   // a task that moves leaves its data behind
+  std::string name;             // as the report calls it
+  std::string deployed;         // "shop_api"
+  bool needed = false;          // the application does not work without a task of it
+  bool to_hit = false;          // it is needed, or a member of a data quorum that is
+  bool has_local_data = false;  // a task that moves leaves its data behind
   std::vector<PlannedMount> mounts = {};
   std::optional<std::vector<std::string>> constraints = {};  // in place of those that name ids, addresses or processors
 };
@@ -69,7 +70,7 @@ struct RehearsedApplication {
   std::vector<ApplicationService> services;
   std::vector<WantedImage> images;
   std::vector<std::string> copied;  // the files and folders that each node gets
-  std::int64_t memory = 0;  // bytes that all tasks are expected to need
+  std::int64_t memory = 0;          // bytes that all tasks are expected to need
 
   std::optional<Probe> probe;
   std::string write, read;  // commands for a shell; both or neither
@@ -84,8 +85,8 @@ struct RehearsedApplication {
 /// What the report says of a drill.
 struct ApplicationPrediction {
   application::State state = application::State::unknown;
-  std::optional<double> restart_s = {};   // at most, until Swarm has started the lost tasks elsewhere
-  bool may_fail_over = false;             // a data quorum loses a member, and may pause to elect another
+  std::optional<double> restart_s = {};  // at most, until Swarm has started the lost tasks elsewhere
+  bool may_fail_over = false;            // a data quorum loses a member, and may pause to elect another
 
   bool promised() const { return state <= application::State::recovers; }
 };
@@ -102,9 +103,8 @@ struct ClientSeen {
 /// The writes of one drill.
 struct WritesSeen {
   int acknowledged = 0;
-  int acknowledged_before = 0;   // of these, before the loss
-  std::optional<int> lost = {};  // nullopt: they could not be read
-  int lost_before = 0;           // of `acknowledged_before`
+  std::optional<int> lost = {};   // nullopt: they could not be read
+  bool all_earlier_lost = false;  // none from before the loss is left
 };
 
 /// What a drill did to the application. Services are named as in ApplicationService::name.

@@ -56,7 +56,8 @@ report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& 
   if (!seen.trouble.empty())
     section.blocks.emplace_back(report::Paragraph{"", "THE REHEARSAL ENDED EARLY.", "", 0});
   else if (const std::size_t wrong = count_differing(plan, seen); wrong > 0)
-    section.blocks.emplace_back(report::Paragraph{"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0});
+    section.blocks.emplace_back(
+        report::Paragraph{"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0});
   else
     section.blocks.emplace_back(report::plain(fmt::format("No promise of the report was broken in {}.", drills)));
   return section;
@@ -69,7 +70,8 @@ std::string failed_cell(const ApplicationSeen& seen) {
 
 std::string lost_cell(const ApplicationSeen& seen) {
   if (!seen.writes) return "-";
-  return fmt::format("{} of {}", seen.writes->lost ? std::to_string(*seen.writes->lost) : "?", seen.writes->acknowledged);
+  return fmt::format("{} of {}", seen.writes->lost ? std::to_string(*seen.writes->lost) : "?",
+                     seen.writes->acknowledged);
 }
 
 report::Section table_section(const std::vector<Tried>& tried) {
@@ -90,8 +92,8 @@ report::Section drills_section(const std::vector<Tried>& tried) {
   for (const auto& [drill, seen] : tried) {
     std::string sentences = tried.size() == 1 ? "" : application_sentence(drill, seen) + " ";
     if (drill.kind != DrillKind::update && !drill.link)
-      sentences += seen.hit.empty() ? "No task ran there. "
-                                    : fmt::format("It took tasks of {}. ", text::enumerate(seen.hit));
+      sentences +=
+          seen.hit.empty() ? "No task ran there. " : fmt::format("It took tasks of {}. ", text::enumerate(seen.hit));
     if (!drill.kept) sentences += "The managers lost their quorum, so Swarm could start no task. ";
     if (sentences.empty()) continue;
     sentences.pop_back();

@@ -36,9 +36,9 @@ std::string writes_gone(int lost, int of, const char* which) {
 
 std::string loss_sentence(const ApplicationSeen& seen) {
   const WritesSeen& writes = *seen.writes;
-  if (!seen.moved_data.empty() && writes.lost_before > 0 && writes.lost_before == writes.acknowledged_before)
+  if (!seen.moved_data.empty() && writes.all_earlier_lost)
     return fmt::format("{} came back empty: {}.", text::join(seen.moved_data, " or "),
-                       writes_gone(writes.lost_before, writes.acknowledged_before, " from before the loss"));
+                       writes_gone(*writes.lost, *writes.lost, " from before its restart"));
   return writes_gone(*writes.lost, writes.acknowledged, " that the application acknowledged") + ".";
 }
 
@@ -132,14 +132,13 @@ std::string application_sentence(const Drill& drill, const ApplicationSeen& seen
   if (!seen.update_failure.empty()) sentences.push_back(fmt::format("The update failed: {}.", seen.update_failure));
   sentences.push_back(answer_sentence(seen));
   if (state_seen(seen) != State::stops && !seen.without_task.empty())
-    sentences.push_back(
-        fmt::format("But {}, which these requests did not notice.", have_no_task(seen.without_task)));
+    sentences.push_back(fmt::format("But {}, which these requests did not notice.", have_no_task(seen.without_task)));
   if (seen.writes && seen.writes->lost == 0)
     sentences.push_back(fmt::format("None of {} is gone.", text::counted(seen.writes->acknowledged, "write")));
   if (seen.writes && !seen.writes->lost) sentences.emplace_back("The writes could not be read, so none was counted.");
   if (!seen.writes && !seen.moved_data.empty())
-    sentences.push_back(fmt::format("{} started on another node, without the data of the lost one.",
-                                    text::enumerate(seen.moved_data)));
+    sentences.push_back(
+        fmt::format("{} started on another node, without the data of the lost one.", text::enumerate(seen.moved_data)));
   if (!seen.came_back && drill.kind != DrillKind::update)
     sentences.emplace_back("It did not work again by itself when all nodes were back.");
   return fmt::format("{}", fmt::join(sentences, " "));

@@ -42,8 +42,8 @@ std::set<std::string> routed_hosts(std::span<const model::Service> services) {
 }
 
 bool may_use_host_network(const model::Service& service) {
-  return std::ranges::any_of(service.networks,
-                             [](const model::Attachment& each) { return each.name->find("host") != std::string::npos; });
+  return std::ranges::any_of(
+      service.networks, [](const model::Attachment& each) { return each.name->find("host") != std::string::npos; });
 }
 
 /// Sets Probe::on_mesh. Returns why no node can answer; empty if one may.

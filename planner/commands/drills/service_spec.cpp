@@ -30,9 +30,9 @@ constexpr std::array kSystemFolders{"/usr",  "/bin", "/sbin", "/lib", "/lib32", 
 constexpr std::array kOfTheEngine{"/var/run/docker.sock", "/run/docker.sock", "/var/lib/docker"};
 constexpr std::array kFilesWithoutEnding{"localtime", "timezone",   "machine-id", "hostname", "hosts",
                                          "passwd",    "os-release", "group",      "Caddyfile"};
-constexpr std::array kEndingsOfFiles{"cfg", "cnf", "conf", "crt", "env",  "htpasswd", "ini", "js",  "json",
-                                     "key", "log", "pem",  "php", "sh",   "sock",     "sql", "toml", "txt",
-                                     "xml", "yaml", "yml", "py",  "html", "properties"};
+constexpr std::array kEndingsOfFiles{"cfg",  "cnf", "conf", "crt",  "env", "htpasswd", "ini",  "js",
+                                     "json", "key", "log",  "pem",  "php", "sh",       "sock", "sql",
+                                     "toml", "txt", "xml",  "yaml", "yml", "py",       "html", "properties"};
 constexpr std::array kMachineCapabilities{"CAP_SYS_TIME", "CAP_SYS_MODULE", "CAP_SYS_BOOT", "CAP_SYS_RAWIO"};
 
 template <class Words>
@@ -52,11 +52,7 @@ bool looks_like_file(const std::string& path) {
 }
 
 /// Absolute, and without "." and "..".
-std::string plain_path(const std::string& path) {
-  std::string plain = "/" + text::path_from("", path.substr(std::min(path.find_first_not_of('/'), path.size())));
-  while (plain.starts_with("/../")) plain.erase(0, 3);
-  return plain == "/." || plain == "/.." ? "/" : plain;
-}
+std::string plain_path(const std::string& path) { return text::path_from("/", path); }
 
 std::string text_at(const Json& json, const char* pointer) { return json.value(Json::json_pointer(pointer), ""); }
 
@@ -64,7 +60,8 @@ Json& mounts_of(Json& spec) { return spec["TaskTemplate"]["ContainerSpec"]["Moun
 
 /// The folder on the node that a local volume binds; empty if it binds none.
 std::string bound_folder(const Json& mount) {
-  const std::vector<std::string> options = docker::split_options(text_at(mount, "/VolumeOptions/DriverConfig/Options/o"));
+  const std::vector<std::string> options =
+      docker::split_options(text_at(mount, "/VolumeOptions/DriverConfig/Options/o"));
   if (is_one_of(options, "bind") || is_one_of(options, "rbind"))
     return text_at(mount, "/VolumeOptions/DriverConfig/Options/device");
   return text_at(mount, "/VolumeOptions/DriverConfig/Options/mountpoint");

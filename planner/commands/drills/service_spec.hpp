@@ -16,10 +16,10 @@ std::string folder_of(Sharing sharing);
 
 /// A path that must exist on every node before a task can start.
 struct NodePath {
-  std::string path;         // as the node sees it; may have templates such as {{.Task.Slot}}
-  std::string copy_of;      // a path of the real machine; empty: it starts empty
-  bool is_file = false;     // if it starts empty
-  std::string user = {};    // of the service: "1000:1000"
+  std::string path;          // as the node sees it; may have templates such as {{.Task.Slot}}
+  std::string copy_of = {};  // a path of the real machine; empty: it starts empty
+  bool is_file = false;      // if it starts empty
+  std::string user = {};     // of the service: "1000:1000"
   std::string service = {};  // as it is deployed
   int slots = 1;
 };

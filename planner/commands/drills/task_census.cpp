@@ -55,7 +55,8 @@ std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_vie
   std::map<std::string, EngineIndex> engine_by_id;
   for (const Answer& node : all_nodes)
     for (const EngineIndex engine : plan.engines.indices())
-      if (plan.engines[engine].name == text_at(node, "/Description/Hostname")) engine_by_id[text_at(node, "/ID")] = engine;
+      if (plan.engines[engine].name == text_at(node, "/Description/Hostname"))
+        engine_by_id[text_at(node, "/ID")] = engine;
   std::sort(all_tasks.begin(), all_tasks.end(),
             [](const Answer& a, const Answer& b) { return text_at(a, "/CreatedAt") < text_at(b, "/CreatedAt"); });
   TaskCensus census;

@@ -28,9 +28,9 @@ struct CensusTask {
   std::string slot;         // its number, or the node of a global service
   std::optional<EngineIndex> engine;
   TaskPhase phase = TaskPhase::preparing;
-  bool wanted = true;  // Swarm wants it to run
-  std::string state;   // in Docker's words, with its error: "failed (task: non-zero exit (1))"
-  std::string container;
+  bool wanted = true;      // Swarm wants it to run
+  std::string state = {};  // in Docker's words, with its error: "failed (task: non-zero exit (1))"
+  std::string container = {};
 };
 
 /// The oldest task first.

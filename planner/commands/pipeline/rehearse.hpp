@@ -24,9 +24,9 @@ struct RehearsalMachine {
 
 /// What the user says about their own application.
 struct ApplicationQuestion {
-  std::string probe, write, read;
-  std::vector<std::string> update;            // services
-  std::vector<std::string> secrets, configs;  // "NAME=FILE"
+  std::string probe = {}, write = {}, read = {};
+  std::vector<std::string> update = {};            // services
+  std::vector<std::string> secrets = {}, configs = {};  // "NAME=FILE"
   double wait_s = 0;
 };
 

@@ -14,6 +14,7 @@
 #include "planner/commands/drills/application_services.hpp"
 #include "planner/commands/drills/probe.hpp"
 #include "planner/commands/drills/saved_images.hpp"
+#include "planner/input/compose/conversion.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/rehearsable.hpp"
@@ -24,11 +25,6 @@ namespace {
 
 constexpr int kNewestOfOldClients = 9;  // the version 3.9
 constexpr std::array kNetworksOfEngine{"host", "bridge", "none", "ingress"};
-
-std::string folder_of(const std::string& file) {
-  const std::size_t slash = file.rfind('/');
-  return slash == std::string::npos ? "." : file.substr(0, slash + 1);
-}
 
 drills::DeployedFile deployed_file(const std::string& text) {
   std::optional<stackfile::StackFile> file = stackfile::read_stack_file(text, "").stack;
@@ -41,12 +37,13 @@ drills::DeployedFile deployed_file(const std::string& text) {
 std::vector<drills::Deployment> deployments_of(const report::Report& report, const model::InputFiles& inputs,
                                                const std::string& unnamed_stack) {
   if (inputs.stacks.empty())
-    return {{unnamed_stack, folder_of(report.facts.file), {deployed_file(deployment::emit_stack_yaml(report))}}};
+    return {
+        {unnamed_stack, compose::folder_of(report.facts.file), {deployed_file(deployment::emit_stack_yaml(report))}}};
   std::vector<drills::Deployment> deployments;
   for (const model::GivenStack& file : inputs.stacks) {
     const std::string& stack = file.stack.empty() ? unnamed_stack : file.stack;
     auto same = std::ranges::find(deployments, stack, &drills::Deployment::stack);
-    if (same == deployments.end()) same = deployments.insert(same, {stack, folder_of(file.name), {}});
+    if (same == deployments.end()) same = deployments.insert(same, {stack, compose::folder_of(file.name), {}});
     same->files.push_back(deployed_file(file.text));
   }
   return deployments;
@@ -79,9 +76,10 @@ void Describer::add_images() const {
   for (const model::Service& service : facts.stack.services) {
     const std::string image = stackfile::image_of(service, *inputs.variables);
     if (!docker::parse_image_name(image))
-      refuse(fmt::format("the image of {} is \"{}\", which is not the name of an image; if it has variables, give "
-                         "their values with --env-file or --interpolate",
-                         service.name, image));
+      refuse(
+          fmt::format("the image of {} is \"{}\", which is not the name of an image; if it has variables, give "
+                      "their values with --env-file or --interpolate",
+                      service.name, image));
     else if (service.is_global() || service.count() > 0)
       images.insert(image);
   }
@@ -93,7 +91,7 @@ void Describer::add_copied() const {
   for (const model::Service& service : facts.stack.services)
     for (const model::Mount& mount : service.volumes)
       if (mount.type == "bind" && mount.source->starts_with('.'))
-        paths.insert(text::path_from(inputs.stacks.empty() ? folder_of(facts.file) : "", *mount.source));
+        paths.insert(text::path_from(inputs.stacks.empty() ? compose::folder_of(facts.file) : "", *mount.source));
   for (const std::string& path : paths)
     if (const std::string barred = inputs.size ? inputs.size(path).barred : ""; !barred.empty())
       refuse(fmt::format("{}: is not copied to the nodes, because {}", path, barred));

@@ -19,7 +19,8 @@ bool looks_often_enough(const model::Service& proxy) {
   return std::ranges::any_of(words_of(proxy), [&](const std::string& word) {
     const std::size_t option = word.find("refreshseconds=");
     if (option == std::string::npos) return false;
-    const std::string value = word.substr(word.find('=', option) + 1, word.find(' ', option) - word.find('=', option) - 1);
+    const std::string value =
+        word.substr(word.find('=', option) + 1, word.find(' ', option) - word.find('=', option) - 1);
     const bool is_under_a_second = value.ends_with("ms") && value.size() <= std::string_view("999ms").size();
     return is_under_a_second || value.find('$') != std::string::npos || std::ranges::count(kShortEnough, value) > 0;
   });
@@ -40,8 +41,8 @@ const model::Service* slow_proxy(const FileAndLayout& in) {
 }
 
 bool has_label(const model::Service& service, bool (*wanted)(const std::string& key, const model::Text& value)) {
-  return std::ranges::any_of(service.labels,
-                             [&](const model::Pair& label) { return wanted(text::lower_case(*label.name), label.value); });
+  return std::ranges::any_of(
+      service.labels, [&](const model::Pair& label) { return wanted(text::lower_case(*label.name), label.value); });
 }
 
 /// Traefik then sends requests to the virtual address, or to one that the label gives.
@@ -55,7 +56,8 @@ std::string help_for(const model::Service& service, const model::Service& proxy)
       words_of(proxy), [](const std::string& word) { return word.find("swarmmode") != std::string::npos; });
   const std::string help = fmt::format(
       "add {} to the command of {}",
-      is_version_2 ? "--providers.docker.swarmModeRefreshSeconds=1s" : "--providers.swarm.refreshSeconds=1s", proxy.name);
+      is_version_2 ? "--providers.docker.swarmModeRefreshSeconds=1s" : "--providers.swarm.refreshSeconds=1s",
+      proxy.name);
   const auto is_sticky = [](const std::string& key, const model::Text&) { return key.find(".sticky") != key.npos; };
   if (service.endpoint_mode == "dnsrr" || has_label(service, is_sticky)) return help;
   // Traefik refuses a service that has labels of both families.

@@ -1,0 +1,58 @@
+// What rehearse says of the user's own application before it needs root, and the rule that came from a rehearsal.
+#include <doctest/doctest.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::own_application_test {
+namespace {
+
+std::string refusal(const Names& arguments) {
+  const Outcome outcome = run(arguments);
+  CHECK(outcome.code == 2);
+  return outcome.err;
+}
+
+/// The fix that lint prints for a site behind Traefik; empty if it has no such finding.
+std::string fix_for(const std::string& options, const std::string& order, const std::string& label) {
+  const GivenStack given("  proxy: {image: 'traefik:v3.7', command: [" + options + "]}\n" +
+                         "  site: {image: 'site:1', deploy: {update_config: {order: " + order +
+                         "}, labels: [traefik.enable=true, " + label + "]}}\n");
+  const nlohmann::json linted = GivenStack::json_of({"lint", "stack.yml"});
+  for (const nlohmann::json& finding : linted.at("findings"))
+    if (finding.at("rule") == "proxy-keeps-stopped-tasks") return finding.at("help");
+  return "";
+}
+
+}  // namespace
+
+TEST_CASE("without images, rehearse prints the command that saves them") {
+  const GivenStack given("  web: {image: 'shop/web:1'}\n  db: {image: 'postgres:17'}\n");
+  for (const Names& files : {Names{"stack.yml"}, {"cluster.toml", "stack.yml"}, {"cluster.toml", "--wait", "9"}}) {
+    Names arguments{"rehearse"};
+    arguments.insert(arguments.end(), files.begin(), files.end());
+    CHECK(has(refusal(arguments), "\ndocker save -o images.tar postgres:17 shop/web:1\n"));
+  }
+  CHECK(has(refusal({"rehearse", "stack.yml", "--images", "mine.tar"}), "\ndocker save -o mine.tar postgres:17"));
+  CHECK(has(refusal({"rehearse", "stack.yml", "--images", "nodes.txt"}), "is not a whole archive of docker save"));
+}
+
+TEST_CASE("options that cannot work together are refused") {
+  const GivenStack given("  web: {image: 'shop/web:1'}\n");
+  CHECK(has(refusal({"rehearse", "stack.yml", "--write", "true"}), "--write and --read belong together"));
+  CHECK(has(refusal({"rehearse", "stack.yml", "--network"}), "--network runs placeholders"));
+}
+
+TEST_CASE("a Traefik that keeps stopped tasks gets a fix that suits the service") {
+  const std::string swarm = "--providers.swarm";
+  CHECK(has(fix_for(swarm, "start-first", "a=b"), "traefik.swarm.lbswarm=true"));
+  CHECK(has(fix_for(swarm, "start-first", "traefik.docker.network=web"), "traefik.docker.lbswarm=true"));
+  CHECK(fix_for(swarm, "start-first", "traefik.http.services.s.loadbalancer.sticky.cookie=true") ==
+        "add --providers.swarm.refreshSeconds=1s to the command of proxy");
+  CHECK(has(fix_for("--providers.docker.swarmMode=true", "start-first", "a=b"), "swarmModeRefreshSeconds=1s"));
+  CHECK(has(fix_for(swarm + ".refreshSeconds=10", "start-first", "a=b"), "refreshSeconds=1s"));
+  CHECK(fix_for(swarm + ".refreshSeconds=1", "start-first", "a=b").empty());
+  CHECK(fix_for(swarm, "start-first", "traefik.docker.lbswarm=true").empty());
+  CHECK(fix_for(swarm, "stop-first", "a=b").empty());
+}
+
+}  // namespace cli::test::own_application_test

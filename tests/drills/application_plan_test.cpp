@@ -1,0 +1,203 @@
+// What a rehearsal of the user's own application plans, and what it changes in the services that Docker has read.
+#include <doctest/doctest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "planner/commands/drills/saved_images.hpp"
+#include "planner/commands/drills/service_spec.hpp"
+#include "planner/commands/drills/task_census.hpp"
+#include "planner/commands/pipeline/rehearse.hpp"
+
+namespace planner::test::application_plan_test {
+namespace {
+
+using application::State;
+using Names = std::vector<std::string>;
+
+constexpr const char* kZones = "[eu]\na = { managers = 1 }\nb = { managers = 1 }\nc = { managers = 1 }\n";
+constexpr const char* kShop = R"yaml(services:
+  web:
+    image: shop/web:${TAG:-1}
+    ports: ["8080:80"]
+    environment: [DB_HOST=db]
+    secrets: [key]
+    volumes: ["./conf:/conf:ro", "/mnt/pool/media:/media", "media:/more"]
+    deploy:
+      replicas: 2
+      labels: ["traefik.http.routers.web.rule=Host(`shop.example`) && PathPrefix(`/`)"]
+  db:
+    image: postgres
+    volumes: ["db:/var/lib/postgresql/data"]
+    deploy: {placement: {constraints: [node.labels.zone == eu.c]}}
+secrets:
+  key: {external: true, name: key_v2}
+volumes:
+  db:
+  media: {driver_opts: {type: nfs, o: addr=nas.example, device: ":/media"}}
+)yaml";
+
+/// Without a layout the stack file stands alone.
+pipeline::PlannedRehearsal planned(const std::string& layout, const std::string& stack,
+                                   const pipeline::ApplicationQuestion& asked = {}) {
+  pipeline::RehearsalQuestion question;
+  question.application = asked;
+  model::InputFiles inputs;
+  inputs.stacks = {{"deploy/shop.yml", stack}};
+  inputs.places.shared = {"/mnt/pool"};
+  pipeline::PlannedRehearsal result =
+      pipeline::plan_rehearsal(layout, layout.empty() ? "deploy/shop.yml" : "shop.toml", question, inputs);
+  REQUIRE(result.valid);
+  return result;
+}
+
+Names titles(const drills::RehearsalPlan& plan) {
+  Names all;
+  for (const drills::Drill& drill : plan.drills) all.push_back(drill.title);
+  return all;
+}
+
+std::string error_of(const pipeline::ApplicationQuestion& asked) {
+  const pipeline::PlannedRehearsal result = planned(kZones, kShop, asked);
+  REQUIRE(result.errors.size() == 1);
+  return result.errors.front().what;
+}
+
+Json spec_with(const std::string& name, const std::string& mounts) {
+  return {{"Name", name}, {"TaskTemplate", {{"ContainerSpec", {{"Image", "a:1"}, {"Mounts", Json::parse(mounts)}}}}}};
+}
+
+const Json& mounts_in(const Json& spec) { return spec.at("TaskTemplate").at("ContainerSpec").at("Mounts"); }
+
+}  // namespace
+
+TEST_CASE("the plan has the user's file as it is, its images and its external objects") {
+  const drills::RehearsedApplication shop = *planned(kZones, kShop).plan.application;
+  REQUIRE(shop.deployments.size() == 1);
+  CHECK(shop.deployments[0].stack == "shop");
+  CHECK(shop.deployments[0].folder == "deploy/");
+  CHECK(shop.deployments[0].files[0].text == kShop);
+  CHECK(shop.deployments[0].files[0].for_old_client.find("version: \"3.9\"") != std::string::npos);
+  CHECK(drills::commands_to_save(shop.images, "my images.tar") ==
+        "docker save -o 'my images.tar' postgres:latest shop/web:1");
+  REQUIRE(shop.externals.size() == 1);
+  CHECK(shop.externals[0].name == "key_v2");
+  CHECK(shop.copied == Names{"deploy/conf"});
+}
+
+TEST_CASE("each candidate has the prediction of simulate") {
+  const drills::RehearsalPlan plan = planned(kZones, kShop).plan;
+  REQUIRE(titles(plan) == Names{"eu.a fails", "eu.b fails", "eu.c fails"});
+  CHECK(plan.drills[0].application->promised());
+  CHECK(plan.drills[2].application->state == State::stops);
+}
+
+TEST_CASE("a zone that takes the quorum with it is tried node by node") {
+  const std::string zones = "[eu]\na = { managers = 2 }\nc = { managers = 1, workers = 1 }\n";
+  CHECK(titles(planned(zones, kShop).plan) == Names{"eu.c fails", "eu-a-manager-1 fails", "eu-a-manager-2 fails"});
+}
+
+TEST_CASE("the next drill takes most of the services that none has hit") {
+  const drills::RehearsalPlan plan = planned(kZones, kShop).plan;
+  const auto runs = [](std::size_t service, int engine) {
+    return drills::CensusTask{"", service, "1", drills::EngineIndex(engine), drills::TaskPhase::running};
+  };
+  const drills::TaskCensus census{runs(1, 0), runs(1, 2), runs(0, 2)};
+  CHECK(drills::next_drill(plan, census, {0, 1}) == 2);
+  CHECK(drills::next_drill(plan, census, {1}) == 0);
+  CHECK(drills::next_drill(plan, {runs(1, 0)}, {0}) == std::nullopt);
+}
+
+TEST_CASE("a stack file alone gets the nodes that the report assumes") {
+  const drills::RehearsalPlan plan =
+      planned("", "services:\n  db: {image: redis, deploy: {placement: {constraints: [engine.labels.disk == ssd]}}}\n")
+          .plan;
+  CHECK(plan.engines.size() == 7);
+  CHECK(plan.engines.front().engine_labels == Names{"disk=ssd"});
+  CHECK(plan.application->services.front().deployed == "shop_db");
+}
+
+TEST_CASE("labels that a list of nodes does not show are given to as many nodes as there are tasks") {
+  const std::string nodes =
+      "ID                          HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS\n"
+      "aaaaaaaaaaaaaaaaaaaaaaaaa   m1         Ready     Active         Leader\n"
+      "bbbbbbbbbbbbbbbbbbbbbbbbb   w1         Ready     Active\n"
+      "ccccccccccccccccccccccccc   w2         Down      Active\n";
+  const char* stack =
+      "services:\n  db: {image: redis, deploy: {placement: {constraints: [node.labels.db == yes, node.role == "
+      "worker]}}}";
+  const drills::RehearsalPlan plan = planned(nodes, stack).plan;
+  Names labelled;
+  for (const drills::RehearsedEngine& engine : plan.engines)
+    if (engine.assumed_labels == Names{"db=yes"}) labelled.push_back(engine.name);
+  CHECK(labelled == Names{"w1"});
+  CHECK(plan.engines.size() == 3);
+}
+
+TEST_CASE("the probe is completed from the stack") {
+  const auto probe = [](const char* written) { return *planned(kZones, kShop, {written}).plan.application->probe; };
+  CHECK(probe("8080/health?full=1").path == "/health?full=1");
+  CHECK(probe("8080").path == "/");
+  CHECK(probe("8080").host == "shop.example");
+  CHECK(probe("api.example:8080/").host == "api.example");
+  CHECK(probe("http://api.example:8080/x").port == 8080);
+}
+
+TEST_CASE("a wrong question names its cause") {
+  CHECK(error_of({"80/"}) == "no service publishes the port 80; the stack publishes 8080");
+  CHECK(error_of({"/health"}).starts_with("write PORT/PATH"));
+  CHECK(error_of({"8080/a\r\nHost: b"}).starts_with("write PORT/PATH"));
+  CHECK(error_of({"https://shop.example/"}).starts_with("the probe speaks plain HTTP"));
+  CHECK(error_of({.update = {"api"}}) == "the stack has no such service; it has db and web");
+  CHECK(error_of({.secrets = {"key=file"}}) == "the stack has no external secret of this name; it has key_v2");
+}
+
+TEST_CASE("images are compared by their full names, and a digest needs a tag") {
+  const std::string digest = "@sha256:" + std::string(64, 'a');
+  const std::vector<drills::WantedImage> wanted{drills::wanted_image("redis"), drills::wanted_image("a/b:1" + digest),
+                                                drills::wanted_image("c" + digest)};
+  const auto tags = drills::tags_in_manifest(
+      R"([{"RepoTags": ["docker.io/library/redis:latest", "a/b:1"], "Layers": []}, {"RepoTags": null, "Layers": []}])");
+  REQUIRE(tags);
+  CHECK(drills::commands_to_save(drills::missing_images(wanted, *tags), "i.tar") ==
+        "docker tag c" + digest + " c:aaaaaaaaaaaa\ndocker save -o i.tar c:aaaaaaaaaaaa");
+  CHECK_FALSE(drills::tags_in_manifest(R"({"name": "an app"})"));
+}
+
+TEST_CASE("no mount leads to what a node has from the real machine") {
+  const drills::RehearsedApplication shop = *planned(kZones, kShop).plan.application;
+  for (const char* source :
+       {"/", "/usr/share", "/srv/../dev/sda", "//proc", "/var/run", "/var/lib/docker/../../../sys"}) {
+    CAPTURE(source);
+    std::vector<Json> specs{spec_with("shop_db", Json::array({{{"Type", "bind"}, {"Source", source}}}).dump())};
+    drills::SpecChanger(shop, 2).change(specs);
+    CHECK(mounts_in(specs[0])[0]["Source"].get<std::string>().starts_with("/.rehearsal/node/"));
+  }
+  std::vector<Json> specs{spec_with("shop_db", R"([{"Type": "volume", "Source": "disk", "VolumeOptions":
+      {"DriverConfig": {"Name": "local", "Options": {"type": "ext4", "device": "/dev/sdb"}}}}])")};
+  drills::SpecChanger(shop, 2).change(specs);
+  CHECK(specs[0].dump().find("/dev/sdb") == std::string::npos);
+}
+
+TEST_CASE("relative paths are copied, and shared storage is one folder for all who mount it") {
+  const drills::RehearsedApplication shop = *planned(kZones, kShop).plan.application;
+  std::vector<Json> specs{spec_with("shop_web", R"([{"Type": "bind", "Source": "/home/shop/conf", "Target": "/conf"},
+                                {"Type": "bind", "Source": "/mnt/pool/media", "Target": "/media"},
+                                {"Type": "volume", "Source": "shop_media", "Target": "/more"}])"),
+                          spec_with("shop_db", R"([{"Type": "volume", "Source": "shop_media", "Target": "/other"},
+                               {"Type": "volume", "Source": "shop_db", "Target": "/var/lib/postgresql/data"}])")};
+  drills::SpecChanger changer(shop, 2);
+  changer.change(specs);
+  CHECK(changer.paths().front().copy_of == "/home/shop/conf");
+  CHECK(mounts_in(specs[0])[1]["Source"] == "/.rehearsal/all/mnt/pool/media");
+  CHECK(mounts_in(specs[0])[2]["VolumeOptions"]["DriverConfig"]["Options"]["device"] ==
+        "/.rehearsal/all/volumes/shop_media");
+  CHECK(mounts_in(specs[1])[0]["VolumeOptions"] == mounts_in(specs[0])[2]["VolumeOptions"]);
+  CHECK_FALSE(mounts_in(specs[1])[1].contains("VolumeOptions"));
+}
+
+TEST_CASE("a path with templates exists for each slot") {
+  const drills::NodePath path{.path = "/srv/{{.Node.Hostname}}/{{ .Task.Slot }}", .slots = 2};
+  CHECK(drills::paths_on_node(path, "w1") == Names{"/srv/w1/1", "/srv/w1/2"});
+}
+
+}  // namespace planner::test::application_plan_test

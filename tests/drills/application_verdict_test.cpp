@@ -1,0 +1,143 @@
+// What a rehearsal concludes from the logs of its clients and from the tasks, on invented observations.
+#include "planner/commands/drills/application_verdict.hpp"
+
+#include <doctest/doctest.h>
+
+#include "planner/commands/drills/request_log.hpp"
+#include "planner/commands/drills/task_progress.hpp"
+#include "tests/drills/engines.hpp"
+
+namespace planner::test::application_verdict_test {
+namespace {
+
+using application::State;
+using drills::TaskPhase;
+
+drills::Drill predicted(State state) {
+  drills::Drill drill;
+  drill.application = {state, 57.0};
+  return drill;
+}
+
+drills::ApplicationSeen with_gap(double seconds, bool to_the_end = false) {
+  return {drills::ClientSeen{400, 30, seconds, to_the_end, "status 502"}};
+}
+
+/// One request each second: + is answered, - is not.
+std::vector<drills::LoggedRequest> log_of(std::string_view answers) {
+  std::string text;
+  for (std::size_t i = 0; i < answers.size(); ++i) {
+    const auto time = static_cast<double>(i + 1);
+    text += drills::log_line({time, time, answers[i] == '+', static_cast<std::int64_t>(i), "192.0.2.1", "no\nanswer"});
+  }
+  return drills::read_request_log(text + "99.0 99.0 1 7");
+}
+
+drills::CensusTask task(const char* id, TaskPhase phase, int engine = 0) {
+  return {id, 0, "1", drills::EngineIndex(engine), phase, phase < TaskPhase::complete};
+}
+
+const drills::RehearsedApplication kOneService = [] {
+  drills::RehearsedApplication one;
+  one.services = {{"db", "shop_db", true, true}};
+  return one;
+}();
+
+}  // namespace
+
+TEST_CASE("a log gives the failures and the longest pause after the loss") {
+  const drills::ClientSeen seen = drills::client_seen(log_of("-+++----+-++"), 3.5, 12.5);
+  CHECK(seen.sent == 9);
+  CHECK(seen.failed == 5);
+  CHECK(seen.longest_gap_s == 5);
+  CHECK(seen.last_failure == "no answer");
+  CHECK(drills::acknowledged_until(log_of("-++-+"), 4) == std::set<std::int64_t>{1, 2});
+}
+
+TEST_CASE("a client is steady only after an unbroken run of answers that lasts until now") {
+  CHECK(drills::is_steady(log_of("--+++++++"), 9));
+  CHECK_FALSE(drills::is_steady(log_of("+++++++-+"), 9));
+  CHECK_FALSE(drills::is_steady(log_of("+-+-+-+-+-+-+"), 13));
+  CHECK_FALSE(drills::is_steady(log_of("+++++++++"), 20));
+  CHECK_FALSE(drills::is_steady({}, 20));
+}
+
+TEST_CASE("numbers are read as the clients of databases print them") {
+  CHECK(drills::numbers_in(" n \n---\n  1\n2\r\n\"3\"\n(3 rows)\n4") == std::set<std::int64_t>{1, 2, 3, 4});
+}
+
+TEST_CASE("the clients decide what was seen, and without them the tasks") {
+  CHECK(drills::state_seen(with_gap(0.4)) == State::works);
+  CHECK(drills::state_seen(with_gap(24)) == State::recovers);
+  CHECK(drills::state_seen(with_gap(0.2, true)) == State::stops);
+  drills::ApplicationSeen writes_pause = with_gap(0.1);
+  writes_pause.writer = {100, 40, 20};
+  CHECK(drills::state_seen(writes_pause) == State::recovers);
+  CHECK(drills::longest_gap(writes_pause) == 20);
+  CHECK(drills::state_seen({}) == State::works);
+  CHECK(drills::state_seen({.interrupted = {"db"}}) == State::recovers);
+  CHECK(drills::state_seen({.interrupted = {"db"}, .without_task = {"db"}}) == State::stops);
+}
+
+TEST_CASE("only what is worse than a promise breaks it") {
+  const auto broken = [](State state, const drills::ApplicationSeen& seen) {
+    return !drills::broken_promises(predicted(state), seen).empty();
+  };
+  CHECK(broken(State::recovers, with_gap(80, true)));
+  CHECK(broken(State::works, with_gap(24)));
+  CHECK_FALSE(broken(State::recovers, with_gap(0.1)));
+  for (const State state : {State::unknown, State::may_stop, State::stops})
+    CHECK_FALSE(broken(state, with_gap(80, true)));
+
+  drills::ApplicationSeen slow_program = with_gap(200);
+  slow_program.restarted_s = 20;
+  CHECK_FALSE(broken(State::recovers, slow_program));
+  slow_program.restarted_s = 120;
+  CHECK(broken(State::recovers, slow_program));
+
+  drills::ApplicationSeen loses = with_gap(0.1);
+  loses.writes = {410, 3};
+  CHECK(broken(State::works, loses));
+}
+
+TEST_CASE("the first sentence says what is gone") {
+  drills::ApplicationSeen seen = with_gap(24.6);
+  seen.writes = {300, 212, true};
+  seen.moved_data = {"db"};
+  CHECK(drills::application_sentence(predicted(State::may_stop), seen) ==
+        "db came back empty: 212 of 212 writes from before its restart are gone. The application answered again after "
+        "25 s, "
+        "and 30 of 400 requests failed.");
+  seen.writes = {300, 1};
+  CHECK(drills::application_sentence(predicted(State::may_stop), seen)
+            .starts_with("1 of 300 writes that the application acknowledged is gone."));
+  seen.writes->lost.reset();
+  CHECK(drills::application_sentence(predicted(State::stops), seen).ends_with("so none was counted."));
+}
+
+TEST_CASE("a slow first start is progress, and a task that fails again and again is not") {
+  drills::TaskProgress slow(kOneService, engines({0}), 0);
+  for (const double now : {1, 100}) slow.look({task("a", TaskPhase::starting)}, now);
+  CHECK(slow.without_progress_for(100) == 0);
+  CHECK(slow.all_started() == 1);
+
+  drills::TaskProgress crashes(kOneService, engines({0}), 0);
+  crashes.look({task("a", TaskPhase::running)}, 1);
+  crashes.look({task("a", TaskPhase::failed), task("b", TaskPhase::preparing)}, 2);
+  crashes.look({task("a", TaskPhase::failed), task("b", TaskPhase::running)}, 8);
+  CHECK(crashes.without_progress_for(8) == 7);
+  CHECK(crashes.at_rest_for(8) == 0);
+  CHECK(crashes.failing() == std::set<std::size_t>{0});
+}
+
+TEST_CASE("a task on a lost node does not count") {
+  drills::TaskProgress progress(kOneService, engines({1}), 0);
+  progress.look({task("a", TaskPhase::running, 0)}, 1);
+  CHECK(progress.without_task() == std::vector<std::size_t>{0});
+  CHECK_FALSE(progress.all_started());
+  for (const double now : {20, 30}) progress.look({task("b", TaskPhase::running, 1)}, now);
+  CHECK(progress.without_task().empty());
+  CHECK(progress.at_rest_for(30) == 10);
+}
+
+}  // namespace planner::test::application_verdict_test
