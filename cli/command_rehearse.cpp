@@ -1,4 +1,6 @@
 // rehearse: boots the layout as real engines on this machine, causes failures, and compares with the prediction.
+#include <filesystem>
+
 #include "cli/commands.hpp"
 #include "cli/console/error.hpp"
 #include "cli/console/question_errors.hpp"
@@ -16,14 +18,21 @@ constexpr int kUsualWait = 60;  // seconds
 /// Nullopt if nothing asks for the user's own application.
 std::optional<planner::pipeline::ApplicationQuestion> application_asked(const RehearseArguments& arguments,
                                                                         const JudgedInput& input) {
-  const planner::pipeline::ApplicationQuestion asked{
-      arguments.probe,   arguments.write,   arguments.read, arguments.update,
-      arguments.secrets, arguments.configs, static_cast<double>(arguments.wait.value_or(kUsualWait))};
+  std::error_code failed;
+  const planner::pipeline::ApplicationQuestion asked{arguments.probe,
+                                                     arguments.write,
+                                                     arguments.read,
+                                                     arguments.update,
+                                                     arguments.secrets,
+                                                     arguments.configs,
+                                                     static_cast<double>(arguments.wait.value_or(kUsualWait)),
+                                                     std::filesystem::current_path(failed)};
   if (input.stacks.empty() && arguments.images.empty() && asked.probe.empty() && asked.write.empty() &&
       asked.read.empty() && asked.update.empty() && asked.secrets.empty() && asked.configs.empty() && !arguments.wait)
     return std::nullopt;
   if (asked.write.empty() != asked.read.empty())
-    throw Error(ExitCode::bad_input, "--write and --read belong together: one stores numbers, and the other prints them");
+    throw Error(ExitCode::bad_input,
+                "--write and --read belong together: one stores numbers, and the other prints them");
   if (arguments.network || !arguments.image_tar.empty())
     throw Error(ExitCode::bad_input, Message("{} runs placeholders, and not your own application: remove it, or give "
                                              "only a spec, without --images and the options that belong to it",
@@ -38,9 +47,9 @@ ExitCode command(const RehearseArguments& arguments, Streams& streams) {
   const auto& [file, text] = input.layout;
   planner::text::Sources read;
   const planner::model::InputFiles inputs = input.files(read, arguments.variables, arguments.places, arguments.root);
-  planner::pipeline::RehearsalQuestion question{
-      arguments.fail, arguments.stop,     arguments.drain,   arguments.cut,  arguments.all,   arguments.scale,
-      this_machine(), arguments.distance, arguments.one_way, arguments.slow, arguments.lossy, arguments.flap};
+  planner::pipeline::RehearsalQuestion question{arguments.fail,    arguments.stop,  arguments.drain, arguments.cut,
+                                                arguments.all,     arguments.scale, this_machine(),  arguments.distance,
+                                                arguments.one_way, arguments.slow,  arguments.lossy, arguments.flap};
   question.application = application_asked(arguments, input);
   if (arguments.network && arguments.distance)
     throw Error(ExitCode::bad_input, "--network has no distance: remove --distance, or rehearse the Swarm alone");

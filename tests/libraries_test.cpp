@@ -31,9 +31,8 @@ const std::vector<Library> kLibraries{
     {"nlohmann/",
      {"planner/output/languages/json_text.", "planner/output/report/", "planner/output/findings/",
       "planner/output/page/", "planner/output/machines/", "planner/output/changes/",
-      "planner/output/runbook/no_leader.cpp",
-      "planner/output/scripts/labels_json.cpp", "planner/output/dns/", "planner/output/reference/spec_schema.cpp",
-      "planner/commands/drills/rehearsal_json.cpp", "planner/input/live/", "cli/rehearse/messages.cpp"}},
+      "planner/output/runbook/no_leader.cpp", "planner/output/scripts/labels_json.cpp", "planner/output/dns/",
+      "planner/output/reference/spec_schema.cpp", "planner/commands/drills/", "planner/input/live/", "cli/rehearse/"}},
 };
 
 }  // namespace

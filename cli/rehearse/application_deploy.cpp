@@ -162,7 +162,7 @@ DeployedApplication deploy_application(RehearsalContext& context) {
 
   std::vector<Json> specs = take_services(context);
   remove_encryption(context, specs);
-  planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus);
+  planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus, context.programs.folders);
   changer.change(specs);
   for (const Engine& engine : context.engines) provide_paths(engine, context.programs, changer.paths());
   for (const std::string& note : changer.notes()) context.speaker.note(note);
@@ -180,7 +180,7 @@ void restart_services_without_data(RehearsalContext& context, const DeployedAppl
   const std::vector<planner::drills::ApplicationService>& services = context.plan.application->services;
   for (const auto& [name, spec] : deployed.services) {
     const auto service = std::ranges::find(services, name, &planner::drills::ApplicationService::deployed);
-    if (service == services.end() || service->has_local_data) continue;
+    if (service == services.end() || service->may_hold_writes) continue;
     call_api(context, {"/services/" + name, "DELETE"});
     call_api(context, {"/services/create", "POST", spec});
   }

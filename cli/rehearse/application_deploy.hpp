@@ -16,7 +16,7 @@ struct DeployedApplication {
 /// Does not wait for the tasks. Reports what it has changed as notes. Throws Error.
 DeployedApplication deploy_application(RehearsalContext& context);
 
-/// Removes and creates again the services that have no data on a node. Throws Error.
+/// Removes and creates again the services that cannot hold writes. Throws Error.
 void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed);
 
 }  // namespace cli::inline rehearse

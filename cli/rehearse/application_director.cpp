@@ -73,7 +73,7 @@ std::string wait_until_up(RehearsalContext& context, ApplicationClients& clients
   const RehearsedApplication& application = *context.plan.application;
   context.speaker.doing(1, "waiting until the application answers");
   clients.start(all_on(context));
-  const ApplicationWatch watch = watch_application(context, clients, all_on(context), all_on(context));
+  const ApplicationWatch watch = watch_start(context, clients);
   if (!watch.complete || !watch.answers) return why_not_up(context, clients, watch);
   note_what_is_not_tried(context, clients, watch);
   return application.write.empty() ? "" : why_writes_cannot_be_counted(clients);
@@ -104,32 +104,44 @@ class DrillOrder {
     return chosen;
   }
 
+  /// The services that it was meant to hit and did not.
+  std::vector<std::string> unhit() const {
+    const RehearsedApplication& application = *context_.plan.application;
+    std::vector<std::string> names;
+    for (const std::size_t service : unhit_) names.push_back(application.services[service].name);
+    return application.chooses_drills ? names : std::vector<std::string>();
+  }
+
  private:
   RehearsalContext& context_;
   std::set<std::size_t> unhit_;
 };
 
-/// Each drill begins with an application that works, and with fresh writes that it could lose.
-void prepare_next_drill(RunningApplication& running) {
+/// Each drill begins with an application that works, and with fresh writes that it could lose. Returns why it does not
+/// work; empty if it does.
+std::string prepare_next_drill(RunningApplication& running) {
   RehearsalContext& context = running.context;
   if (running.works && !context.plan.application->write.empty()) {
     running.clients.start(all_on(context));
     running.works = watch_application(context, running.clients, all_on(context), all_on(context)).answers;
   }
-  if (const std::string why = running.works ? "" : bring_back(running); !why.empty())
-    throw Error(ExitCode::check_failed,
-                Message("no further drill can run, because the application does not work again: {}", Lines{why}));
+  return running.works ? "" : bring_back(running);
 }
 
 void run_drills(RunningApplication running) {
   RehearsalContext& context = running.context;
   DrillOrder order(context);
   for (std::size_t done = 0; !order.is_done(done); ++done) {
-    if (done > 0) prepare_next_drill(running);
+    if (const std::string why = done == 0 ? "" : prepare_next_drill(running); !why.empty()) {
+      context.speaker.never_up(why);
+      break;
+    }
     const std::optional<std::size_t> next = order.next(done);
     if (!next) break;
     context.speaker.seen(run_application_drill(running, context.plan.drills[*next], static_cast<int>(done)));
   }
+  if (const std::vector<std::string> unhit = order.unhit(); !unhit.empty())
+    context.speaker.note(fmt::format("No drill took a task of {}.", planner::text::join(unhit, " or ")));
 }
 
 void rehearse_application(RehearsalContext& context, const ApplicationFiles& files) {

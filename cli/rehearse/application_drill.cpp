@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 
 #include "cli/console/error.hpp"
 #include "cli/rehearse/application_watch.hpp"
@@ -98,20 +99,28 @@ void ApplicationDrill::begin() {
 
 void ApplicationDrill::update() {
   doing("waiting until the update has ended");
-  seen_.update_failure = force_update(
-      context_, *std::ranges::find(application_.services, drill_.names.front(), &ApplicationService::name));
+  const ApplicationService& service =
+      *std::ranges::find(application_.services, drill_.names.front(), &ApplicationService::name);
+  const ForcedUpdate update = force_update(context_, service);
+  seen_.update_failure = update.failure;
+  seen_.hit = {service.name};
+  if (service.needed && update.had_no_task) seen_.interrupted = {service.name};
 }
 
 void ApplicationDrill::compare_tasks(const TaskCensus& after) {
-  const std::vector<EngineIndex> lost = planner::drills::engines_lost(context_.plan, drill_);
   const std::set<std::size_t> kept = services_on(before_, left_), running = services_on(after, left_);
-  for (const std::size_t index : services_on(before_, lost)) {
+  for (const std::size_t index : services_on(before_, planner::drills::engines_lost(context_.plan, drill_))) {
     const ApplicationService& service = application_.services[index];
     seen_.hit.push_back(service.name);
     if (service.needed && !kept.contains(index)) seen_.interrupted.push_back(service.name);
-    if (service.has_local_data && !kept.contains(index) && running.contains(index))
-      seen_.moved_data.push_back(service.name);
   }
+  std::set<std::size_t> stayed;
+  for (const EngineIndex engine : left_)
+    std::ranges::set_intersection(services_on(before_, {engine}), services_on(after, {engine}),
+                                  std::inserter(stayed, stayed.end()));
+  for (const std::size_t index : services_on(before_, all_engines_))
+    if (application_.services[index].has_local_data && running.contains(index) && !stayed.contains(index))
+      seen_.moved_data.push_back(application_.services[index].name);
   for (const std::size_t index : services_on(before_, all_engines_))
     if (application_.services[index].needed && !running.contains(index))
       seen_.without_task.push_back(application_.services[index].name);
@@ -124,7 +133,8 @@ void ApplicationDrill::watch_loss(double lost_at) {
     const auto side = std::ranges::find(drill_.sides, true, &planner::drills::DrillSide::kept);
     const ApplicationWatch watch = watch_application(context_, clients_, left_, side->engines);
     compare_tasks(watch.tasks.census());
-    if (const std::optional<double> started = watch.tasks.all_started(); started && !seen_.interrupted.empty())
+    if (const std::optional<double> started = watch.tasks.all_started();
+        started && !seen_.interrupted.empty() && drill_.application->promised())
       seen_.restarted_s = *started - lost_at;
   } else {
     compare_tasks(before_);  // without a quorum, Swarm neither lists tasks nor starts any

@@ -18,6 +18,7 @@ using planner::drills::TaskProgress;
 
 // Seconds.
 constexpr double kAtRest = 4;
+constexpr double kAfterFailure = 25;
 constexpr double kHopeless = 12;       // at rest while a needed service has no task
 constexpr double kLongestWatch = 900;  // besides --wait; a health check may have a long start period
 constexpr std::size_t kServicesShown = 4;
@@ -67,6 +68,37 @@ std::string client_failure(const std::string& client, const RequestLog& log) {
   return fmt::format("{} kept failing, {} of {} times ({}).", client, seen.failed, seen.sent, seen.last_failure);
 }
 
+/// A program that fails some seconds after its start looks healthy until then, so a start gets more time to show it.
+double rest_needed(const planner::drills::RehearsedApplication& application, const TaskProgress& tasks, bool is_start) {
+  if (!is_start) return kAtRest;
+  const auto matters = [&](std::size_t service) { return application.services[service].to_hit; };
+  if (std::ranges::any_of(tasks.failing(), matters))
+    return std::min(kAfterFailure, std::max(application.wait_s, kAtRest));
+  return application.has_clients() ? kAtRest : kHopeless;
+}
+
+ApplicationWatch watch_until_clear(RehearsalContext& context, const ApplicationClients& clients,
+                                   const std::vector<EngineIndex>& engines, const std::vector<EngineIndex>& asked,
+                                   bool is_start) {
+  const planner::drills::RehearsedApplication& application = *context.plan.application;
+  ApplicationWatch watch{TaskProgress(application, engines, now())};
+  TaskProgress& tasks = watch.tasks;
+  wait_until(kLongestWatch + application.wait_s, [&] {
+    restart_exited(context);
+    if (auto census = take_census(context, asked)) tasks.look(std::move(*census), now());
+    const double at_rest = tasks.at_rest_for(now());
+    watch.answers = clients.are_steady();
+    watch.complete = at_rest >= rest_needed(application, tasks, is_start) &&
+                     !lacks_task(application, tasks, &ApplicationService::to_hit);
+    const bool lacks_member = at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::to_hit);
+    if (watch.answers && (watch.complete || lacks_member)) return true;
+    if (at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::needed)) return true;
+    if (watch.answers && at_rest > 0) return false;  // it ends above, or when a task fails
+    return tasks.is_rejected() || tasks.without_progress_for(now()) > application.wait_s + kHopeless;
+  });
+  return watch;
+}
+
 }  // namespace
 
 std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
@@ -83,22 +115,13 @@ std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context
   return std::nullopt;
 }
 
+ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients& clients) {
+  return watch_until_clear(context, clients, all_on(context), all_on(context), true);
+}
+
 ApplicationWatch watch_application(RehearsalContext& context, const ApplicationClients& clients,
                                    const std::vector<EngineIndex>& engines, const std::vector<EngineIndex>& asked) {
-  const planner::drills::RehearsedApplication& application = *context.plan.application;
-  ApplicationWatch watch{TaskProgress(application, engines, now())};
-  TaskProgress& tasks = watch.tasks;
-  wait_until(kLongestWatch + application.wait_s, [&] {
-    restart_exited(context);
-    if (auto census = take_census(context, asked)) tasks.look(std::move(*census), now());
-    const double at_rest = tasks.at_rest_for(now());
-    watch.answers = clients.are_steady();
-    watch.complete = at_rest >= kAtRest && !lacks_task(application, tasks, &ApplicationService::to_hit);
-    if (watch.answers && (watch.complete || at_rest >= kHopeless)) return true;
-    if (at_rest >= kHopeless && lacks_task(application, tasks, &ApplicationService::needed)) return true;
-    return tasks.is_rejected() || tasks.without_progress_for(now()) > application.wait_s + kHopeless;
-  });
-  return watch;
+  return watch_until_clear(context, clients, engines, asked, false);
 }
 
 std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients,

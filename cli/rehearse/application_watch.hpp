@@ -24,6 +24,9 @@ ApplicationWatch watch_application(RehearsalContext& context, const ApplicationC
                                    const std::vector<planner::drills::EngineIndex>& engines,
                                    const std::vector<planner::drills::EngineIndex>& asked);
 
+/// The same after the deploy, on all engines.
+ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients& clients);
+
 /// A sentence, then the state and the last log lines of the tasks that may be the cause.
 std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients,
                        const ApplicationWatch& watch);

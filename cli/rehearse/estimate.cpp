@@ -100,17 +100,18 @@ planner::pipeline::RehearsalMachine this_machine() {
 std::string too_large(std::size_t engines, std::int64_t available,
                       std::span<const planner::drills::SmallerLayout> smaller, std::int64_t tasks) {
   if (memory_needed(engines) + tasks <= available) return "";
-  const std::string text = fmt::format(
-      "{} engines{} need about {} of memory, and {} are available here", engines, tasks > 0 ? " and their tasks" : "",
-      gigabytes(memory_needed(engines) + tasks), gigabytes(std::max<std::int64_t>(available, 0)));
+  const std::string text = fmt::format("{} engines{} need about {} of memory, and {} are available here", engines,
+                                       tasks > 0 ? " and their tasks" : "", gigabytes(memory_needed(engines) + tasks),
+                                       gigabytes(std::max<std::int64_t>(available, 0)));
   for (const planner::drills::SmallerLayout& layout : smaller)
     if (memory_needed(layout.engines) + tasks <= available)
       return fmt::format("{}; {} would fit: {} engines, {}", text, scale_options(layout), layout.engines,
                          gigabytes(memory_needed(layout.engines) + tasks));
   if (tasks > memory_needed(engines))
-    return fmt::format("{}; the tasks need {} of it, going by their reservations: lower these or the replicas in a "
-                       "second stack file",
-                       text, gigabytes(tasks));
+    return fmt::format(
+        "{}; the tasks need {} of it, going by their reservations: lower these or the replicas in a "
+        "second stack file",
+        text, gigabytes(tasks));
   return fmt::format("{}; no {} makes it small enough: managers are never scaled", text,
                      option_of(planner::model::Asking::scale));
 }

@@ -22,41 +22,46 @@ nlohmann::json update_status(RehearsalContext& context, const std::string& servi
   return json.is_object() ? json.value("UpdateStatus", nlohmann::json::object()) : nlohmann::json::object();
 }
 
-/// The state of the newest task if no node suits it; otherwise empty.
-std::string pending_task(RehearsalContext& context, const std::string& service) {
-  std::string state;
-  for (const CensusTask& task : take_census(context, all_on(context)).value_or(planner::drills::TaskCensus()))
-    if (context.plan.application->services[task.service].deployed == service)
-      state = task.phase == planner::drills::TaskPhase::pending ? task.state : "";
-  return state;
+/// Returns the state of the newest task if no node suits it; otherwise nothing.
+std::string look_at_tasks(RehearsalContext& context, const std::string& service, ForcedUpdate& update) {
+  const std::optional<planner::drills::TaskCensus> census = take_census(context, all_on(context));
+  if (!census) return "";
+  std::string pending;
+  bool runs = false;
+  for (const CensusTask& task : *census) {
+    if (context.plan.application->services[task.service].deployed != service) continue;
+    pending = task.phase == planner::drills::TaskPhase::pending ? task.state : "";
+    runs = runs || (task.wanted && task.phase == planner::drills::TaskPhase::running);
+  }
+  update.had_no_task = update.had_no_task || !runs;
+  return pending;
 }
 
 }  // namespace
 
-std::string force_update(RehearsalContext& context, const planner::drills::ApplicationService& service) {
+ForcedUpdate force_update(RehearsalContext& context, const planner::drills::ApplicationService& service) {
   const std::string earlier = update_status(context, service.deployed).value("StartedAt", "");
-  if (std::string refusal;
-      !through_a_manager(context, {"service", "update", "--force", "--detach", "--no-resolve-image", service.deployed},
-                         kAnswerOfManager, refusal))
-    return refusal;
-  std::string failure = fmt::format("it did not end within {:.0f} s", kLongestUpdate);
+  const std::vector<std::string> words{"service",       "update", "--force", "--detach", "--no-resolve-image",
+                                       service.deployed};
+  if (std::string refusal; !through_a_manager(context, words, kAnswerOfManager, refusal)) return {refusal};
+  ForcedUpdate update{fmt::format("it did not end within {:.0f} s", kLongestUpdate)};
   double last_moved = now();
   wait_until(kLongestUpdate, [&] {
     const nlohmann::json status = update_status(context, service.deployed);
     const std::string state = status.value("StartedAt", earlier) == earlier ? "" : status.value("State", "");
-    const std::string pending = state.empty() ? "not begun" : pending_task(context, service.deployed);
-    if (pending.empty()) last_moved = now();
+    const std::string pending = look_at_tasks(context, service.deployed, update);
+    if (pending.empty() && !state.empty()) last_moved = now();
     if (state == "completed")
-      failure.clear();
+      update.failure.clear();
     else if (!state.empty() && state != "updating" && state != "rollback_started")
-      failure = status.value("Message", state);
+      update.failure = status.value("Message", state);
     else if (now() > last_moved + kLongestPending)
-      failure = "its new task is " + pending;
+      update.failure = pending.empty() ? "Swarm did not begin it" : "its new task is " + pending;
     else
       return false;
     return true;
   });
-  return failure;
+  return update;
 }
 
 }  // namespace cli::inline rehearse

@@ -6,7 +6,12 @@
 
 namespace cli::inline rehearse {
 
-/// Waits for its end. Returns why it did not end well, as a clause; empty if it did.
-std::string force_update(RehearsalContext& context, const planner::drills::ApplicationService& service);
+struct ForcedUpdate {
+  std::string failure;       // why it did not end well, as a clause; empty if it did
+  bool had_no_task = false;  // for a while
+};
+
+/// Waits for its end.
+ForcedUpdate force_update(RehearsalContext& context, const planner::drills::ApplicationService& service);
 
 }  // namespace cli::inline rehearse

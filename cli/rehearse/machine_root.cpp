@@ -78,14 +78,18 @@ std::map<std::string, std::string> shared_folders(const MachineDisk& disk) {
           {folder_of(Sharing::all), std::string(kDisk) + "/all"}};
 }
 
-/// Where the sandbox sees a path of a node. Throws Error if a copied link leads it off the disk.
-fs::path seen_from_sandbox(const MachineDisk& disk, const std::string& path) {
-  fs::path seen = disk.root + path;
-  for (const auto& [on_node, on_disk] : shared_folders(disk))
-    if (path.starts_with(on_node + "/")) seen = on_disk + path.substr(on_node.size());
-  if (!fs::weakly_canonical(seen).string().starts_with(std::string(kDisk) + "/"))
-    throw Error(ExitCode::machine,
-                fmt::format("{} is behind a symbolic link to a place that the nodes of a rehearsal do not have", path));
+/// Where the sandbox sees a path of a node. Removes the copied links on the way, which might lead to the real machine.
+fs::path clear_way_to(const MachineDisk& disk, const std::string& path) {
+  fs::path seen = disk.root, rest = path;
+  for (const auto& [on_node, on_disk] : shared_folders(disk)) {
+    if (!path.starts_with(on_node + "/")) continue;
+    seen = on_disk;
+    rest = path.substr(on_node.size());
+  }
+  for (const fs::path& name : rest.lexically_normal().relative_path()) {
+    seen /= name;
+    if (fs::is_symlink(seen)) fs::remove(seen);
+  }
   return seen;
 }
 
@@ -143,7 +147,7 @@ void provide_paths(const Engine& engine, const Programs& programs, std::vector<N
   std::ranges::sort(paths, {}, [](const NodePath& each) { return std::pair(each.copy_of.empty(), each.path); });
   for (const NodePath& wanted : paths)
     for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name)) {
-      const fs::path path = seen_from_sandbox(*engine.disk, on_node);
+      const fs::path path = clear_way_to(*engine.disk, on_node);
       if (fs::exists(path)) continue;
       fs::create_directories(path.parent_path());
       if (wanted.copy_of.empty() || !fs::exists(wanted.copy_of)) {

@@ -80,8 +80,7 @@ planner::drills::ApplicationSeen application_of(const Json& json) {
   seen.restarted_s = time_of(json.at("restarted"));
   seen.came_back = json.at("came_back");
   seen.update_failure = json.at("update_failure");
-  if (json.contains("acknowledged"))
-    seen.writes = {json.at("acknowledged"), std::nullopt, json.at("all_earlier_lost")};
+  if (json.contains("acknowledged")) seen.writes = {json.at("acknowledged"), std::nullopt, json.at("all_earlier_lost")};
   if (json.contains("lost")) seen.writes->lost = json.at("lost").get<int>();
   return seen;
 }

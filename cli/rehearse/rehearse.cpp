@@ -72,7 +72,8 @@ Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planne
   const planner::drills::RehearsedApplication& application = *plan.application;
   for (const planner::drills::ExternalObject& object : application.externals)
     if (std::error_code failed; !object.file.empty() && !std::filesystem::is_regular_file(object.file, failed))
-      throw Error(ExitCode::bad_input, fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
+      throw Error(ExitCode::bad_input,
+                  fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
   const std::int64_t images = check_archives(options.images, application.images);
   const Programs programs = find_programs(options.engine, false, true);
   const std::int64_t on_disk = disk_needed(images, plan.engines.size(), application.copied);

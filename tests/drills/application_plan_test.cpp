@@ -5,7 +5,7 @@
 
 #include "planner/commands/drills/saved_images.hpp"
 #include "planner/commands/drills/service_spec.hpp"
-#include "planner/commands/drills/task_census.hpp"
+#include "planner/commands/drills/task_progress.hpp"
 #include "planner/commands/pipeline/rehearse.hpp"
 
 namespace planner::test::application_plan_test {
@@ -159,7 +159,7 @@ TEST_CASE("images are compared by their full names, and a digest needs a tag") {
       R"([{"RepoTags": ["docker.io/library/redis:latest", "a/b:1"], "Layers": []}, {"RepoTags": null, "Layers": []}])");
   REQUIRE(tags);
   CHECK(drills::commands_to_save(drills::missing_images(wanted, *tags), "i.tar") ==
-        "docker tag c" + digest + " c:aaaaaaaaaaaa\ndocker save -o i.tar c:aaaaaaaaaaaa");
+        "docker tag 'c" + digest + "' c:aaaaaaaaaaaa\ndocker save -o i.tar c:aaaaaaaaaaaa");
   CHECK_FALSE(drills::tags_in_manifest(R"({"name": "an app"})"));
 }
 
@@ -193,6 +193,42 @@ TEST_CASE("relative paths are copied, and shared storage is one folder for all w
         "/.rehearsal/all/volumes/shop_media");
   CHECK(mounts_in(specs[1])[0]["VolumeOptions"] == mounts_in(specs[0])[2]["VolumeOptions"]);
   CHECK_FALSE(mounts_in(specs[1])[1].contains("VolumeOptions"));
+}
+
+TEST_CASE("paths that begin with the working folder are copied, also behind a volume") {
+  const char* stack = R"(services:
+  web: {image: a, volumes: ["${PWD}/conf:/conf", "site:/site", "/srv/data:/data"]}
+volumes:
+  site: {driver_opts: {type: none, o: bind, device: "${PWD}/site"}}
+)";
+  CHECK(planned(kZones, stack, {.working_folder = "/home/shop"}).plan.application->copied ==
+        Names{"/home/shop/conf", "/home/shop/site"});
+}
+
+TEST_CASE("no container can set the clock of the machine") {
+  const drills::RehearsedApplication shop = *planned(kZones, kShop).plan.application;
+  std::vector<Json> specs{spec_with("shop_db", "[]")};
+  Json& container = specs[0]["TaskTemplate"]["ContainerSpec"];
+  container["CapabilityAdd"] = {"ALL", "CAP_SYS_TIME"};
+  drills::SpecChanger(shop, 2).change(specs);
+  CHECK(container["CapabilityAdd"] == Json::array({"ALL"}));
+  CHECK(container["CapabilityDrop"].front() == "CAP_SYS_TIME");
+}
+
+TEST_CASE("a job that waits for its next run is not missing") {
+  const drills::RehearsalPlan plan = planned(kZones, kShop).plan;
+  const auto without_task = [&](const std::string& first_state) {
+    const std::string tasks = R"([
+        {"ID": "b", "CreatedAt": "2", "ServiceID": "s", "Slot": 1, "DesiredState": "ready", "Status": {"State": "ready"}},
+        {"ID": "a", "CreatedAt": "1", "ServiceID": "s", "Slot": 1, "DesiredState": "shutdown", "Status": {"State": ")" +
+                              first_state + R"("}}])";
+    drills::TaskProgress progress(*plan.application, {}, 0);
+    progress.look(*drills::read_census(plan, tasks, R"([{"ID": "s", "Spec": {"Name": "shop_db"}}])", "[]"), 50);
+    CHECK(progress.without_progress_for(50) == 50);
+    return progress.without_task().front() == 0;
+  };
+  CHECK_FALSE(without_task("complete"));
+  CHECK(without_task("failed"));
 }
 
 TEST_CASE("a path with templates exists for each slot") {

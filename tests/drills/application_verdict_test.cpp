@@ -112,7 +112,8 @@ TEST_CASE("the first sentence says what is gone") {
   CHECK(drills::application_sentence(predicted(State::may_stop), seen)
             .starts_with("1 of 300 writes that the application acknowledged is gone."));
   seen.writes->lost.reset();
-  CHECK(drills::application_sentence(predicted(State::stops), seen).ends_with("so none was counted."));
+  CHECK(drills::application_sentence(predicted(State::stops), seen)
+            .ends_with("so none was counted. db started on another node, without its data."));
 }
 
 TEST_CASE("a slow first start is progress, and a task that fails again and again is not") {

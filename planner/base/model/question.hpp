@@ -7,7 +7,26 @@
 
 namespace planner::model {
 
-enum class Asking { fail, stop, drain, cut, all, max, scale, down, from, one_way, slow, lossy, flap, update, probe, write, secret, config };
+enum class Asking {
+  fail,
+  stop,
+  drain,
+  cut,
+  all,
+  max,
+  scale,
+  down,
+  from,
+  one_way,
+  slow,
+  lossy,
+  flap,
+  update,
+  probe,
+  write,
+  secret,
+  config
+};
 
 struct QuestionError {
   std::optional<Asking> asked;        // the wrong part; nullopt: the whole question

@@ -36,15 +36,16 @@ enum class Sharing { node, zone, region, all };
 struct PlannedMount {
   std::string target;
   Sharing sharing = Sharing::node;
-  bool copied = false;  // its source is relative to the stack file
+  std::string copy_of = {};  // its source if that is relative; otherwise empty
 };
 
 struct ApplicationService {
-  std::string name;             // as the report calls it
-  std::string deployed;         // "shop_api"
-  bool needed = false;          // the application does not work without a task of it
-  bool to_hit = false;          // it is needed, or a member of a data quorum that is
-  bool has_local_data = false;  // a task that moves leaves its data behind
+  std::string name;              // as the report calls it
+  std::string deployed;          // "shop_api"
+  bool needed = false;           // the application does not work without a task of it
+  bool to_hit = false;           // it is needed, or a member of a data quorum that is
+  bool has_local_data = false;   // a task that moves leaves its data behind
+  bool may_hold_writes = false;  // also in memory, so a restart may lose them
   std::vector<PlannedMount> mounts = {};
   std::optional<std::vector<std::string>> constraints = {};  // in place of those that name ids, addresses or processors
 };

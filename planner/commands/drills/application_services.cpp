@@ -6,6 +6,8 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/application/conditions.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/eligible_nodes.hpp"
@@ -22,13 +24,17 @@ Sharing sharing_of(stackfile::Reach reach) {
   return reach == stackfile::Reach::zone ? Sharing::zone : Sharing::node;
 }
 
-std::vector<PlannedMount> planned_mounts(const model::Service& service, const stackfile::DataPlaces& places) {
+std::vector<PlannedMount> planned_mounts(const model::Service& service, const stackfile::DataPlaces& places,
+                                         const std::string& working_folder) {
   std::vector<PlannedMount> mounts;
   for (const model::Mount& mount : service.volumes) {
-    stackfile::Reach reach = places.source_of(service, mount).reach;
+    const stackfile::MountData source = places.source_of(service, mount);
+    stackfile::Reach reach = source.reach;
     if (places.of(service, mount).reach != stackfile::Reach::none)
       reach = stackfile::stated_reach(service).value_or(reach);
-    mounts.push_back({*mount.target, sharing_of(reach), mount.type == "bind" && mount.source->starts_with('.')});
+    const bool copied =
+        source.path.starts_with('.') || (!working_folder.empty() && catalogue::lies_under(source.path, working_folder));
+    mounts.push_back({*mount.target, sharing_of(reach), copied ? source.path : ""});
   }
   return mounts;
 }
@@ -48,13 +54,12 @@ std::optional<std::vector<std::string>> changed_constraints(const model::Service
 
 std::vector<ApplicationService> application_services(const stackfile::Stack& stack,
                                                      const application::Application& application,
-                                                     const std::string& unnamed_stack) {
-  std::set<std::size_t> needed_quorums;
+                                                     const std::string& unnamed_stack,
+                                                     const std::string& working_folder) {
+  const std::set<std::size_t> quorums = application::required_quorums(application);
   std::map<std::string_view, const application::Part*> parts;
-  for (const application::Part& part : application.parts) {
-    if (part.kind == application::Kind::quorum && part.required && part.quorum) needed_quorums.insert(*part.quorum);
+  for (const application::Part& part : application.parts)
     if (part.kind == application::Kind::service) parts[part.id] = &part;
-  }
   const stackfile::DataPlaces places(stack);
   std::vector<ApplicationService> services;
   for (const model::Service& service : stack.services) {
@@ -62,13 +67,15 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     own.name = service.name;
     own.deployed = service.stack().empty() ? stackfile::deployed_name(unnamed_stack, service.name) : service.name;
     own.has_local_data = places.of(service).may_stay_behind();
-    own.mounts = planned_mounts(service, places);
+    own.may_hold_writes = own.has_local_data || stackfile::stated_reach(service).has_value();
+    own.mounts = planned_mounts(service, places, working_folder);
     own.constraints = changed_constraints(service);
     const auto found = parts.find(service.declared_name());
     if (found == parts.end()) continue;
     const application::Part& part = *found->second;
     own.needed = part.required && service.part_of.empty();  // one zone's share of a service may be lost
-    own.to_hit = part.required || (part.is_member() && needed_quorums.contains(*part.quorum));
+    own.to_hit = application::counts_for_verdict(part, quorums);
+    own.may_hold_writes = own.may_hold_writes || part.store || part.is_member();
   }
   return services;
 }

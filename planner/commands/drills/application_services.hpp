@@ -10,9 +10,11 @@
 namespace planner::drills {
 
 /// In the order of the stack. `unnamed_stack` is the name for the services whose stack the user has not named.
+/// Paths in `working_folder` count as relative ones, unless it is empty.
 std::vector<ApplicationService> application_services(const stackfile::Stack& stack,
                                                      const application::Application& application,
-                                                     const std::string& unnamed_stack);
+                                                     const std::string& unnamed_stack,
+                                                     const std::string& working_folder);
 
 /// Bytes that all tasks are expected to need: their reservations, or else a small default.
 std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines);

@@ -30,11 +30,14 @@ std::string words_of(application::State state) {
   return state == application::State::may_stop ? "may stop" : std::string(application::name_of(state));
 }
 
-report::Section never_up_section(const std::string& why) {
-  std::istringstream lines(why);
+report::Section never_up_section(const RehearsalSeen& seen) {
+  if (seen.never_up.empty()) return {};
+  std::istringstream lines(seen.never_up);
   std::string sentence;
   std::getline(lines, sentence);
-  report::Section section{"", {report::Paragraph{sentence, "THE APPLICATION DID NOT COME UP:", "", 0}}};
+  const char* lead =
+      seen.started ? "THE APPLICATION DID NOT COME UP FOR THE NEXT DRILL:" : "THE APPLICATION DID NOT COME UP:";
+  report::Section section{"", {report::Paragraph{sentence, lead, "", 0}}};
   report::Listing tasks;
   for (std::string line; std::getline(lines, line);) tasks.lines.push_back(line);
   if (!tasks.lines.empty()) section.blocks.emplace_back(std::move(tasks));
@@ -43,7 +46,7 @@ report::Section never_up_section(const std::string& why) {
 
 /// The worst drill comes first, because that is what a user should know.
 report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& seen, const std::vector<Tried>& tried) {
-  if (!seen.never_up.empty()) return never_up_section(seen.never_up);
+  if (!seen.never_up.empty() && !seen.started) return {};
   report::Section section;
   if (!tried.empty()) {
     const Tried& worst =
@@ -58,6 +61,8 @@ report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& 
   else if (const std::size_t wrong = count_differing(plan, seen); wrong > 0)
     section.blocks.emplace_back(
         report::Paragraph{"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0});
+  else if (tried.empty())
+    section.blocks.emplace_back(report::plain("No drill took place, because no service keeps a task running."));
   else
     section.blocks.emplace_back(report::plain(fmt::format("No promise of the report was broken in {}.", drills)));
   return section;
@@ -123,7 +128,8 @@ report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& 
   report::Story story{plan.name, "rehearsed", plan.file, {}};
   story.sections = {verdict_section(plan, seen, tried),
                     table_section(tried),
-                    seen.never_up.empty() ? differences_section(plan, seen) : report::Section(),
+                    never_up_section(seen),
+                    seen.started || seen.never_up.empty() ? differences_section(plan, seen) : report::Section(),
                     drills_section(tried),
                     distance_section(plan, seen),
                     poor_links_section(plan, seen),

@@ -101,8 +101,8 @@ State state_seen(const ApplicationSeen& seen) {
 
 std::optional<double> longest_gap(const ApplicationSeen& seen) {
   if (!seen.requests) return seen.writer ? std::optional(seen.writer->longest_gap_s) : std::nullopt;
-  const double of_writes = has_paused(seen.writer, kPauseOfWrites) ? seen.writer->longest_gap_s : 0;
-  return std::max(seen.requests->longest_gap_s, of_writes);
+  const double of_writes = seen.writer ? seen.writer->longest_gap_s : 0;
+  return std::max(seen.requests->longest_gap_s, of_writes >= kPauseOfWrites ? of_writes : 0);
 }
 
 std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen) {
@@ -136,9 +136,8 @@ std::string application_sentence(const Drill& drill, const ApplicationSeen& seen
   if (seen.writes && seen.writes->lost == 0)
     sentences.push_back(fmt::format("None of {} is gone.", text::counted(seen.writes->acknowledged, "write")));
   if (seen.writes && !seen.writes->lost) sentences.emplace_back("The writes could not be read, so none was counted.");
-  if (!seen.writes && !seen.moved_data.empty())
-    sentences.push_back(
-        fmt::format("{} started on another node, without the data of the lost one.", text::enumerate(seen.moved_data)));
+  if (!(seen.writes && seen.writes->lost) && !seen.moved_data.empty())
+    sentences.push_back(fmt::format("{} started on another node, without its data.", text::enumerate(seen.moved_data)));
   if (!seen.came_back && drill.kind != DrillKind::update)
     sentences.emplace_back("It did not work again by itself when all nodes were back.");
   return fmt::format("{}", fmt::join(sentences, " "));

@@ -104,7 +104,8 @@ RehearsedEngines engines_of(const model::Cluster& cluster) {
     if (!pool.in_swarm) continue;
     const model::PlaceIndex zone = model::ancestor(topology, pool.place, model::Level::zone).value_or(pool.place);
     const model::PlaceIndex region = model::ancestor(topology, zone, model::Level::region).value_or(zone);
-    RehearsedEngine engine{node.id, node.address, true, topology.places[zone].id, pool.role, topology.places[region].id};
+    RehearsedEngine engine{
+        node.id, node.address, true, topology.places[zone].id, pool.role, topology.places[region].id};
     for (const auto& [key, value] : pool.engine_labels.value_or(model::Labels()))
       engine.engine_labels.push_back(key + "=" + value);
     engines.push_back(std::move(engine));

@@ -217,8 +217,8 @@ struct RehearsalSeen {
   std::optional<SwitchSeen> frames;  // with distance
   std::string trouble;               // why it ended early; empty if it did not
   // Of the user's own application.
-  std::optional<double> started = {};    // seconds from the start of the rehearsal until the application answered
-  std::string never_up = {};             // why it did not come up: a sentence, then lines on its tasks
+  std::optional<double> started = {};  // seconds from the start of the rehearsal until the application answered
+  std::string never_up = {};  // why it did not come up, at first or after a drill: a sentence, then lines on its tasks
   std::vector<std::size_t> chosen = {};  // the drills that were begun, by RehearsalPlan::drills
   std::vector<std::string> notes = {};   // sentences on what differs from the stack file
 };

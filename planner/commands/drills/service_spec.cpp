@@ -20,6 +20,7 @@ constexpr const char* kEmptyPaths = "These paths started empty on each node";
 constexpr const char* kSharedStorage = "A folder that never fails stood in for the shared storage of";
 constexpr const char* kLocalVolumes = "A local volume stood in for the driver or the device of";
 constexpr const char* kLogs = "The logs stayed on the nodes, whatever the logging driver of";
+constexpr const char* kLimits = "This machine has too few processors, so there was no limit on them for";
 constexpr const char* kReservations = "All nodes share this machine, so nothing was reserved for";
 constexpr const char* kCapabilities = "The capabilities for the clock and the kernel of this machine were taken from";
 constexpr const char* kConstraints = "Constraints on ids, addresses and processors were changed or left out for";
@@ -27,7 +28,7 @@ constexpr const char* kConstraints = "Constraints on ids, addresses and processo
 /// A node has these from the real machine, or needs them for its engine.
 constexpr std::array kSystemFolders{"/usr",  "/bin", "/sbin", "/lib", "/lib32", "/lib64",   "/libx32",
                                     "/proc", "/sys", "/dev",  "/etc", "/run",   "/var/run", "/.rehearsal"};
-constexpr std::array kOfTheEngine{"/var/run/docker.sock", "/run/docker.sock", "/var/lib/docker"};
+constexpr std::array kSocketsOfEngine{"/var/run/docker.sock", "/run/docker.sock"};
 constexpr std::array kFilesWithoutEnding{"localtime", "timezone",   "machine-id", "hostname", "hosts",
                                          "passwd",    "os-release", "group",      "Caddyfile"};
 constexpr std::array kEndingsOfFiles{"cfg",  "cnf", "conf", "crt",  "env", "htpasswd", "ini",  "js",
@@ -40,9 +41,12 @@ bool is_one_of(const Words& words, std::string_view word) {
   return std::ranges::find(words, word) != words.end();
 }
 
+/// True if one of the folders holds the path, or the path holds one.
 template <class Folders>
-bool lies_under_any(const Folders& folders, const std::string& path) {
-  return std::ranges::any_of(folders, [&](const char* folder) { return catalogue::lies_under(path, folder); });
+bool meets_any(const Folders& folders, const std::string& path) {
+  return std::ranges::any_of(folders, [&](std::string_view folder) {
+    return catalogue::lies_under(path, folder) || catalogue::lies_under(folder, path);
+  });
 }
 
 bool looks_like_file(const std::string& path) {
@@ -98,7 +102,8 @@ Sharing SpecChanger::sharing_of(const Json& mount) const {
 /// Returns where the path is on a node.
 std::string SpecChanger::provide(const Json& spec, NodePath path, Sharing sharing) {
   path.path = plain_path(path.path);
-  if (sharing != Sharing::node || path.path == "/" || lies_under_any(kSystemFolders, path.path))
+  if (sharing != Sharing::node || path.path == "/" || meets_any(kSystemFolders, path.path) ||
+      meets_any(engine_folders_, path.path))
     path.path = folder_of(sharing) + path.path;
   path.user = text_at(spec, "/TaskTemplate/ContainerSpec/User");
   path.service = text_at(spec, "/Name");
@@ -108,12 +113,12 @@ std::string SpecChanger::provide(const Json& spec, NodePath path, Sharing sharin
 
 void SpecChanger::change_bind(const Json& spec, Json& mount) {
   const std::string source = plain_path(text_at(mount, "/Source"));
-  if (lies_under_any(kOfTheEngine, source)) return;
-  const bool copied = planned_mount(spec, mount).copied;
+  if (is_one_of(kSocketsOfEngine, source)) return;
+  const bool copied = !planned_mount(spec, mount).copy_of.empty();
   const Sharing sharing = sharing_of(mount);
   if (sharing != Sharing::node)
     changed_[kSharedStorage].insert(source);
-  else if (!copied)
+  else if (!copied && !catalogue::lies_under(source, "/var/lib/docker"))
     changed_[kEmptyPaths].insert(source);
   const bool is_file = looks_like_file(source) || looks_like_file(text_at(mount, "/Target"));
   mount["Source"] = provide(spec, {source, copied ? source : "", is_file}, sharing);
@@ -135,7 +140,9 @@ void SpecChanger::change_volume(const Json& spec, Json& mount) {
   if (mount.contains("VolumeOptions")) mount["VolumeOptions"].erase("DriverConfig");
   if (folder.empty() && sharing != Sharing::node) folder = "/volumes/" + name;
   if (folder.empty()) return;
-  const std::string device = provide(spec, {folder, ""}, sharing);
+  const bool copied = !planned_mount(spec, mount).copy_of.empty();
+  if (!copied && sharing == Sharing::node) changed_[kEmptyPaths].insert(folder);
+  const std::string device = provide(spec, {folder, copied ? folder : ""}, sharing);
   mount["VolumeOptions"]["DriverConfig"] = {{"Name", "local"},
                                             {"Options", {{"type", "none"}, {"o", "bind"}, {"device", device}}}};
 }
@@ -149,6 +156,10 @@ void SpecChanger::change_container(Json& spec) {
       changed_[kCapabilities].insert(text_at(spec, "/Name"));
     else
       allowed.push_back(capability);
+  }
+  if (std::find(allowed.begin(), allowed.end(), "ALL") != allowed.end()) {
+    for (const char* capability : kMachineCapabilities) container["CapabilityDrop"].push_back(capability);
+    changed_[kCapabilities].insert(text_at(spec, "/Name"));
   }
   container["CapabilityAdd"] = std::move(allowed);
 }
@@ -165,7 +176,10 @@ void SpecChanger::change_task(Json& spec) {
     changed_[kReservations].insert(name);
   }
   const Json::json_pointer limit("/Resources/Limits/NanoCPUs");
-  if (task.value(limit, 0.0) > cpus_ * 1e9) task[limit] = 0;  // the engine refuses more than it has
+  if (task.value(limit, 0.0) > cpus_ * 1e9) {  // the engine would refuse it
+    task[limit] = 0;
+    changed_[kLimits].insert(name);
+  }
   const ApplicationService* service = service_of(spec);
   if (service == nullptr || !service->constraints || task["Placement"]["Constraints"] == *service->constraints) return;
   task["Placement"]["Constraints"] = *service->constraints;

@@ -26,8 +26,9 @@ struct NodePath {
 
 class SpecChanger {
  public:
-  /// Keeps the reference. `cpus`: those of this machine.
-  SpecChanger(const RehearsedApplication& application, double cpus) : application_(application), cpus_(cpus) {}
+  /// Keeps the reference. `cpus`: those of this machine. `engine_folders`: further ones that each node has of it.
+  SpecChanger(const RehearsedApplication& application, double cpus, std::vector<std::string> engine_folders = {})
+      : application_(application), cpus_(cpus), engine_folders_(std::move(engine_folders)) {}
 
   /// Changes all services of the application, because those that mount the same volume must agree.
   void change(std::vector<Json>& specs);
@@ -49,6 +50,7 @@ class SpecChanger {
 
   const RehearsedApplication& application_;
   double cpus_;
+  std::vector<std::string> engine_folders_;
   std::map<std::string, Sharing> shared_;  // by the source of a mount
   std::vector<NodePath> paths_;
   std::map<std::string, std::set<std::string>> changed_;  // the things of each note, by its words

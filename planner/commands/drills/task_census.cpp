@@ -60,11 +60,16 @@ std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_vie
   std::sort(all_tasks.begin(), all_tasks.end(),
             [](const Answer& a, const Answer& b) { return text_at(a, "/CreatedAt") < text_at(b, "/CreatedAt"); });
   TaskCensus census;
+  std::map<std::pair<std::size_t, std::string>, TaskPhase> latest_in_slot;
   for (const Answer& json : all_tasks) {
     const auto service = service_by_id.find(text_at(json, "/ServiceID"));
     if (service == service_by_id.end()) continue;
     CensusTask& task = census.emplace_back(task_of(json));
     task.service = service->second;
+    const TaskPhase before = std::exchange(latest_in_slot[{task.service, task.slot}], task.phase);
+    const bool is_delayed = text_at(json, "/DesiredState") == "ready";
+    task.follows_failure = is_delayed && (before == TaskPhase::failed || before == TaskPhase::rejected);
+    if (is_delayed && before == TaskPhase::complete) task.wanted = false;  // a job that its restart delay repeats
     if (const auto engine = engine_by_id.find(text_at(json, "/NodeID")); engine != engine_by_id.end())
       task.engine = engine->second;
   }

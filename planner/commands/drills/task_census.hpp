@@ -31,6 +31,7 @@ struct CensusTask {
   bool wanted = true;      // Swarm wants it to run
   std::string state = {};  // in Docker's words, with its error: "failed (task: non-zero exit (1))"
   std::string container = {};
+  bool follows_failure = false;  // it waits for the restart delay after one
 };
 
 /// The oldest task first.

@@ -34,7 +34,8 @@ void TaskProgress::look(TaskCensus census, double now) {
   for (const CensusTask& task : census_) {
     if (!task.wanted || has_ended_by_itself(task) || task.phase == TaskPhase::pending) continue;
     const Slot slot{task.service, task.slot};
-    const bool matters = application_.services[task.service].to_hit, is_first = !attempts_.contains(slot);
+    const bool matters = application_.services[task.service].to_hit,
+               is_first = !attempts_.contains(slot) && !task.follows_failure;
     if (task.phase == TaskPhase::running && counts(task)) {
       if (matters) running.insert(task.id);
       if (have_run_.insert(slot).second) last_progress_ = now;

@@ -180,7 +180,8 @@ drills::DrillsAsked drills_asked(const RehearsalQuestion& question) {
 /// The drills, or the errors in the question.
 std::vector<drills::Drill> drills_of(const rules::Facts& facts, const RehearsalQuestion& question,
                                      std::vector<model::QuestionError>& errors) {
-  drills::DrillsChosen chosen = drills::choose_drills(facts.cluster, *facts.quorum, facts.stack, drills_asked(question));
+  drills::DrillsChosen chosen =
+      drills::choose_drills(facts.cluster, *facts.quorum, facts.stack, drills_asked(question));
   errors.insert(errors.end(), chosen.errors.begin(), chosen.errors.end());
   if (errors.empty() && chosen.drills.empty())
     errors.push_back(
@@ -226,7 +227,7 @@ void add_application_drills(PlannedRehearsal& planned, report::Report& report, c
 PlannedRehearsal plan_application_rehearsal(std::string_view text, std::string_view file,
                                             const RehearsalQuestion& question, model::InputFiles inputs) {
   if (!inputs.variables) inputs.variables.emplace();
-  inputs.variables->emplace("PWD", ".");  // every shell sets it
+  inputs.variables->emplace("PWD", question.application->working_folder);  // every shell sets it
   Opened opened = open_layout(text, file, inputs);
   if (!opened.cluster) return {false, std::move(opened.errors), {}, {}, {}};
   if (!opened.compose.empty()) return {false, std::move(opened.compose), {}, {}, {}};
@@ -236,6 +237,12 @@ PlannedRehearsal plan_application_rehearsal(std::string_view text, std::string_v
   std::optional<model::Cluster> booted = drills::shrink_with_quorums(whole, at_most_of(question.scale, planned.errors));
   if (std::string reason = refusal(whole, file); !reason.empty())
     planned.errors.push_back({{}, "", std::move(reason)});
+  else if (opened.dump && inputs.stacks.empty())
+    planned.errors.push_back({{},
+                              "",
+                              fmt::format("{}: a running Swarm does not show all that a deploy needs; name your stack "
+                                          "file too",
+                                          file)});
   else if (std::ranges::all_of(whole.services, &model::Service::placeholder))
     planned.errors.push_back({{}, "", fmt::format("{}: has no services to rehearse; name your stack file too", file)});
   else if (!booted)
@@ -265,7 +272,7 @@ PlannedRehearsal plan_rehearsal(std::string_view text, std::string_view file, co
   if (inputs.stacks.empty()) {
     if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout, "rehearse"))
       return {false, {std::move(*refused)}, {}, {}, {}};
-    if (intake::kind_of("-", text) == intake::FileKind::dump)
+    if (intake::kind_of("-", text) == intake::FileKind::dump && !question.application)
       return plan_rehearsal_of_dump(text, file, question, inputs);
   }
   if (question.application) return plan_application_rehearsal(text, file, question, inputs);

@@ -25,9 +25,10 @@ struct RehearsalMachine {
 /// What the user says about their own application.
 struct ApplicationQuestion {
   std::string probe = {}, write = {}, read = {};
-  std::vector<std::string> update = {};            // services
+  std::vector<std::string> update = {};                 // services
   std::vector<std::string> secrets = {}, configs = {};  // "NAME=FILE"
   double wait_s = 0;
+  std::string working_folder = {};
 };
 
 /// Each entry is a separate drill; a comma joins simultaneous failures.

@@ -49,6 +49,13 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
   return deployments;
 }
 
+/// ${PWD}/conf is a way to write a relative path.
+bool names_working_folder(const model::InputFiles& inputs) {
+  return std::ranges::any_of(inputs.stacks, [](const model::GivenStack& file) {
+    return file.text.find("${PWD") != std::string::npos || file.text.find("$PWD") != std::string::npos;
+  });
+}
+
 struct Describer {
   PlannedRehearsal& planned;
   const rules::Facts& facts;
@@ -88,10 +95,10 @@ void Describer::add_images() const {
 
 void Describer::add_copied() const {
   std::set<std::string> paths;
-  for (const model::Service& service : facts.stack.services)
-    for (const model::Mount& mount : service.volumes)
-      if (mount.type == "bind" && mount.source->starts_with('.'))
-        paths.insert(text::path_from(inputs.stacks.empty() ? compose::folder_of(facts.file) : "", *mount.source));
+  for (const drills::ApplicationService& service : application.services)
+    for (const drills::PlannedMount& mount : service.mounts)
+      if (!mount.copy_of.empty())
+        paths.insert(text::path_from(inputs.stacks.empty() ? compose::folder_of(facts.file) : "", mount.copy_of));
   for (const std::string& path : paths)
     if (const std::string barred = inputs.size ? inputs.size(path).barred : ""; !barred.empty())
       refuse(fmt::format("{}: is not copied to the nodes, because {}", path, barred));
@@ -191,7 +198,8 @@ void describe_application(PlannedRehearsal& planned, const report::Report& repor
   drills::RehearsedApplication& rehearsed = planned.plan.application.emplace();
   rehearsed.deployments = deployments_of(report, inputs, unnamed_stack);
   for (const auto& [name, value] : *inputs.variables) rehearsed.environment.push_back(name + "=" + value);
-  rehearsed.services = drills::application_services(stack, application, unnamed_stack);
+  const std::string working_folder = names_working_folder(inputs) ? inputs.variables->at("PWD") : "";
+  rehearsed.services = drills::application_services(stack, application, unnamed_stack, working_folder);
   rehearsed.memory = drills::memory_of_tasks(stack, planned.plan.engines.size());
 
   const Describer describer{planned, report.facts, inputs};
