@@ -169,7 +169,7 @@ void ApplicationClients::start(const std::vector<planner::drills::EngineIndex>& 
   const auto last = std::find_if(before.rbegin(), before.rend(), std::mem_fn(&LoggedRequest::answered));
   if (const auto same = last == before.rend() ? entries_.end() : std::ranges::find(entries_, last->entry);
       same != entries_.end())
-    std::ranges::rotate(entries_, same);
+    std::rotate(entries_.begin(), same, entries_.end());
   for (const char* log : {kRequestLog, kWriteLog}) std::ofstream{log};
   const std::string network = network_file(machine_of_clients(context_.plan));
   if (application_.probe) running_.push_back(start_client(network, [&] { be_probe(*application_.probe, entries_); }));

@@ -170,7 +170,8 @@ void direct_application(const planner::drills::RehearsalPlan& plan, const Progra
   } catch (const std::exception& error) {
     speaker.trouble(error.what());
   }
-  while (keep) pause();
+  if (!keep) return;
+  for (;;) pause();
 }
 
 }  // namespace cli::inline rehearse
