@@ -63,13 +63,16 @@ void create_externals(RehearsalContext& context) {
   }
 }
 
+bool has_old_client(const RehearsalContext& context) {
+  const Outcome version = ask(context.programs, first_manager(context), {"version", "--format", "{{.Client.Version}}"});
+  return std::atoi(version.out.c_str()) < kFirstNewClient;
+}
+
 /// The first file comes through standard input, so that relative paths begin in the working directory.
 Command deploy_command(const RehearsalContext& context, const Deployment& deployment) {
-  const Engine& manager = first_manager(context);
-  const std::string client = ask(context.programs, manager, {"version", "--format", "{{.Client.Version}}"}).out;
-  const bool is_old = std::atoi(client.c_str()) < kFirstNewClient;
-  Command command =
-      docker(context.programs, manager, {"stack", "deploy", "--resolve-image", "never"}, kAnswerOfManager);
+  const bool is_old = has_old_client(context);
+  Command command = docker(context.programs, first_manager(context), {"stack", "deploy", "--resolve-image", "never"},
+                           kAnswerOfManager);
   for (std::size_t i = 0; i < deployment.files.size(); ++i) {
     const planner::drills::DeployedFile& file = deployment.files[i];
     const std::string path = fmt::format("{}/stack-{}.yml", kHome, i);
@@ -103,6 +106,11 @@ std::string deploy(const RehearsalContext& context, const Deployment& deployment
 /// A stack may need a network of another, so one that is refused is tried again after the others.
 std::string deploy_all(const RehearsalContext& context) {
   std::vector<Deployment> left = context.plan.application->deployments;
+  if (has_old_client(context) &&
+      std::ranges::any_of(left, [](const Deployment& each) { return each.files.size() > 1; }))
+    context.speaker.note(
+        "This old client of Docker appends the command of a later stack file to that of an earlier one. The report, "
+        "like newer clients, replaces it; --engine DIR rehearses with another release.");
   std::string refusal;
   const auto is_deployed = [&](const Deployment& each) { return (refusal = deploy(context, each)).empty(); };
   while (!left.empty())
@@ -174,6 +182,16 @@ DeployedApplication deploy_application(RehearsalContext& context) {
     call_api(context, {"/services/create", "POST", spec.dump()});
   }
   return deployed;
+}
+
+void scale_service(RehearsalContext& context, const std::string& name, int replicas) {
+  run_on_manager(context, {"service", "scale", "--detach", fmt::format("{}={}", name, replicas)});
+}
+
+int replicas_of(const DeployedApplication& deployed, const std::string& name) {
+  for (const auto& [own, spec] : deployed.services)
+    if (own == name) return Json::parse(spec).value(Json::json_pointer("/Mode/Replicated/Replicas"), 0);
+  return 0;
 }
 
 void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed) {

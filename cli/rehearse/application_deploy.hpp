@@ -16,6 +16,12 @@ struct DeployedApplication {
 /// Does not wait for the tasks. Reports what it has changed as notes. Throws Error.
 DeployedApplication deploy_application(RehearsalContext& context);
 
+/// Does not wait for the tasks. Throws Error.
+void scale_service(RehearsalContext& context, const std::string& name, int replicas);
+
+/// As it was deployed; 0 if it is global or a job.
+int replicas_of(const DeployedApplication& deployed, const std::string& name);
+
 /// Removes and creates again the services that cannot hold writes. Throws Error.
 void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed);
 

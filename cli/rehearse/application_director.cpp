@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <exception>
 
-#include "cli/console/error.hpp"
 #include "cli/rehearse/application_drill.hpp"
 #include "cli/rehearse/application_watch.hpp"
 #include "cli/rehearse/balancer.hpp"
@@ -46,6 +45,12 @@ void note_what_is_not_tried(const RehearsalContext& context, const ApplicationCl
     idle.push_back(context.plan.application->services[service].name);
   if (!idle.empty())
     context.speaker.note(fmt::format("No task of {} ran when the drills began.", planner::text::join(idle, " or ")));
+  std::vector<std::string> optional;
+  for (const planner::drills::ApplicationService& service : context.plan.application->services)
+    if (!service.to_hit) optional.push_back(service.name);
+  if (!optional.empty() && context.plan.application->chooses_drills)
+    context.speaker.note(fmt::format("The report does not require {}, so no drill was chosen for {}.",
+                                     planner::text::enumerate(optional), optional.size() == 1 ? "it" : "them"));
   if (const RequestLog requests = clients.requests(); !requests.empty() && requests.back().number >= kFirstRedirect)
     context.speaker.note(
         fmt::format("The probe got the status {}. A proxy sends such a redirect even when the services "
@@ -68,15 +73,19 @@ std::string why_writes_cannot_be_counted(ApplicationClients& clients) {
       missing->size(), acknowledged.size(), *missing->begin());
 }
 
-/// Returns why the drills cannot begin; empty if they can.
-std::string wait_until_up(RehearsalContext& context, ApplicationClients& clients) {
-  const RehearsedApplication& application = *context.plan.application;
+/// Returns false after it has said why the drills cannot begin.
+bool comes_up(RehearsalContext& context, ApplicationClients& clients) {
   context.speaker.doing(1, "waiting until the application answers");
   clients.start(all_on(context));
   const ApplicationWatch watch = watch_start(context, clients);
-  if (!watch.complete || !watch.answers) return why_not_up(context, clients, watch);
+  if (!watch.complete || !watch.answers) {
+    context.speaker.never_up(why_not_up(context, clients, watch));
+    return false;
+  }
   note_what_is_not_tried(context, clients, watch);
-  return application.write.empty() ? "" : why_writes_cannot_be_counted(clients);
+  const std::string why = context.plan.application->write.empty() ? "" : why_writes_cannot_be_counted(clients);
+  if (!why.empty()) context.speaker.cannot_count(why);
+  return why.empty();
 }
 
 /// Says which drill comes next: those that the user has named, or those that hit what no drill has hit.
@@ -95,11 +104,10 @@ class DrillOrder {
 
   std::optional<std::size_t> next(std::size_t drills_run) {
     if (!context_.plan.application->chooses_drills) return drills_run;
-    const std::optional<planner::drills::TaskCensus> census = take_census(context_, all_on(context_));
-    if (!census) throw Error(ExitCode::machine, "no manager lists the tasks");
-    const std::optional<std::size_t> chosen = planner::drills::next_drill(context_.plan, *census, unhit_);
+    const planner::drills::TaskCensus census = wait_for_census(context_);
+    const std::optional<std::size_t> chosen = planner::drills::next_drill(context_.plan, census, unhit_);
     if (!chosen) return std::nullopt;
-    for (const std::size_t service : services_on(*census, context_.plan.drills[*chosen].down)) unhit_.erase(service);
+    for (const std::size_t service : services_on(census, context_.plan.drills[*chosen].down)) unhit_.erase(service);
     context_.speaker.chosen(*chosen);
     return chosen;
   }
@@ -117,13 +125,29 @@ class DrillOrder {
   std::set<std::size_t> unhit_;
 };
 
+/// The report's promises are for tasks that Swarm has spread. It places new ones evenly, but moves none back to a node
+/// that has returned. A service that may hold writes is left as it is.
+void spread_tasks_again(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
+  RehearsalContext& context = running.context;
+  for (const std::size_t index : planner::drills::bunched_services(context.plan, at_first, wait_for_census(context))) {
+    const planner::drills::ApplicationService& service = context.plan.application->services[index];
+    const int replicas = replicas_of(running.deployed, service.deployed);
+    if (service.may_hold_writes || replicas < 2) continue;
+    context.speaker.doing(fmt::format("spreading the tasks of {} again", service.name));
+    scale_service(context, service.deployed, 1);
+    wait_until(kAnswerOfManager, [&] { return tasks_on(wait_for_census(context), index, all_on(context)) <= 1; });
+    scale_service(context, service.deployed, replicas);
+  }
+}
+
 /// Each drill begins with an application that works, and with fresh writes that it could lose. Returns why it does not
 /// work; empty if it does.
-std::string prepare_next_drill(RunningApplication& running) {
+std::string prepare_next_drill(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
   RehearsalContext& context = running.context;
-  if (running.works && !context.plan.application->write.empty()) {
+  if (running.works) {
+    spread_tasks_again(running, at_first);
     running.clients.start(all_on(context));
-    running.works = watch_application(context, running.clients, all_on(context), all_on(context)).answers;
+    running.works = watch_application(context, running.clients, all_on(context), all_on(context)).is_up;
   }
   return running.works ? "" : bring_back(running);
 }
@@ -131,8 +155,9 @@ std::string prepare_next_drill(RunningApplication& running) {
 void run_drills(RunningApplication running) {
   RehearsalContext& context = running.context;
   DrillOrder order(context);
+  const planner::drills::TaskCensus at_first = wait_for_census(context);
   for (std::size_t done = 0; !order.is_done(done); ++done) {
-    if (const std::string why = done == 0 ? "" : prepare_next_drill(running); !why.empty()) {
+    if (const std::string why = done == 0 ? "" : prepare_next_drill(running, at_first); !why.empty()) {
       context.speaker.never_up(why);
       break;
     }
@@ -151,9 +176,8 @@ void rehearse_application(RehearsalContext& context, const ApplicationFiles& fil
   context.speaker.doing(1, "deploying the stack");
   const DeployedApplication deployed = deploy_application(context);
   ApplicationClients clients(context);
-  if (const std::string why = deployed.refusal.empty() ? wait_until_up(context, clients) : deployed.refusal;
-      !why.empty())
-    return context.speaker.never_up(why);
+  if (!deployed.refusal.empty()) return context.speaker.never_up(deployed.refusal);
+  if (!comes_up(context, clients)) return;
   context.speaker.started(now() - start);
   run_drills({context, clients, deployed});
   if (context.between_zones) context.speaker.seen(context.between_zones->figures());

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "cli/console/error.hpp"
 #include "cli/rehearse/application_watch.hpp"
 #include "cli/rehearse/drill.hpp"
 #include "cli/rehearse/forced_update.hpp"
@@ -22,10 +21,6 @@ using Numbers = std::set<std::int64_t>;
 
 // Seconds.
 constexpr double kFirstRequests = 15;
-
-bool is_up(const RehearsalContext& context, const ApplicationWatch& watch) {
-  return context.plan.application->has_clients() ? watch.answers : watch.complete;
-}
 
 planner::drills::ClientSeen client_seen(const RequestLog& log, double from, double to) {
   planner::drills::ClientSeen seen = planner::drills::client_seen(log, from, to);
@@ -82,12 +77,7 @@ void ApplicationDrill::count_writes() {
 }
 
 void ApplicationDrill::begin() {
-  const bool counted = wait_until(kAnswerOfManager, [&] {
-    std::optional<TaskCensus> census = take_census(context_, all_on(context_));
-    if (census) before_ = std::move(*census);
-    return census.has_value();
-  });
-  if (!counted) throw Error(ExitCode::machine, "no manager lists the tasks");
+  before_ = wait_for_census(context_);
   clients_.stop();
   add_acknowledged(now());
   clients_.start(left_);
@@ -103,15 +93,16 @@ void ApplicationDrill::update() {
       *std::ranges::find(application_.services, drill_.names.front(), &ApplicationService::name);
   const ForcedUpdate update = force_update(context_, service);
   seen_.update_failure = update.failure;
-  seen_.hit = {service.name};
+  seen_.hit = {{service.name}};
   if (service.needed && update.had_no_task) seen_.interrupted = {service.name};
 }
 
 void ApplicationDrill::compare_tasks(const TaskCensus& after) {
   const std::set<std::size_t> kept = services_on(before_, left_), running = services_on(after, left_);
-  for (const std::size_t index : services_on(before_, planner::drills::engines_lost(context_.plan, drill_))) {
+  const std::vector<EngineIndex> lost = planner::drills::engines_lost(context_.plan, drill_);
+  for (const std::size_t index : services_on(before_, lost)) {
     const ApplicationService& service = application_.services[index];
-    seen_.hit.push_back(service.name);
+    seen_.hit.push_back({service.name, tasks_on(before_, index, lost), tasks_on(before_, index, all_engines_)});
     if (service.needed && !kept.contains(index)) seen_.interrupted.push_back(service.name);
   }
   std::set<std::size_t> stayed;
@@ -151,7 +142,7 @@ void ApplicationDrill::watch_loss(double lost_at) {
 void ApplicationDrill::watch_return() {
   doing("waiting until the application answers with all nodes");
   clients_.start(all_engines_);
-  seen_.came_back = running_.works = is_up(context_, watch_application(context_, clients_, all_engines_, all_engines_));
+  seen_.came_back = running_.works = watch_application(context_, clients_, all_engines_, all_engines_).is_up;
   if (application_.write.empty()) return;
   clients_.stop();
   add_acknowledged(0);
@@ -184,7 +175,7 @@ std::string bring_back(RunningApplication& running) {
   restart_services_without_data(context, running.deployed);
   running.clients.start(all_on(context));
   const ApplicationWatch watch = watch_application(context, running.clients, all_on(context), all_on(context));
-  running.works = is_up(context, watch);
+  running.works = watch.is_up;
   return running.works ? "" : why_not_up(context, running.clients, watch);
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <sstream>
 
+#include "cli/console/error.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace cli::inline rehearse {
@@ -47,8 +48,14 @@ std::string task_lines(const RehearsalContext& context, const TaskProgress& task
         (shown == nullptr || has_ended(task) || !has_ended(*shown)))
       shown = &task;
   const std::string& name = context.plan.application->services[service].name;
-  if (shown == nullptr) return name + ": Swarm has made no task, so no node meets its constraints\n";
-  if (!shown->engine) return fmt::format("{}: {}\n", name, shown->state);
+  if (shown == nullptr || !shown->engine) {
+    const char* constraints = "{{range .Spec.TaskTemplate.Placement.Constraints}}constraint: {{.}}\n{{end}}";
+    const std::string& deployed = context.plan.application->services[service].deployed;
+    return fmt::format("{}: {}\n", name, shown == nullptr ? "no node meets its constraints" : shown->state) +
+           indented(
+               ask(context.programs, first_manager(context), {"service", "inspect", "--format", constraints, deployed})
+                   .out);
+  }
   const Engine& engine = context.engines[*shown->engine];
   const std::string head = fmt::format("{} on {}: {}\n", name, engine.name, shown->state);
   if (shown->container.empty()) return head;
@@ -96,6 +103,7 @@ ApplicationWatch watch_until_clear(RehearsalContext& context, const ApplicationC
     if (watch.answers && at_rest > 0) return false;  // it ends above, or when a task fails
     return tasks.is_rejected() || tasks.without_progress_for(now()) > application.wait_s + kHopeless;
   });
+  watch.is_up = application.has_clients() ? watch.answers : watch.complete;
   return watch;
 }
 
@@ -113,6 +121,16 @@ std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context
       return census;
   }
   return std::nullopt;
+}
+
+planner::drills::TaskCensus wait_for_census(RehearsalContext& context) {
+  std::optional<planner::drills::TaskCensus> census;
+  if (wait_until(kAnswerOfManager, [&] { return (census = take_census(context, all_on(context))).has_value(); }))
+    return std::move(*census);
+  throw Error(
+      ExitCode::machine,
+      fmt::format("no manager has listed the tasks for {:.0f} s, so this machine may be too busy. Docker says: {}",
+                  kAnswerOfManager, words_of(ask(context.programs, first_manager(context), {"service", "ls"}))));
 }
 
 ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients& clients) {

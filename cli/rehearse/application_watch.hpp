@@ -12,10 +12,14 @@ namespace cli::inline rehearse {
 std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
                                                        const std::vector<planner::drills::EngineIndex>& engines);
 
+/// The same from any manager. One that has just returned may refuse for a while. Throws Error.
+planner::drills::TaskCensus wait_for_census(RehearsalContext& context);
+
 struct ApplicationWatch {
   planner::drills::TaskProgress tasks;
   bool answers = false;   // the clients are steady
   bool complete = false;  // the services that matter have a task, and Swarm is at rest
+  bool is_up = false;     // by the clients, and without any by the tasks
 };
 
 /// Ends when Swarm is at rest and the clients are steady, or when nothing more is to be expected. Only the tasks on

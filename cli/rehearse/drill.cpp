@@ -206,7 +206,7 @@ void Watched::unlock() {
 
 void Watched::undo() {
   start_missing();
-  if (drill.kind != DrillKind::update) doing("starting all nodes again");
+  if (!drill.down.empty()) doing("starting all nodes again");
   const double from = now();
   heal(context.programs, context.plan.engines, drill);
   for (const EngineIndex engine : drill.down) {

@@ -57,13 +57,14 @@ std::optional<planner::drills::ClientSeen> client_of(const Json& json) {
 Json of_application(const planner::drills::ApplicationSeen& seen) {
   Json json = {{"requests", of_client(seen.requests)},
                {"writer", of_client(seen.writer)},
-               {"hit", seen.hit},
+               {"hit", Json::array()},
                {"interrupted", seen.interrupted},
                {"without_task", seen.without_task},
                {"moved_data", seen.moved_data},
                {"restarted", of_time(seen.restarted_s)},
                {"came_back", seen.came_back},
                {"update_failure", seen.update_failure}};
+  for (const planner::drills::ServiceHit& hit : seen.hit) json["hit"].push_back({hit.name, hit.tasks_lost, hit.tasks});
   if (!seen.writes) return json;
   json["acknowledged"] = seen.writes->acknowledged;
   json["all_earlier_lost"] = seen.writes->all_earlier_lost;
@@ -73,7 +74,7 @@ Json of_application(const planner::drills::ApplicationSeen& seen) {
 
 planner::drills::ApplicationSeen application_of(const Json& json) {
   planner::drills::ApplicationSeen seen{client_of(json.at("requests")), client_of(json.at("writer"))};
-  json.at("hit").get_to(seen.hit);
+  for (const Json& hit : json.at("hit")) seen.hit.push_back({hit.at(0), hit.at(1), hit.at(2)});
   json.at("interrupted").get_to(seen.interrupted);
   json.at("without_task").get_to(seen.without_task);
   json.at("moved_data").get_to(seen.moved_data);
@@ -132,6 +133,8 @@ void Speaker::trouble(const std::string& what) const { say(to, {{"trouble", what
 void Speaker::started(double seconds) const { say(to, {{"started", seconds}}); }
 
 void Speaker::never_up(const std::string& why) const { say(to, {{"never_up", why}}); }
+
+void Speaker::cannot_count(const std::string& why) const { say(to, {{"never_up", why}, {"cannot_count", true}}); }
 
 void Speaker::chosen(std::size_t drill) const { say(to, {{"chosen", drill}}); }
 
@@ -232,6 +235,7 @@ std::optional<Doing> hear(const std::string& line, planner::drills::RehearsalSee
   if (json.contains("seen")) seen.drills.push_back(drill_of(json.at("seen")));
   if (json.contains("started")) seen.started = json.at("started").get<double>();
   if (json.contains("never_up")) seen.never_up = json.at("never_up");
+  if (json.contains("cannot_count")) seen.cannot_count = true;
   if (json.contains("chosen")) seen.chosen.push_back(json.at("chosen"));
   if (json.contains("note")) seen.notes.push_back(json.at("note"));
   if (json.contains("changes"))

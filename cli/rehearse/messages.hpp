@@ -27,6 +27,7 @@ struct Speaker {
   /// Of a rehearsal of an application, as the fields of RehearsalSeen.
   void started(double seconds) const;
   void never_up(const std::string& why) const;
+  void cannot_count(const std::string& why) const;
   void chosen(std::size_t drill) const;
   void note(const std::string& sentence) const;
   /// Of a rehearsal of the network: seconds until the tunnels were there, and until every edge was served.

@@ -106,7 +106,7 @@ ExitCode run_and_report(const planner::pipeline::PlannedRehearsal& planned, cons
   const std::string text =
       planner::pipeline::print_rehearsal(plan, seen, format, streams.columns_out.value_or(planner::text::kPageWidth));
   if (!seen.never_up.empty() && format != "text")
-    tell(streams, "swarmplan: the application did not come up: {}\n", Lines{seen.never_up});
+    tell(streams, "swarmplan: a drill could not begin: {}\n", Lines{seen.never_up});
   const bool as_predicted = seen.never_up.empty() && planner::pipeline::wrong_predictions(plan, seen) == 0;
   return conclude({rehearsed.interrupted, seen.trouble, as_predicted}, format, text, streams);
 }

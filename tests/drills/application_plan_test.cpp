@@ -105,6 +105,8 @@ TEST_CASE("the next drill takes most of the services that none has hit") {
   CHECK(drills::next_drill(plan, census, {0, 1}) == 2);
   CHECK(drills::next_drill(plan, census, {1}) == 0);
   CHECK(drills::next_drill(plan, {runs(1, 0)}, {0}) == std::nullopt);
+  CHECK(drills::bunched_services(plan, census, {runs(1, 2), runs(1, 2), runs(0, 1)}) == std::vector<std::size_t>{1});
+  CHECK(drills::bunched_services(plan, census, {runs(1, 1), runs(1, 2), runs(0, 1)}).empty());
 }
 
 TEST_CASE("a stack file alone gets the nodes that the report assumes") {

@@ -108,12 +108,18 @@ struct WritesSeen {
   bool all_earlier_lost = false;  // none from before the loss is left
 };
 
+struct ServiceHit {
+  std::string name;
+  int tasks_lost = 0;  // both are 0 for an update
+  int tasks = 0;
+};
+
 /// What a drill did to the application. Services are named as in ApplicationService::name.
 struct ApplicationSeen {
   std::optional<ClientSeen> requests = {};  // of --probe
   std::optional<ClientSeen> writer = {};    // of --write
   std::optional<WritesSeen> writes = {};
-  std::vector<std::string> hit = {};           // they lost a task
+  std::vector<ServiceHit> hit = {};            // they lost a task
   std::vector<std::string> interrupted = {};   // needed ones that lost all their tasks
   std::vector<std::string> without_task = {};  // needed ones that still had none at the end
   std::vector<std::string> moved_data = {};    // they have local data, and a task started on another node

@@ -35,8 +35,9 @@ report::Section never_up_section(const RehearsalSeen& seen) {
   std::istringstream lines(seen.never_up);
   std::string sentence;
   std::getline(lines, sentence);
-  const char* lead =
-      seen.started ? "THE APPLICATION DID NOT COME UP FOR THE NEXT DRILL:" : "THE APPLICATION DID NOT COME UP:";
+  const char* lead = seen.cannot_count ? "THE WRITES CANNOT BE COUNTED:"
+                     : seen.started    ? "THE APPLICATION DID NOT COME UP FOR THE NEXT DRILL:"
+                                       : "THE APPLICATION DID NOT COME UP:";
   report::Section section{"", {report::Paragraph{sentence, lead, "", 0}}};
   report::Listing tasks;
   for (std::string line; std::getline(lines, line);) tasks.lines.push_back(line);
@@ -63,6 +64,9 @@ report::Section verdict_section(const RehearsalPlan& plan, const RehearsalSeen& 
         report::Paragraph{"", fmt::format("NOT AS PREDICTED: {} of {}.", wrong, drills), "", 0});
   else if (tried.empty())
     section.blocks.emplace_back(report::plain("No drill took place, because no service keeps a task running."));
+  else if (std::ranges::none_of(tried, [](const Tried& each) { return each.drill.application->promised(); }))
+    section.blocks.emplace_back(report::plain(
+        fmt::format("The report had promised nothing for {}.", tried.size() == 1 ? "it" : "these drills")));
   else
     section.blocks.emplace_back(report::plain(fmt::format("No promise of the report was broken in {}.", drills)));
   return section;
@@ -92,17 +96,27 @@ report::Section table_section(const std::vector<Tried>& tried) {
   return {"", {std::move(table)}};
 }
 
+std::string tasks_taken(const ApplicationSeen& seen) {
+  if (seen.hit.empty()) return "No task ran there.";
+  std::vector<std::string> shares;
+  for (const ServiceHit& hit : seen.hit)
+    shares.push_back(fmt::format("{} ({} of {})", hit.name, hit.tasks_lost, hit.tasks));
+  return fmt::format("It took tasks of {}.", text::enumerate(shares));
+}
+
 report::Section drills_section(const std::vector<Tried>& tried) {
   report::Section section{"What was seen", {}};
   for (const auto& [drill, seen] : tried) {
-    std::string sentences = tried.size() == 1 ? "" : application_sentence(drill, seen) + " ";
-    if (drill.kind != DrillKind::update && !drill.link)
-      sentences +=
-          seen.hit.empty() ? "No task ran there. " : fmt::format("It took tasks of {}. ", text::enumerate(seen.hit));
-    if (!drill.kept) sentences += "The managers lost their quorum, so Swarm could start no task. ";
-    if (sentences.empty()) continue;
-    sentences.pop_back();
-    section.blocks.emplace_back(report::Paragraph{sentences, drill.title + ":", "", 0});
+    std::vector<std::string> sentences;
+    if (tried.size() > 1) sentences.push_back(application_sentence(drill, seen));
+    if (seen.requests && seen.writer && seen.writer->failed > 0)
+      sentences.push_back(fmt::format("Besides the requests, {} of {} failed.", seen.writer->failed,
+                                      text::counted(seen.writer->sent, "write")));
+    if (drill.kind != DrillKind::update && !drill.link) sentences.push_back(tasks_taken(seen));
+    if (!drill.kept) sentences.emplace_back("The managers lost their quorum, so Swarm could start no task.");
+    if (!sentences.empty())
+      section.blocks.emplace_back(
+          report::Paragraph{fmt::format("{}", fmt::join(sentences, " ")), drill.title + ":", "", 0});
   }
   return section;
 }
@@ -126,10 +140,13 @@ report::Section notes_section(const RehearsalPlan& plan, const RehearsalSeen& se
 report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   const std::vector<Tried> tried = tried_drills(plan, seen);
   report::Story story{plan.name, "rehearsed", plan.file, {}};
+  report::Section differences = differences_section(plan, seen);
+  if (count_differing(plan, seen) == 0) differences.title = "Why it ended";
+  if (!seen.started && !seen.never_up.empty()) differences.blocks.clear();
   story.sections = {verdict_section(plan, seen, tried),
                     table_section(tried),
                     never_up_section(seen),
-                    seen.started || seen.never_up.empty() ? differences_section(plan, seen) : report::Section(),
+                    std::move(differences),
                     drills_section(tried),
                     distance_section(plan, seen),
                     poor_links_section(plan, seen),

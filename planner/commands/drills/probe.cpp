@@ -26,6 +26,10 @@ std::optional<Probe> parse_probe(const std::string& written) {
   return probe;
 }
 
+bool is_dashboard(const model::Service& service) {
+  return std::ranges::any_of(service.labels, [](const model::Pair& label) { return label.value == "api@internal"; });
+}
+
 /// The host names in the rules of Traefik's routers.
 std::set<std::string> routed_hosts(std::span<const model::Service> services) {
   constexpr std::string_view kStart = "Host(`";
@@ -33,7 +37,8 @@ std::set<std::string> routed_hosts(std::span<const model::Service> services) {
   for (const model::Service& service : services)
     for (const model::Pair& label : service.labels) {
       const std::size_t at = label.value->find(kStart);
-      if (!label.name->starts_with("traefik.http.routers.") || at == std::string::npos) continue;
+      if (!label.name->starts_with("traefik.http.routers.") || at == std::string::npos || is_dashboard(service))
+        continue;
       const std::string rest = label.value->substr(at + kStart.size());
       if (const std::optional<Probe> probe = parse_probe("http://" + rest.substr(0, rest.find('`'))))
         hosts.insert(probe->host);

@@ -219,6 +219,7 @@ struct RehearsalSeen {
   // Of the user's own application.
   std::optional<double> started = {};  // seconds from the start of the rehearsal until the application answered
   std::string never_up = {};  // why it did not come up, at first or after a drill: a sentence, then lines on its tasks
+  bool cannot_count = false;  // `never_up` says instead why --read and --write do not agree
   std::vector<std::size_t> chosen = {};  // the drills that were begun, by RehearsalPlan::drills
   std::vector<std::string> notes = {};   // sentences on what differs from the stack file
 };

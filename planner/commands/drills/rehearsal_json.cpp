@@ -84,6 +84,8 @@ Json json_application(const Drill& drill, const ApplicationSeen& seen) {
   const std::optional<ClientSeen>& client = seen.main_client();
   const WritesSeen writes = seen.writes.value_or(WritesSeen());
   const std::optional<double> gap = longest_gap(seen);
+  Json hit = Json::array();
+  for (const ServiceHit& service : seen.hit) hit.push_back(service.name);
   return {{"predicted", application::name_of(drill.application->state)},
           {"seen", application::name_of(state_seen(seen))},
           {"longest_gap_s", gap ? Json(std::round(*gap * 10) / 10) : Json(nullptr)},
@@ -91,7 +93,7 @@ Json json_application(const Drill& drill, const ApplicationSeen& seen) {
           {"failed_requests", count(client.has_value(), client.value_or(ClientSeen()).failed)},
           {"acknowledged", count(seen.writes.has_value(), writes.acknowledged)},
           {"lost", count(writes.lost.has_value(), writes.lost.value_or(0))},
-          {"services_hit", seen.hit},
+          {"services_hit", hit},
           {"services_without_task", seen.without_task},
           {"came_back", seen.came_back},
           {"summary", application_sentence(drill, seen)}};

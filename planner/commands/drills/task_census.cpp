@@ -39,6 +39,11 @@ CensusTask task_of(const Answer& json) {
   return task;
 }
 
+bool runs_on(const CensusTask& task, const std::vector<EngineIndex>& engines) {
+  return task.wanted && task.phase == TaskPhase::running && task.engine &&
+         std::ranges::binary_search(engines, *task.engine);
+}
+
 }  // namespace
 
 std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_view tasks, std::string_view services,
@@ -79,9 +84,26 @@ std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_vie
 std::set<std::size_t> services_on(const TaskCensus& census, const std::vector<EngineIndex>& engines) {
   std::set<std::size_t> services;
   for (const CensusTask& task : census)
-    if (task.wanted && task.phase == TaskPhase::running && task.engine &&
-        std::ranges::binary_search(engines, *task.engine))
-      services.insert(task.service);
+    if (runs_on(task, engines)) services.insert(task.service);
+  return services;
+}
+
+int tasks_on(const TaskCensus& census, std::size_t service, const std::vector<EngineIndex>& engines) {
+  const auto counts = [&](const CensusTask& task) { return task.service == service && runs_on(task, engines); };
+  return static_cast<int>(std::ranges::count_if(census, counts));
+}
+
+std::vector<std::size_t> bunched_services(const RehearsalPlan& plan, const TaskCensus& at_first,
+                                          const TaskCensus& now) {
+  std::vector<std::vector<EngineIndex>> losses;
+  for (const Drill& drill : plan.drills) losses.push_back(engines_lost(plan, drill));
+  std::vector<std::size_t> services;
+  for (std::size_t service = 0; service < plan.application->services.size(); ++service) {
+    const auto takes_more = [&](const std::vector<EngineIndex>& lost) {
+      return tasks_on(now, service, lost) > std::max(1, tasks_on(at_first, service, lost));
+    };
+    if (std::ranges::any_of(losses, takes_more)) services.push_back(service);
+  }
   return services;
 }
 

@@ -44,6 +44,13 @@ std::optional<TaskCensus> read_census(const RehearsalPlan& plan, std::string_vie
 /// The services with a task that runs on one of these engines, which are sorted.
 std::set<std::size_t> services_on(const TaskCensus& census, const std::vector<EngineIndex>& engines);
 
+/// How many tasks of one service run there.
+int tasks_on(const TaskCensus& census, std::size_t service, const std::vector<EngineIndex>& engines);
+
+/// The services of which one of the losses of the plan would take several tasks `now`, and more than `at_first`.
+/// Swarm moves no task back to a node that returns.
+std::vector<std::size_t> bunched_services(const RehearsalPlan& plan, const TaskCensus& at_first, const TaskCensus& now);
+
 /// The engines whose tasks a drill takes, sorted: those that stop, are drained, or are cut off from the managers.
 std::vector<EngineIndex> engines_lost(const RehearsalPlan& plan, const Drill& drill);
 

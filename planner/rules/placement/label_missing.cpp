@@ -7,6 +7,7 @@
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/swarm_labels.hpp"
@@ -57,12 +58,13 @@ void check_constraint(const model::Topology& topology, const model::Text& entry,
   const bool found = std::ranges::any_of(
       pools, [&](const LabelledPool& pool) { return docker::holds(constraint, docker::label_of(pool.labels, key)); });
   if (found) return;
-  const std::string cure =
-      topology.as_labelled ? fmt::format("run docker node update --label-add {} NODE, or ",
-                                         text::shell_word(fmt::format("{}={}", key, constraint.value)))
-      : is_ours(key)       ? ""
-                     : fmt::format("add labels = {{ {} = \"{}\" }} to a place, pool or node, or ", key,
-                                   constraint.value);
+  const std::string cure = topology.as_labelled
+                               ? fmt::format("run docker node update --label-add {} NODE, or ",
+                                             text::shell_word(fmt::format("{}={}", key, constraint.value)))
+                           : is_ours(key) ? ""
+                                          : toml_text::Toml("add labels = {{ {} = {} }} to a place, pool or node, or ",
+                                                            toml_text::toml_key(key), constraint.value)
+                                                .text();
   findings.push_back(unless_set(
       entry.is_assumed(),
       {.message = fmt::format(

@@ -42,6 +42,12 @@ TEST_CASE("options that cannot work together are refused") {
   CHECK(has(refusal({"rehearse", "stack.yml", "--network"}), "--network runs placeholders"));
 }
 
+TEST_CASE("the fix for a missing label is valid TOML") {
+  const GivenStack given(
+      "  db: {image: 'redis:8', deploy: {placement: {constraints: [node.labels.shop.db == true]}}}\n");
+  CHECK(has(GivenStack::words({"lint", "cluster.toml"}), R"(labels = { "shop.db" = "true" })"));
+}
+
 TEST_CASE("a Traefik that keeps stopped tasks gets a fix that suits the service") {
   const std::string swarm = "--providers.swarm";
   CHECK(has(fix_for(swarm, "start-first", "a=b"), "traefik.swarm.lbswarm=true"));

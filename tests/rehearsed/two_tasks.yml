@@ -1,0 +1,10 @@
+services:
+  web:
+    image: shell:local
+    init: true
+    command: [sh, -c, "echo open >/www/index.html && exec httpd -f -h /www"]
+    ports: ["80:80"]
+    deploy:
+      replicas: 2
+      placement:
+        constraints: [node.labels.zone != eu.c]
