@@ -33,7 +33,7 @@ void start_nodes(RehearsalContext& context, const ApplicationFiles& files) {
     context.speaker.note("This kernel has no IPVS, so iptables passed connections to the tasks in its place.");
   for (Engine& engine : context.engines) {
     engine.labels = context.plan.engines[engine.number].engine_labels;
-    engine.with_balancer = !has_ipvs;
+    engine.has_ipvs = has_ipvs;
   }
   start_swarm(context);
 }

@@ -30,7 +30,8 @@ constexpr const char* kIngress = "ingress_sbox";
 
 /// The namespace in which an engine balances for one network. The engine creates it anew with the network's first task.
 struct BalancedNetwork {
-  std::string id;
+  bool forwards = false;
+  std::string id = {};
   std::string rules = {};  // those that it has; empty: none yet
   std::set<std::string> addresses = {};
   // Of the ingress network.
@@ -48,6 +49,12 @@ std::string id_of_network(const std::string& namespace_name) {
       return id;
   }
   return "";
+}
+
+/// A new namespace takes this setting from the real machine. Docker turns it on there, but only where it runs itself.
+bool turn_on_forwarding(const std::string& namespace_file) {
+  const InNetwork inside(namespace_file);
+  return inside.entered() && std::ofstream("/proc/sys/net/ipv4/ip_forward") << 1 << std::flush;
 }
 
 /// An engine starts the server that shows its tables only when it reads its settings again.
@@ -89,7 +96,6 @@ bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints,
     if (!addresses.contains(address)) changes += fmt::format("address delete {}/32 dev eth0\n", address);
   if (!feed(programs, {"ip", "-batch", "-"}, changes)) return false;
   network.addresses = std::move(addresses);
-  std::ofstream("/proc/sys/net/ipv4/ip_forward") << 1;
   for (const char* device : {"all", "eth0"})
     std::ofstream(fmt::format("/proc/sys/net/ipv4/conf/{}/send_redirects", device)) << 0;
   return set_rules(programs, planner::drills::balancer_rules(endpoints, network.rules.empty()));
@@ -128,7 +134,7 @@ bool kernel_has_ipvs(const Programs& programs) {
   return access("/proc/net/ip_vs", F_OK) == 0;
 }
 
-void be_balancer(const Programs& programs) {
+void be_balancer(const Programs& programs, bool has_ipvs) {
   std::map<std::pair<std::string, ino_t>, BalancedNetwork> known;
   for (;; pause_for(kPause)) {
     decltype(known) present;
@@ -139,6 +145,8 @@ void be_balancer(const Programs& programs) {
       struct stat status {};
       if ((name != kIngress && !name.starts_with("lb_")) || stat(file.path().c_str(), &status) != 0) continue;
       BalancedNetwork& network = present[{name, status.st_ino}] = std::move(known[{name, status.st_ino}]);
+      if (!network.forwards) network.forwards = turn_on_forwarding(file.path());
+      if (has_ipvs) continue;
       if (network.id.empty()) network.id = id_of_network(name);
       if (!network.id.empty()) balance(programs, file.path(), network);
     }

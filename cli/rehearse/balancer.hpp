@@ -8,7 +8,7 @@ namespace cli::inline rehearse {
 /// Loads the module if it must, as an engine does.
 bool kernel_has_ipvs(const Programs& programs);
 
-/// Runs on a node, until that ends.
-[[noreturn]] void be_balancer(const Programs& programs);
+/// Runs on a node, until that ends. With IPVS it only lets the engine's load balancers forward packets.
+[[noreturn]] void be_balancer(const Programs& programs, bool has_ipvs);
 
 }  // namespace cli::inline rehearse

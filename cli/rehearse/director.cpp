@@ -13,6 +13,7 @@
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/placeholder_image.hpp"
 #include "cli/rehearse/timed_changes.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -29,7 +30,7 @@ std::string version_of(const RehearsalContext& context, const char* side) {
 
 void boot_engines(RehearsalContext& context) {
   const double start = now();
-  context.speaker.doing(0, fmt::format("booting {} engines", context.engines.size()));
+  context.speaker.doing(0, "booting " + planner::text::counted(static_cast<int>(context.engines.size()), "engine"));
   for (Engine& engine : context.engines) boot(engine, context.programs, context.group);
   wait_for_engines(context);
   context.speaker.booted(version_of(context, "Server"), version_of(context, "Client"), now() - start);

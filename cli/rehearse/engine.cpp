@@ -55,7 +55,7 @@ std::vector<std::string> arguments(const Engine& engine, const Programs& program
                                  "--cgroup-parent=/" + group};
   std::ranges::move(options_of_storage(engine), std::back_inserter(words));
   for (const std::string& label : engine.labels) words.push_back("--label=" + label);
-  if (engine.with_balancer) words.emplace_back("--log-level=warn");  // or each look of the balancer would be logged
+  if (!engine.has_ipvs) words.emplace_back("--log-level=warn");  // or each look of the balancer would be logged
   return words;
 }
 
@@ -90,7 +90,7 @@ std::string settle(const Engine& engine, const Programs& programs) {
     _exit(EXIT_FAILURE);
   }
   if (engine.disk) mkdir("/run/docker", 0755);
-  if (engine.with_balancer && fork() == 0) be_balancer(programs);
+  if (engine.disk && fork() == 0) be_balancer(programs, engine.has_ipvs);
   struct sigaction action {};
   action.sa_handler = pass_on;
   sigaction(SIGTERM, &action, nullptr);

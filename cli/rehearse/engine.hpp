@@ -28,7 +28,7 @@ struct Engine {
   // Only with the user's own images.
   std::optional<MachineDisk> disk = {};
   std::vector<std::string> labels = {};  // "disk=ssd"
-  bool with_balancer = false;            // balancer.hpp
+  bool has_ipvs = true;
 
   bool on() const { return first > 0; }
 };
