@@ -123,7 +123,7 @@ report::Section drills_section(const std::vector<Tried>& tried) {
 
 report::Section notes_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   report::Section section{"How it was run", {}};
-  if (!seen.engine.empty()) section.blocks.emplace_back(report::plain(engines_sentence(plan, seen)));
+  if (seen.formed > 0) section.blocks.emplace_back(report::plain(engines_sentence(plan, seen)));
   for (const std::string& note : plan.notes) section.blocks.emplace_back(report::plain(note));
   if (!seen.started) return section;
   if (!plan.application->has_clients())
