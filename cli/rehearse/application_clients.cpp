@@ -23,7 +23,8 @@
 #include "cli/rehearse/sandbox.hpp"
 #include "planner/base/text/ascii.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::LoggedRequest;
@@ -213,4 +214,5 @@ std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(std::set<
   return succeeded == 0 ? std::nullopt : std::optional(std::move(numbers));
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

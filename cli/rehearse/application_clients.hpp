@@ -12,7 +12,8 @@
 #include "cli/rehearse/rehearsal_context.hpp"
 #include "planner/commands/drills/request_log.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 using RequestLog = std::vector<planner::drills::LoggedRequest>;
 
@@ -49,4 +50,5 @@ class ApplicationClients {
   std::int64_t* last_number_;  // shared with the writers, so that no number is used twice
 };
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

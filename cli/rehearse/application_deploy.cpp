@@ -14,7 +14,8 @@
 #include "cli/rehearse/machine_root.hpp"
 #include "planner/base/text/wording.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::Json;
@@ -204,4 +205,5 @@ void restart_services_without_data(RehearsalContext& context, const DeployedAppl
   }
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -6,7 +6,8 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 struct DeployedApplication {
   std::string refusal;  // what Docker said if it refused a stack: a sentence, then its lines
@@ -25,4 +26,5 @@ int replicas_of(const DeployedApplication& deployed, const std::string& name);
 /// Removes and creates again the services that cannot hold writes. Throws Error.
 void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

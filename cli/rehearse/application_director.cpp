@@ -15,7 +15,8 @@
 #include "cli/rehearse/timed_changes.hpp"
 #include "planner/base/text/wording.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::RehearsedApplication;
@@ -198,4 +199,5 @@ void direct_application(const planner::drills::RehearsalPlan& plan, const Progra
   for (;;) pause();
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

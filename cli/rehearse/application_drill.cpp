@@ -9,7 +9,8 @@
 #include "cli/rehearse/drill.hpp"
 #include "cli/rehearse/forced_update.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::ApplicationSeen;
@@ -179,4 +180,5 @@ std::string bring_back(RunningApplication& running) {
   return running.works ? "" : why_not_up(context, running.clients, watch);
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

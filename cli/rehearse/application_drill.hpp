@@ -3,7 +3,8 @@
 #include "cli/rehearse/application_clients.hpp"
 #include "cli/rehearse/application_deploy.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 struct RunningApplication {
   RehearsalContext& context;
@@ -19,4 +20,5 @@ planner::drills::DrillSeen run_application_drill(RunningApplication& running, co
 /// Restarts what has no data, and sets `works`. Returns why it still does not work; empty if it does.
 std::string bring_back(RunningApplication& running);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

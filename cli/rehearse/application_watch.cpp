@@ -8,7 +8,8 @@
 #include "cli/console/error.hpp"
 #include "planner/base/text/wording.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::ApplicationService;
@@ -166,4 +167,5 @@ std::string why_not_up(const RehearsalContext& context, const ApplicationClients
   return text;
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -6,7 +6,8 @@
 #include "cli/rehearse/application_clients.hpp"
 #include "planner/commands/drills/task_progress.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 /// From the first of these engines that is a manager and answers.
 std::optional<planner::drills::TaskCensus> take_census(RehearsalContext& context,
@@ -35,4 +36,5 @@ ApplicationWatch watch_start(RehearsalContext& context, const ApplicationClients
 std::string why_not_up(const RehearsalContext& context, const ApplicationClients& clients,
                        const ApplicationWatch& watch);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

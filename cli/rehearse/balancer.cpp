@@ -17,7 +17,8 @@
 #include "cli/rehearse/network.hpp"
 #include "planner/commands/drills/balancer_rules.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::TaskEndpoint;
@@ -154,4 +155,5 @@ void be_balancer(const Programs& programs, bool has_ipvs) {
   }
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

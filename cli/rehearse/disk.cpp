@@ -19,7 +19,8 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/estimate.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 constexpr std::int64_t kRoomForData = std::int64_t{100} << 30;  // at most; the file takes only what is written
@@ -92,4 +93,5 @@ void Disk::mount_in_sandbox(const Programs& programs) const {
   close(device.handle);
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -6,7 +6,8 @@
 
 #include "cli/rehearse/programs.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 constexpr const char* kDisk = "/run/rehearsal/disk";
 
@@ -29,4 +30,5 @@ class Disk {
   bool in_memory_ = false;
 };
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -39,23 +39,19 @@ std::string folder_of(const Engine& engine) { return fmt::format("{}/{}", kHome,
 
 /// A node with a disk has the usual paths, because containers mount them.
 std::vector<std::string> options_of_storage(const Engine& engine) {
-  if (!engine.disk)
-    return {"--data-root=" + folder_of(engine) + "/data", fmt::format("--config-file={}/daemon.json", kHome),
-            "--storage-driver=vfs"};
-  return {"--host=unix:///run/docker.sock", "--storage-driver=overlay2"};
+  if (engine.disk) return {"-H", "unix:///run/docker.sock", "--storage-driver", "overlay2"};
+  return {"--data-root",      folder_of(engine) + "/data",
+          "--config-file",    std::string(kHome) + "/daemon.json",
+          "--storage-driver", "vfs"};
 }
 
 std::vector<std::string> arguments(const Engine& engine, const Programs& programs, const std::string& group) {
-  std::vector<std::string> words{programs.dockerd,
-                                 "--host=" + socket_of(engine),
-                                 "--exec-root=/run/docker",
-                                 "--pidfile=/run/docker/pid",
-                                 "--bridge=none",
-                                 "--exec-opt=native.cgroupdriver=cgroupfs",
-                                 "--cgroup-parent=/" + group};
+  std::vector<std::string> words{programs.dockerd, "-H", socket_of(engine), "--bridge=none"};
   std::ranges::move(options_of_storage(engine), std::back_inserter(words));
   for (const std::string& label : engine.labels) words.push_back("--label=" + label);
   if (!engine.has_ipvs) words.emplace_back("--log-level=warn");  // or each look of the balancer would be logged
+  words.insert(words.end(), {"--exec-root", "/run/docker", "--pidfile", "/run/docker/pid"});
+  words.insert(words.end(), {"--exec-opt", "native.cgroupdriver=cgroupfs", "--cgroup-parent", "/" + group});
   return words;
 }
 

@@ -7,7 +7,8 @@
 
 #include "cli/rehearse/application_watch.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 using planner::drills::CensusTask;
@@ -64,4 +65,5 @@ ForcedUpdate force_update(RehearsalContext& context, const planner::drills::Appl
   return update;
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -4,7 +4,8 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 struct ForcedUpdate {
   std::string failure;       // why it did not end well, as a clause; empty if it did
@@ -14,4 +15,5 @@ struct ForcedUpdate {
 /// Waits for its end.
 ForcedUpdate force_update(RehearsalContext& context, const planner::drills::ApplicationService& service);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -16,7 +16,8 @@
 
 #include "cli/process/process.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 /// Each step returns 0, or the number of its error.
@@ -110,4 +111,5 @@ HttpReply http_to_address(const std::string& address, int port, const HttpReques
   return exchange(reinterpret_cast<const sockaddr*>(&to), sizeof to, request);
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -2,7 +2,8 @@
 // One HTTP request on a connection of its own: to the API of an engine, or to the rehearsed application.
 #include <string>
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 struct HttpRequest {
   std::string path;
@@ -27,4 +28,5 @@ HttpReply http_to_socket(const std::string& path, const HttpRequest& request);
 /// `address` is of IPv4.
 HttpReply http_to_address(const std::string& address, int port, const HttpRequest& request);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

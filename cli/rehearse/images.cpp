@@ -11,7 +11,8 @@
 #include "cli/rehearse/machine_root.hpp"
 #include "planner/commands/drills/saved_images.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -111,4 +112,5 @@ void load_images(RehearsalContext& context, const std::vector<std::string>& arch
   for (const Engine& engine : context.engines) link_layers(data_of(engine));
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -7,7 +7,8 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 /// Returns the bytes that the images are expected to have when they are unpacked. Throws Error with exit code 2 for a
 /// file that is not such an archive, and with the commands to run if an image is missing.
@@ -17,4 +18,5 @@ std::int64_t check_archives(const std::vector<std::string>& archives,
 /// All engines must be off and have their disks. Throws Error.
 void load_images(RehearsalContext& context, const std::vector<std::string>& archives);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -17,7 +17,8 @@
 #include "cli/process/process.hpp"
 #include "cli/rehearse/disk.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 namespace fs = std::filesystem;
@@ -160,4 +161,5 @@ void provide_paths(const Engine& engine, const Programs& programs, std::vector<N
     }
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

@@ -8,7 +8,8 @@
 #include "cli/rehearse/engine.hpp"
 #include "planner/commands/drills/service_spec.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 /// On the disk and on each node: the layers of the images.
 constexpr const char* kLayersOnDisk = "/run/rehearsal/disk/layers";
@@ -24,4 +25,5 @@ std::string enter_root(const MachineDisk& disk, const std::string& folder, const
 /// Creates or copies what does not exist yet. Throws Error.
 void provide_paths(const Engine& engine, const Programs& programs, std::vector<planner::drills::NodePath> paths);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli
