@@ -32,7 +32,6 @@ std::string option_of(planner::model::Asking part) {
     case planner::model::Asking::flap: return "--flap";
     case planner::model::Asking::update: return "--update";
     case planner::model::Asking::probe: return "--probe";
-    case planner::model::Asking::write: return "--write";
     case planner::model::Asking::secret: return "--secret";
     case planner::model::Asking::config: return "--config";
   }

@@ -195,10 +195,11 @@ bool ApplicationClients::are_steady() const {
          (application_.write.empty() || planner::drills::is_steady(writes(), now()));
 }
 
-std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(std::set<std::int64_t> numbers,
+std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(const std::set<std::int64_t>& numbers,
                                                                        std::string& failure) const {
   const InNetwork inside(network_file(machine_of_clients(context_.plan)));
   if (!inside.entered() || entries_.empty()) return std::nullopt;
+  std::set<std::int64_t> fewest = numbers;
   int succeeded = 0;
   std::size_t turn = 0;
   wait_until(kAllReads, [&] {
@@ -208,10 +209,12 @@ std::optional<std::set<std::int64_t>> ApplicationClients::find_missing(std::set<
       failure = failure_of(outcome, kLongestRead);
       return succeeded == 0 && turn >= kMostReads * entries_.size();
     }
-    for (const std::int64_t number : planner::drills::numbers_in(outcome.out)) numbers.erase(number);
-    return ++succeeded >= std::max<int>(kMostReads, static_cast<int>(entries_.size())) || numbers.empty();
+    std::set<std::int64_t> missing = numbers;
+    for (const std::int64_t number : planner::drills::numbers_in(outcome.out)) missing.erase(number);
+    if (missing.size() < fewest.size()) fewest = std::move(missing);
+    return ++succeeded >= std::max<int>(kMostReads, static_cast<int>(entries_.size())) || fewest.empty();
   });
-  return succeeded == 0 ? std::nullopt : std::optional(std::move(numbers));
+  return succeeded == 0 ? std::nullopt : std::optional(std::move(fewest));
 }
 
 }  // namespace rehearse

@@ -38,9 +38,9 @@ class ApplicationClients {
   /// True if nothing has failed for a while, and without clients.
   bool are_steady() const;
 
-  /// Runs --read until it has shown all `numbers`, or a few times. Returns those that it never showed; nullopt if it
-  /// never succeeded, and then `failure` says why.
-  std::optional<std::set<std::int64_t>> find_missing(std::set<std::int64_t> numbers, std::string& failure) const;
+  /// Runs --read until one run shows all `numbers`, or a few times. Returns those that its best run lacks; nullopt if
+  /// it never succeeded, and then `failure` says why.
+  std::optional<std::set<std::int64_t>> find_missing(const std::set<std::int64_t>& numbers, std::string& failure) const;
 
  private:
   const RehearsalContext& context_;

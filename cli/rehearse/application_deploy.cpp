@@ -8,6 +8,7 @@
 #include <fstream>
 #include <nlohmann/json.hpp>
 #include <random>
+#include <sstream>
 
 #include "cli/console/error.hpp"
 #include "cli/rehearse/estimate.hpp"
@@ -35,9 +36,20 @@ void run_on_manager(RehearsalContext& context, const std::vector<std::string>& a
     throw Error(ExitCode::machine, fmt::format("docker {} failed: {}", fmt::join(arguments, " "), refusal));
 }
 
+/// An earlier try may have taken effect although it timed out.
+bool is_done(const HttpRequest& request, const HttpReply& reply) {
+  constexpr int kNotFound = 404, kExists = 409;
+  return reply.ok() || (request.method == "DELETE" && reply.status == kNotFound) ||
+         (request.path == "/services/create" && reply.status == kExists);
+}
+
 Json call_api(const RehearsalContext& context, const HttpRequest& request) {
   HttpReply reply;
-  if (!wait_until(kAnswerOfManager, [&] { return (reply = ask_api(first_manager(context), request)).ok(); }))
+  const auto succeeds = [&] {
+    reply = ask_api(first_manager(context), request);
+    return is_done(request, reply);
+  };
+  if (!wait_until(kAnswerOfManager, succeeds))
     throw Error(ExitCode::machine,
                 Message("Docker refused {} {}: {}{}", request.method, request.path, reply.failure, Lines{reply.body}));
   return Json::parse(reply.body, nullptr, false);
@@ -147,12 +159,39 @@ void remove_encryption(const RehearsalContext& context, std::vector<Json>& specs
   }
 }
 
-void note_absent_copies(const RehearsalContext& context) {
-  std::vector<std::string> absent = context.plan.application->copied;
-  std::erase_if(absent, [](const std::string& path) { return std::filesystem::exists(path); });
+void note_copies(const RehearsalContext& context) {
+  std::vector<std::string> copied, absent;
+  for (const std::string& path : context.plan.application->copied)
+    (std::filesystem::exists(path) ? copied : absent).push_back(path);
+  if (!copied.empty())
+    context.speaker.note(
+        fmt::format("These relative paths were copied to each node, which docker stack deploy does not do: {}.",
+                    planner::text::enumerate(copied)));
   if (!absent.empty())
     context.speaker.note(fmt::format("These relative paths do not exist here, so they started empty: {}.",
                                      planner::text::enumerate(absent)));
+}
+
+void create_services(RehearsalContext& context, const DeployedApplication& deployed) {
+  for (Engine& engine : context.engines) provide_paths(engine, context.programs, deployed.paths);
+  for (const auto& [name, spec] : deployed.services) call_api(context, {"/services/create", "POST", spec});
+}
+
+/// `list` is a command of docker that begins with the kind of object, and prints ids.
+void remove_all_listed(const RehearsalContext& context, const Engine& engine, const std::vector<std::string>& list) {
+  Outcome outcome;
+  const bool removed = wait_until(kAnswerOfManager, [&] {
+    outcome = ask(context.programs, engine, list);
+    if (outcome.out.empty()) return outcome.ok();
+    std::vector<std::string> remove{list.front(), "rm", "--force"};
+    std::istringstream ids(outcome.out);
+    for (std::string id; ids >> id;) remove.push_back(id);
+    outcome = ask(context.programs, engine, remove);
+    return false;
+  });
+  if (!removed)
+    throw Error(ExitCode::machine,
+                fmt::format("a {} on {} cannot be removed: {}", list.front(), engine.name, words_of(outcome)));
 }
 
 }  // namespace
@@ -173,15 +212,13 @@ DeployedApplication deploy_application(RehearsalContext& context) {
   remove_encryption(context, specs);
   planner::drills::SpecChanger changer(*context.plan.application, this_machine().cpus, context.programs.folders);
   changer.change(specs);
-  for (const Engine& engine : context.engines) provide_paths(engine, context.programs, changer.paths());
+  deployed.paths = changer.paths();
+  for (const Json& spec : specs) deployed.services.emplace(spec.at("Name"), spec.dump());
   for (const std::string& note : changer.notes()) context.speaker.note(note);
-  note_absent_copies(context);
+  note_copies(context);
 
   for (const std::string& node : active) run_on_manager(context, {"node", "update", "--availability", "active", node});
-  for (const Json& spec : specs) {
-    deployed.services.emplace_back(spec.at("Name"), spec.dump());
-    call_api(context, {"/services/create", "POST", spec.dump()});
-  }
+  create_services(context, deployed);
   return deployed;
 }
 
@@ -190,19 +227,22 @@ void scale_service(RehearsalContext& context, const std::string& name, int repli
 }
 
 int replicas_of(const DeployedApplication& deployed, const std::string& name) {
-  for (const auto& [own, spec] : deployed.services)
-    if (own == name) return Json::parse(spec).value(Json::json_pointer("/Mode/Replicated/Replicas"), 0);
-  return 0;
+  return Json::parse(deployed.services.at(name)).value(Json::json_pointer("/Mode/Replicated/Replicas"), 0);
 }
 
-void restart_services_without_data(RehearsalContext& context, const DeployedApplication& deployed) {
-  const std::vector<planner::drills::ApplicationService>& services = context.plan.application->services;
-  for (const auto& [name, spec] : deployed.services) {
-    const auto service = std::ranges::find(services, name, &planner::drills::ApplicationService::deployed);
-    if (service == services.end() || service->may_hold_writes) continue;
-    call_api(context, {"/services/" + name, "DELETE"});
-    call_api(context, {"/services/create", "POST", spec});
+void recreate_service(RehearsalContext& context, const DeployedApplication& deployed, const std::string& name) {
+  call_api(context, {"/services/" + name, "DELETE"});
+  call_api(context, {"/services/create", "POST", deployed.services.at(name)});
+}
+
+void deploy_again(RehearsalContext& context, const DeployedApplication& deployed) {
+  for (const auto& [name, spec] : deployed.services) call_api(context, {"/services/" + name, "DELETE"});
+  for (const Engine& engine : context.engines) {
+    remove_all_listed(context, engine, {"container", "ls", "--all", "--quiet"});
+    remove_all_listed(context, engine, {"volume", "ls", "--quiet"});
   }
+  for (Engine& engine : context.engines) remove_provided_paths(engine);
+  create_services(context, deployed);
 }
 
 }  // namespace rehearse

@@ -127,30 +127,41 @@ class DrillOrder {
 };
 
 /// The report's promises are for tasks that Swarm has spread. It places new ones evenly, but moves none back to a node
-/// that has returned. A service that may hold writes is left as it is.
-void spread_tasks_again(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
+/// that has returned. Returns false if that concerns a service with data, which scaling could break.
+bool spread_tasks_again(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
   RehearsalContext& context = running.context;
   for (const std::size_t index : planner::drills::bunched_services(context.plan, at_first, wait_for_census(context))) {
     const planner::drills::ApplicationService& service = context.plan.application->services[index];
     const int replicas = replicas_of(running.deployed, service.deployed);
-    if (service.may_hold_writes || replicas < 2) continue;
+    if (replicas < 2) continue;
+    if (service.may_hold_writes) return false;
     context.speaker.doing(fmt::format("spreading the tasks of {} again", service.name));
     scale_service(context, service.deployed, 1);
     wait_until(kAnswerOfManager, [&] { return tasks_on(wait_for_census(context), index, all_on(context)) <= 1; });
     scale_service(context, service.deployed, replicas);
   }
+  return true;
 }
 
 /// Each drill begins with an application that works, and with fresh writes that it could lose. Returns why it does not
 /// work; empty if it does.
-std::string prepare_next_drill(RunningApplication& running, const planner::drills::TaskCensus& at_first) {
+std::string prepare_next_drill(RunningApplication& running, const planner::drills::TaskCensus& at_first,
+                               std::size_t drills_run) {
   RehearsalContext& context = running.context;
-  if (running.works) {
-    spread_tasks_again(running, at_first);
+  if (running.works && spread_tasks_again(running, at_first)) {
     running.clients.start(all_on(context));
-    running.works = watch_application(context, running.clients, all_on(context), all_on(context)).is_up;
+    const ApplicationWatch watch = watch_application(context, running.clients, all_on(context), all_on(context));
+    if (watch.answers && watch.complete) return "";
   }
-  return running.works ? "" : bring_back(running);
+  context.speaker.doing("deploying the stack again, with empty disks");
+  context.speaker.note(fmt::format(
+      "Drill {} did not leave the application as it was, so it was deployed again with empty disks.", drills_run));
+  running.clients.stop();
+  deploy_again(context, running.deployed);
+  running.clients.start(all_on(context));
+  const ApplicationWatch watch = watch_start(context, running.clients);
+  running.works = watch.answers && watch.complete;
+  return running.works ? "" : why_not_up(context, running.clients, watch);
 }
 
 void run_drills(RunningApplication running) {
@@ -158,7 +169,7 @@ void run_drills(RunningApplication running) {
   DrillOrder order(context);
   const planner::drills::TaskCensus at_first = wait_for_census(context);
   for (std::size_t done = 0; !order.is_done(done); ++done) {
-    if (const std::string why = done == 0 ? "" : prepare_next_drill(running, at_first); !why.empty()) {
+    if (const std::string why = done == 0 ? "" : prepare_next_drill(running, at_first, done); !why.empty()) {
       context.speaker.never_up(why);
       break;
     }

@@ -22,10 +22,17 @@ using Numbers = std::set<std::int64_t>;
 
 // Seconds.
 constexpr double kFirstRequests = 15;
+constexpr double kShortestLoss = 15;  // requests that hang must have time to fail
 
-planner::drills::ClientSeen client_seen(const RequestLog& log, double from, double to) {
-  planner::drills::ClientSeen seen = planner::drills::client_seen(log, from, to);
-  seen.fails_at_end = !planner::drills::is_steady(log, to);
+/// A poor link is repaired before the application is watched. Requests come and go on it, so the application has
+/// stopped only if it answered none in the second half of that time.
+planner::drills::ClientSeen client_seen(const RequestLog& log, double lost_at, std::optional<double> repaired_at) {
+  planner::drills::ClientSeen seen = planner::drills::client_seen(log, lost_at, now());
+  seen.fails_at_end = !planner::drills::is_steady(log, now());
+  if (!repaired_at) return seen;
+  const planner::drills::ClientSeen late =
+      planner::drills::client_seen(log, (lost_at + *repaired_at) / 2, *repaired_at - 1);
+  seen.fails_at_end = seen.fails_at_end || late.failed == late.sent;
   return seen;
 }
 
@@ -42,6 +49,7 @@ class ApplicationDrill {
   void update();
   void watch_loss(double lost_at);
   void compare_tasks(const TaskCensus& after);
+  void restart_for_reading();
   void watch_return();
   void add_acknowledged(double lost_at);
   void count_writes();
@@ -119,6 +127,7 @@ void ApplicationDrill::compare_tasks(const TaskCensus& after) {
 }
 
 void ApplicationDrill::watch_loss(double lost_at) {
+  const std::optional<double> repaired_at = drill_.link ? std::optional(now()) : std::nullopt;
   if (drill_.kind == planner::drills::DrillKind::update) update();
   doing("waiting until the application answers");
   if (drill_.kept) {
@@ -130,14 +139,26 @@ void ApplicationDrill::watch_loss(double lost_at) {
       seen_.restarted_s = *started - lost_at;
   } else {
     compare_tasks(before_);  // without a quorum, Swarm neither lists tasks nor starts any
+    if (application_.has_clients()) pause_for(std::max(0.0, lost_at + kShortestLoss - now()));
     wait_until(seen_.without_task.empty() ? application_.wait_s : 0, [&] { return clients_.are_steady(); });
   }
   clients_.stop();
-  if (application_.probe) seen_.requests = client_seen(clients_.requests(), lost_at, now());
+  if (application_.probe) seen_.requests = client_seen(clients_.requests(), lost_at, repaired_at);
   if (application_.write.empty()) return;
-  seen_.writer = client_seen(clients_.writes(), lost_at, now());
+  seen_.writer = client_seen(clients_.writes(), lost_at, repaired_at);
   add_acknowledged(lost_at);
   if (!seen_.writer->fails_at_end) count_writes();
+}
+
+/// A program that does not reconnect hides the stored numbers. Jobs may change them, so they run again only if a store
+/// has started without its data, and may lack its tables.
+void ApplicationDrill::restart_for_reading() {
+  doing("restarting the services that have no data");
+  for (const ApplicationService& service : application_.services)
+    if (!service.may_hold_writes && (!service.is_job || !seen_.moved_data.empty()))
+      recreate_service(context_, running_.deployed, service.deployed);
+  clients_.start(all_engines_);
+  running_.works = watch_application(context_, clients_, all_engines_, all_engines_).is_up;
 }
 
 void ApplicationDrill::watch_return() {
@@ -147,7 +168,7 @@ void ApplicationDrill::watch_return() {
   if (application_.write.empty()) return;
   clients_.stop();
   add_acknowledged(0);
-  if (!running_.works && !lost_) bring_back(running_);
+  if (!running_.works && !lost_) restart_for_reading();
   clients_.stop();
   if (running_.works) count_writes();
   seen_.writes = {static_cast<int>(acknowledged_.size())};
@@ -168,16 +189,6 @@ planner::drills::DrillSeen ApplicationDrill::run() {
 
 planner::drills::DrillSeen run_application_drill(RunningApplication& running, const Drill& drill, int number) {
   return ApplicationDrill(running, drill, number).run();
-}
-
-std::string bring_back(RunningApplication& running) {
-  RehearsalContext& context = running.context;
-  context.speaker.doing("restarting the services that have no data");
-  restart_services_without_data(context, running.deployed);
-  running.clients.start(all_on(context));
-  const ApplicationWatch watch = watch_application(context, running.clients, all_on(context), all_on(context));
-  running.works = watch.is_up;
-  return running.works ? "" : why_not_up(context, running.clients, watch);
 }
 
 }  // namespace rehearse

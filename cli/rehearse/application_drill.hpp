@@ -17,8 +17,5 @@ struct RunningApplication {
 planner::drills::DrillSeen run_application_drill(RunningApplication& running, const planner::drills::Drill& drill,
                                                  int number);
 
-/// Restarts what has no data, and sets `works`. Returns why it still does not work; empty if it does.
-std::string bring_back(RunningApplication& running);
-
 }  // namespace rehearse
 }  // namespace cli

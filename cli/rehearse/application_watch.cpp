@@ -156,7 +156,7 @@ std::string why_not_up(const RehearsalContext& context, const ApplicationClients
   if (names.empty()) {
     text = application.probe ? client_failure("the probe", clients.requests()) : "";
     if (text.empty() && !application.write.empty()) text = client_failure("--write", clients.writes());
-    text = text.empty() ? "its tasks did not come to rest." : text + " If it only needs longer, raise --wait.";
+    text = text.empty() ? "Swarm kept starting new tasks." : text + " If it only needs longer, raise --wait.";
     shown.assign(broken.begin(), broken.end());
     for (std::size_t service = 0; service < application.services.size(); ++service)
       if (application.services[service].to_hit) shown.push_back(service);

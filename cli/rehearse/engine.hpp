@@ -17,6 +17,7 @@ constexpr const char* kHome = "/run/rehearsal";  // what a rehearsal writes; /ru
 /// Folders of the sandbox: the root of a node, and what it shares with the others of its zone and its region.
 struct MachineDisk {
   std::string root, zone, region;
+  std::vector<std::string> provided = {};  // the paths that were created for mounts, as the node sees them
 };
 
 struct Engine {

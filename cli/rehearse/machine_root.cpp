@@ -23,21 +23,10 @@ namespace {
 
 namespace fs = std::filesystem;
 using planner::drills::folder_of;
+using planner::drills::kPathsOfPrograms;
 using planner::drills::NodePath;
 using planner::drills::Sharing;
 
-/// What dockerd, runc and iptables need to run. Those that this machine lacks are left out.
-constexpr std::array kPrograms{"/usr",
-                               "/bin",
-                               "/sbin",
-                               "/lib",
-                               "/lib32",
-                               "/lib64",
-                               "/libx32",
-                               "/etc/alternatives",
-                               "/etc/apparmor.d",
-                               "/etc/ld.so.cache",
-                               "/etc/protocols"};
 constexpr std::array kDevices{"/dev/null", "/dev/zero", "/dev/full", "/dev/random", "/dev/urandom", "/dev/tty"};
 
 void furnish_root(const fs::path& root) {
@@ -50,15 +39,6 @@ void furnish_root(const fs::path& root) {
   std::ofstream(root / "etc/hosts") << "127.0.0.1 localhost\n";
   std::ofstream(root / "etc/resolv.conf") << "nameserver 127.0.0.1\n";
   std::ofstream(root / "etc/docker/daemon.json") << "{}\n";
-}
-
-bool mount_same(const std::string& from, const std::string& to, unsigned long flags) {
-  std::error_code failed;
-  fs::create_directories(fs::is_directory(from, failed) ? fs::path(to) : fs::path(to).parent_path(), failed);
-  if (!fs::exists(to, failed)) std::ofstream{to};
-  if (mount(from.c_str(), to.c_str(), nullptr, MS_BIND | (flags & MS_REC), nullptr) != 0) return false;
-  return (flags & MS_RDONLY) == 0 ||
-         mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
 }
 
 bool mount_new(const char* type, const std::string& to, const char* options) {
@@ -108,6 +88,15 @@ void create_empty(const fs::path& path, const NodePath& wanted) {
 
 }  // namespace
 
+bool mount_same(const std::string& from, const std::string& to, unsigned long flags) {
+  std::error_code failed;
+  fs::create_directories(fs::is_directory(from, failed) ? fs::path(to) : fs::path(to).parent_path(), failed);
+  if (!fs::exists(to, failed)) std::ofstream{to};
+  if (mount(from.c_str(), to.c_str(), nullptr, MS_BIND | (flags & MS_REC), nullptr) != 0) return false;
+  return (flags & MS_RDONLY) == 0 ||
+         mount(nullptr, to.c_str(), nullptr, MS_BIND | MS_REMOUNT | MS_RDONLY, nullptr) == 0;
+}
+
 void furnish_disks(Engines& engines, const planner::drills::RehearsalPlan& plan) {
   std::map<std::string, std::size_t> numbers;
   const auto folder = [&](const char* kind, const std::string& name) {
@@ -126,7 +115,7 @@ std::string enter_root(const MachineDisk& disk, const std::string& folder, const
   const std::string& root = disk.root;
   // Otherwise the end of the old root would also unmount the network namespaces of the sandbox.
   if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 || !mount_same(root, root, 0)) return root;
-  std::vector<std::string> read_only(kPrograms.begin(), kPrograms.end());
+  std::vector<std::string> read_only(kPathsOfPrograms.begin(), kPathsOfPrograms.end());
   read_only.insert(read_only.end(), programs.folders.begin(), programs.folders.end());
   for (const std::string& path : read_only)
     if (access(path.c_str(), F_OK) == 0 && !mount_same(path, root + path, MS_RDONLY)) return path;
@@ -143,13 +132,14 @@ std::string enter_root(const MachineDisk& disk, const std::string& folder, const
   return mount(nullptr, "/", nullptr, MS_REC | MS_SHARED, nullptr) == 0 ? "" : "/";  // as systemd does
 }
 
-void provide_paths(const Engine& engine, const Programs& programs, std::vector<NodePath> paths) {
+void provide_paths(Engine& engine, const Programs& programs, std::vector<NodePath> paths) {
   // Copies come first, and a folder before what is in it.
   std::ranges::sort(paths, {}, [](const NodePath& each) { return std::pair(each.copy_of.empty(), each.path); });
   for (const NodePath& wanted : paths)
     for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name)) {
       const fs::path path = clear_way_to(*engine.disk, on_node);
       if (fs::exists(path)) continue;
+      engine.disk->provided.push_back(on_node);
       fs::create_directories(path.parent_path());
       if (wanted.copy_of.empty() || !fs::exists(wanted.copy_of)) {
         create_empty(path, wanted);
@@ -159,6 +149,11 @@ void provide_paths(const Engine& engine, const Programs& programs, std::vector<N
       copy.limit = 600;
       expect_success(run_program(copy), "cp of " + wanted.copy_of);
     }
+}
+
+void remove_provided_paths(Engine& engine) {
+  for (const std::string& on_node : engine.disk->provided) fs::remove_all(clear_way_to(*engine.disk, on_node));
+  engine.disk->provided.clear();
 }
 
 }  // namespace rehearse

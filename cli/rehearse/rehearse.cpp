@@ -3,10 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <filesystem>
+#include <numeric>
 
 #include "cli/console/colours.hpp"
 #include "cli/console/error.hpp"
+#include "cli/rehearse/client_command.hpp"
 #include "cli/rehearse/director.hpp"
 #include "cli/rehearse/estimate.hpp"
 #include "cli/rehearse/images.hpp"
@@ -65,6 +68,16 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
   return rehearsed;
 }
 
+std::vector<std::string> inputs_of(const planner::drills::RehearsedApplication& application,
+                                   const RehearseOptions& options) {
+  std::vector<std::string> inputs = options.images;
+  inputs.emplace_back(".");  // for the commands of --write and --read
+  inputs.insert(inputs.end(), application.copied.begin(), application.copied.end());
+  for (const planner::drills::Deployment& deployment : application.deployments) inputs.push_back(deployment.folder);
+  for (const planner::drills::ExternalObject& object : application.externals) inputs.push_back(object.file);
+  return inputs;
+}
+
 /// What the user can fix without being root is checked first.
 Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
                                Streams& streams) {
@@ -74,6 +87,8 @@ Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planne
     if (std::error_code failed; !object.file.empty() && !std::filesystem::is_regular_file(object.file, failed))
       throw Error(ExitCode::bad_input,
                   fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
+  check_command("--write", application.write);
+  check_command("--read", application.read);
   const std::int64_t images = check_archives(options.images, application.images);
   const Programs programs = find_programs(options.engine, false, true);
   const std::int64_t on_disk = disk_needed(images, plan.engines.size(), application.copied);
@@ -86,9 +101,12 @@ Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planne
   const auto work = [&](const std::string& group, int messages) {
     direct_application(plan, programs, group, {disk, options.images}, options.keep, messages);
   };
-  rehearsed.interrupted = perform({plan.engines.size() + 1, expected_parts_of_application(plan, images), work,
-                                   [&](const std::string& line) { return hear(line, rehearsed.seen); }},
-                                  streams);
+  const auto listen = [&](const std::string& line) { return hear(line, rehearsed.seen); };
+  const std::vector<double> expected = expected_parts_of_application(plan, images);
+  if (!streams.terminal_err)  // a terminal shows the time that is left
+    tell(streams, "This takes about {} minutes.\n", std::lround(std::reduce(expected.begin(), expected.end()) / 60));
+  rehearsed.interrupted =
+      perform({plan.engines.size() + 1, expected, work, listen, inputs_of(application, options)}, streams);
   return rehearsed;
 }
 

@@ -21,6 +21,7 @@
 #include <string>
 
 #include "cli/console/error.hpp"
+#include "cli/rehearse/covered_inputs.hpp"
 
 namespace cli::inline rehearse {
 namespace {
@@ -56,12 +57,14 @@ void hide_name_servers() {
 }
 
 /// Separates our mounts from those outside, in both directions.
-bool furnish() {
+bool furnish(const std::vector<std::string>& inputs) {
+  const CoveredInputs covered(inputs, {"/etc", "/opt", "/var"});
   if (mount(nullptr, "/", nullptr, MS_REC | MS_PRIVATE, nullptr) != 0 ||
       mount("proc", "/proc", "proc", MS_NOSUID | MS_NODEV | MS_NOEXEC, nullptr) != 0 ||
       mount("rehearsal", "/run", "tmpfs", MS_NOSUID | MS_NODEV, "mode=755,size=90%") != 0 ||
       !protect("/etc", "/etc/docker") || !protect("/opt", "/opt") || !protect("/var", "/var/lib"))
     return false;
+  covered.uncover();
   hide_name_servers();
   return true;
 }
@@ -78,9 +81,9 @@ bool furnish() {
 }
 
 /// The first process of the sandbox: reaps orphans and exits with the working process.
-[[noreturn]] void keep(const std::function<void(int)>& work, int messages) {
+[[noreturn]] void keep(const std::function<void(int)>& work, int messages, const std::vector<std::string>& inputs) {
   prctl(PR_SET_PDEATHSIG, SIGKILL);
-  if (!furnish()) _exit(kFailed);
+  if (!furnish(inputs)) _exit(kFailed);
   const pid_t worker = fork();
   if (worker < 0) _exit(kFailed);
   if (worker == 0) work_and_end(work, messages);
@@ -101,14 +104,14 @@ pid_t fork_into(int namespaces) {
 
 Sandbox::~Sandbox() { close_sandbox(*this); }
 
-void open_sandbox(Sandbox& sandbox, const std::function<void(int)>& work) {
+void open_sandbox(Sandbox& sandbox, const std::function<void(int)>& work, const std::vector<std::string>& inputs) {
   std::array<int, 2> ends{};
   if (pipe2(ends.data(), O_CLOEXEC) != 0)
     throw Error(ExitCode::machine, fmt::format("cannot create a pipe: {}", std::strerror(errno)));
   sandbox.first = fork_into(CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWUTS | CLONE_NEWIPC);
   if (sandbox.first == 0) {
     close(ends[0]);
-    keep(work, ends[1]);
+    keep(work, ends[1], inputs);
   }
   const int failed = errno;
   close(ends[1]);

@@ -5,6 +5,8 @@
 #include <sys/types.h>
 
 #include <functional>
+#include <string>
+#include <vector>
 
 namespace cli::inline rehearse {
 
@@ -19,8 +21,9 @@ struct Sandbox {
 };
 
 /// Runs `work` inside, with the write end of the pipe. Inside, `/run` is an empty tmpfs and `/proc` is separate. Throws
-/// Error if namespaces cannot be created.
-void open_sandbox(Sandbox& sandbox, const std::function<void(int messages)>& work);
+/// Error if namespaces cannot be created. The files and folders of `inputs` keep their paths, wherever they are.
+void open_sandbox(Sandbox& sandbox, const std::function<void(int messages)>& work,
+                  const std::vector<std::string>& inputs = {});
 
 /// Ends all its processes and waits until they are gone.
 void close_sandbox(Sandbox& sandbox) noexcept;

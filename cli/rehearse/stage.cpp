@@ -122,7 +122,7 @@ int perform(const Work& work, Streams& streams) {
   streams.out.flush();
   streams.err.flush();
   Progress progress(streams.err, streams.terminal_err, work.expected);
-  open_sandbox(sandbox, [&](int messages) { work.work(mine.id, messages); });
+  open_sandbox(sandbox, [&](int messages) { work.work(mine.id, messages); }, work.inputs);
   Listener listener{work, progress};
   listen(sandbox.messages, listener);
   progress.end();

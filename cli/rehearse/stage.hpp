@@ -40,6 +40,7 @@ struct Work {
   std::function<void(const std::string& group, int messages)> work;
   /// Reads one line of the messages.
   std::function<std::optional<Doing>(const std::string& line)> hear;
+  std::vector<std::string> inputs = {};  // the user's files and folders that the work reads
 };
 
 /// Returns the signal that interrupted the work; 0: it came to its end.

@@ -199,12 +199,78 @@ TEST_CASE("relative paths are copied, and shared storage is one folder for all w
 
 TEST_CASE("paths that begin with the working folder are copied, also behind a volume") {
   const char* stack = R"(services:
-  web: {image: a, volumes: ["${PWD}/conf:/conf", "site:/site", "/srv/data:/data"]}
+  web: {image: a, volumes: ["${PWD}/conf:/conf", "site:/site", "/home/shop/live:/data"]}
 volumes:
   site: {driver_opts: {type: none, o: bind, device: "${PWD}/site"}}
 )";
   CHECK(planned(kZones, stack, {.working_folder = "/home/shop"}).plan.application->copied ==
         Names{"/home/shop/conf", "/home/shop/site"});
+}
+
+TEST_CASE("volumes with the same export are one folder, also for disposable data") {
+  const char* stack = R"(services:
+  web: {image: a, volumes: ["one:/one", "two:/two"], deploy: {labels: [swarmplan.data=disposable]}}
+volumes:
+  one: &nfs {driver_opts: {type: nfs, o: addr=nas.example, device: ":/media"}}
+  two: *nfs
+)";
+  const drills::RehearsedApplication shop = *planned(kZones, stack).plan.application;
+  const Json options = Json::parse(R"({"DriverConfig": {"Options": {"type": "nfs", "device": ":/media"}}})");
+  Json mounts = Json::array();
+  for (const std::string name : {"one", "two"})
+    mounts.push_back(
+        {{"Type", "volume"}, {"Source", "shop_" + name}, {"Target", "/" + name}, {"VolumeOptions", options}});
+  std::vector<Json> specs{spec_with("shop_web", mounts.dump())};
+  drills::SpecChanger changer(shop, 2);
+  changer.change(specs);
+  REQUIRE(changer.paths().size() == 2);
+  for (const drills::NodePath& path : changer.paths()) CHECK(path.path == "/.rehearsal/all/exports/nas.example/media");
+  CHECK_FALSE(shop.services.front().may_hold_writes);
+}
+
+TEST_CASE("an image keeps its own time zone in place of an empty file") {
+  const drills::RehearsedApplication shop = *planned(kZones, kShop).plan.application;
+  std::vector<Json> specs{spec_with("shop_db", R"([
+      {"Type": "bind", "Source": "/etc/localtime", "Target": "/etc/localtime"},
+      {"Type": "bind", "Source": "/usr/share/zoneinfo/CET", "Target": "/etc/localtime"}])")};
+  drills::SpecChanger changer(shop, 2);
+  changer.change(specs);
+  CHECK(mounts_in(specs[0]).empty());
+  CHECK(changer.notes() == Names{"These settings came from the images, and not from the nodes: /etc/localtime."});
+}
+
+TEST_CASE("two keys with one external name are one secret") {
+  const char* stack = R"(services:
+  web: {image: a, secrets: [one, two]}
+secrets:
+  one: {external: true, name: password}
+  two: {external: true, name: password}
+)";
+  CHECK(planned(kZones, stack).plan.application->externals.size() == 1);
+}
+
+TEST_CASE("only on the network of the host may any port answer") {
+  const std::string stack = "services:\n  web: {image: a, networks: [ghost]}\nnetworks:\n  ghost: ";
+  CHECK(planned(kZones, stack + "{external: true}", {"80/"}).errors.size() == 1);
+  CHECK(planned(kZones, stack + "{external: true, name: host}", {"80/"}).errors.empty());
+}
+
+TEST_CASE("a rehearsal that breaks off between two drills says so in every format") {
+  const drills::RehearsalPlan candidates = planned(kZones, kShop).plan;
+  drills::RehearsalSeen seen;
+  seen.started = 30;
+  seen.chosen = {2};
+  seen.drills.emplace_back().application = {.without_task = {"db"}};
+  seen.never_up = "no task of db keeps running.\ndb on c1: failed\n";
+  const auto printed = [&](const char* format) {
+    return pipeline::print_rehearsal(pipeline::plan_as_run(candidates, seen), seen, format, 120);
+  };
+  CHECK(printed("junit").find("<failure message=\"no task of db keeps running.\">") != std::string::npos);
+  CHECK(Json::parse(printed("json")).at("never_up") == seen.never_up);
+  const std::string text = printed("text");
+  CHECK(text.find("The application stopped, because db had no task.") <
+        text.find("DID NOT COME UP FOR THE NEXT DRILL"));
+  CHECK(text.find("db on c1: failed") != std::string::npos);
 }
 
 TEST_CASE("no container can set the clock of the machine") {
@@ -217,9 +283,9 @@ TEST_CASE("no container can set the clock of the machine") {
   CHECK(container["CapabilityDrop"].front() == "CAP_SYS_TIME");
 }
 
-TEST_CASE("a job that waits for its next run is not missing") {
-  const drills::RehearsalPlan plan = planned(kZones, kShop).plan;
-  const auto without_task = [&](const std::string& first_state) {
+TEST_CASE("a job that waits for its next run is not missing, but a server that has exited is") {
+  const auto without_task = [](const std::string& image, const std::string& first_state) {
+    const drills::RehearsalPlan plan = planned(kZones, "services:\n  db: {image: " + image + "}\n").plan;
     const std::string tasks = R"([
         {"ID": "b", "CreatedAt": "2", "ServiceID": "s", "Slot": 1, "DesiredState": "ready", "Status": {"State": "ready"}},
         {"ID": "a", "CreatedAt": "1", "ServiceID": "s", "Slot": 1, "DesiredState": "shutdown", "Status": {"State": ")" +
@@ -227,10 +293,11 @@ TEST_CASE("a job that waits for its next run is not missing") {
     drills::TaskProgress progress(*plan.application, {}, 0);
     progress.look(*drills::read_census(plan, tasks, R"([{"ID": "s", "Spec": {"Name": "shop_db"}}])", "[]"), 50);
     CHECK(progress.without_progress_for(50) == 50);
-    return progress.without_task().front() == 0;
+    return !progress.without_task().empty();
   };
-  CHECK_FALSE(without_task("complete"));
-  CHECK(without_task("failed"));
+  CHECK_FALSE(without_task("cleaner", "complete"));
+  CHECK(without_task("cleaner", "failed"));
+  CHECK(without_task("postgres", "complete"));
 }
 
 TEST_CASE("a path with templates exists for each slot") {

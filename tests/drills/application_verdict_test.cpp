@@ -100,6 +100,15 @@ TEST_CASE("only what is worse than a promise breaks it") {
   CHECK(broken(State::works, loses));
 }
 
+TEST_CASE("an application that stops when its nodes return breaks a promise, and is named first") {
+  drills::ApplicationSeen stays_down = with_gap(0.1);
+  stays_down.came_back = false;
+  CHECK(drills::broken_promises(predicted(State::works), stays_down).size() == 1);
+  const drills::Drill unknown = predicted(State::unknown);
+  CHECK(drills::broken_promises(unknown, stays_down).empty());
+  CHECK(drills::weight_of(unknown, stays_down) > drills::weight_of(unknown, with_gap(80, true)));
+}
+
 TEST_CASE("the first sentence says what is gone") {
   drills::ApplicationSeen seen = with_gap(24.6);
   seen.writes = {300, 212, true};

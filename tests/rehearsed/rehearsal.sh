@@ -9,6 +9,13 @@ trap 'rm -rf "$work"' EXIT
 . "$inputs/../swarm/engines.sh"
 engines_or_skip
 
+skip() {
+  echo "########## ${0##*/}: $*" >&2
+  exit 77
+}
+
+[[ -e $images ]] || skip 'the images could not be built'
+
 fail() {
   printf 'FAILED: %s\n' "$*" >&2
   cat "$work/result" "$work/said" >&2

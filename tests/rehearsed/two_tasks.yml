@@ -6,5 +6,7 @@ services:
     ports: ["80:80"]
     deploy:
       replicas: 2
+      labels:
+        swarmplan.data: disposable
       placement:
         constraints: [node.labels.zone != eu.c]

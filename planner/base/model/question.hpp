@@ -23,7 +23,6 @@ enum class Asking {
   flap,
   update,
   probe,
-  write,
   secret,
   config
 };

@@ -37,6 +37,7 @@ struct PlannedMount {
   std::string target;
   Sharing sharing = Sharing::node;
   std::string copy_of = {};  // its source if that is relative; otherwise empty
+  std::string server = {};   // of a volume on network storage, if it names one
 };
 
 struct ApplicationService {
@@ -46,6 +47,8 @@ struct ApplicationService {
   bool to_hit = false;           // it is needed, or a member of a data quorum that is
   bool has_local_data = false;   // a task that moves leaves its data behind
   bool may_hold_writes = false;  // also in memory, so a restart may lose them
+  bool is_job = false;
+  bool is_server = false;  // it is down after it has exited, even with 0
   std::vector<PlannedMount> mounts = {};
   std::optional<std::vector<std::string>> constraints = {};  // in place of those that name ids, addresses or processors
 };

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "planner/analysis/application/conditions.hpp"
-#include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/eligible_nodes.hpp"
@@ -25,16 +24,17 @@ Sharing sharing_of(stackfile::Reach reach) {
 }
 
 std::vector<PlannedMount> planned_mounts(const model::Service& service, const stackfile::DataPlaces& places,
-                                         const std::string& working_folder) {
+                                         const std::set<std::string>& also_copied) {
+  // Data that is disposable stays where its mount puts it.
+  const stackfile::Reach stated = stackfile::stated_reach(service).value_or(stackfile::Reach::none);
   std::vector<PlannedMount> mounts;
   for (const model::Mount& mount : service.volumes) {
     const stackfile::MountData source = places.source_of(service, mount);
-    stackfile::Reach reach = source.reach;
-    if (places.of(service, mount).reach != stackfile::Reach::none)
-      reach = stackfile::stated_reach(service).value_or(reach);
-    const bool copied =
-        source.path.starts_with('.') || (!working_folder.empty() && catalogue::lies_under(source.path, working_folder));
-    mounts.push_back({*mount.target, sharing_of(reach), copied ? source.path : ""});
+    const bool is_stated =
+        stated != stackfile::Reach::none && places.of(service, mount).reach != stackfile::Reach::none;
+    const bool copied = source.path.starts_with('.') || also_copied.contains(source.path);
+    mounts.push_back(
+        {*mount.target, sharing_of(is_stated ? stated : source.reach), copied ? source.path : "", source.server});
   }
   return mounts;
 }
@@ -55,7 +55,7 @@ std::optional<std::vector<std::string>> changed_constraints(const model::Service
 std::vector<ApplicationService> application_services(const stackfile::Stack& stack,
                                                      const application::Application& application,
                                                      const std::string& unnamed_stack,
-                                                     const std::string& working_folder) {
+                                                     const std::set<std::string>& also_copied) {
   const std::set<std::size_t> quorums = application::required_quorums(application);
   std::map<std::string_view, const application::Part*> parts;
   for (const application::Part& part : application.parts)
@@ -67,8 +67,9 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     own.name = service.name;
     own.deployed = service.stack().empty() ? stackfile::deployed_name(unnamed_stack, service.name) : service.name;
     own.has_local_data = places.of(service).may_stay_behind();
-    own.may_hold_writes = own.has_local_data || stackfile::stated_reach(service).has_value();
-    own.mounts = planned_mounts(service, places, working_folder);
+    own.may_hold_writes = own.has_local_data;
+    own.is_job = service.is_job();
+    own.mounts = planned_mounts(service, places, also_copied);
     own.constraints = changed_constraints(service);
     const auto found = parts.find(service.declared_name());
     if (found == parts.end()) continue;
@@ -76,6 +77,8 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     own.needed = part.required && service.part_of.empty();  // one zone's share of a service may be lost
     own.to_hit = application::counts_for_verdict(part, quorums);
     own.may_hold_writes = own.may_hold_writes || part.store || part.is_member();
+    own.is_job = own.is_job || part.optional == model::Optional::job;
+    own.is_server = !own.is_job && (part.store || !service.ports.empty());
   }
   return services;
 }

@@ -1,5 +1,6 @@
 #pragma once
 // What a rehearsal must know of the user's services: which are needed, which storage they share, and where they run.
+#include <set>
 #include <string>
 #include <vector>
 
@@ -10,11 +11,11 @@
 namespace planner::drills {
 
 /// In the order of the stack. `unnamed_stack` is the name for the services whose stack the user has not named.
-/// Paths in `working_folder` count as relative ones, unless it is empty.
+/// The paths of `also_copied` count as relative ones.
 std::vector<ApplicationService> application_services(const stackfile::Stack& stack,
                                                      const application::Application& application,
                                                      const std::string& unnamed_stack,
-                                                     const std::string& working_folder);
+                                                     const std::set<std::string>& also_copied);
 
 /// Bytes that all tasks are expected to need: their reservations, or else a small default.
 std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines);

@@ -47,8 +47,10 @@ std::string stop_sentence(const ApplicationSeen& seen) {
     return fmt::format("The application stopped, because {}.", have_no_task(seen.without_task));
   const bool by_probe = fails_at_end(seen.requests);
   const ClientSeen& client = by_probe ? *seen.requests : *seen.writer;
-  return fmt::format("The application stopped, although every service that it needs had a task: {} kept failing ({}).",
-                     by_probe ? "requests" : "writes", client.last_failure);
+  return fmt::format(
+      "The application stopped, although every service that it needs had a task: {} kept failing ({}). If a program "
+      "only needs longer to start, raise --wait.",
+      by_probe ? "requests" : "writes", client.last_failure);
 }
 
 std::string failures_of(const ApplicationSeen& seen) {
@@ -84,8 +86,9 @@ ApplicationPrediction predict_application(const model::Cluster& cluster, const a
     if (seconds && part.required && part.kind == application::Kind::service)
       prediction.restart_s = std::max(prediction.restart_s.value_or(0), *seconds);
   }
-  prediction.may_fail_over = std::ranges::any_of(
-      simulation.quorums, [](const failure::DataQuorumAfter& quorum) { return quorum.left < quorum.members; });
+  prediction.may_fail_over = std::ranges::any_of(simulation.quorums, [&](const failure::DataQuorumAfter& quorum) {
+    return application.parts[quorum.part].required && quorum.left < quorum.members;
+  });
   return prediction;
 }
 
@@ -118,6 +121,7 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
     broken.push_back(fmt::format("{}, but {}", promise, have_no_task(seen.without_task)));
   else if (predicted.state == State::works && state == State::recovers && !predicted.may_fail_over)
     broken.push_back(promise + ", but it was interrupted");
+  if (state != State::stops && !seen.came_back) broken.push_back(promise + ", but it stopped when all nodes were back");
   if (lost_writes(seen) > 0)
     broken.push_back(fmt::format("{}, but {}", promise, writes_gone(lost_writes(seen), seen.writes->acknowledged, "")));
   if (predicted.restart_s && seen.restarted_s && *seen.restarted_s > *predicted.restart_s + kSlowMachine)
@@ -143,9 +147,10 @@ std::string application_sentence(const Drill& drill, const ApplicationSeen& seen
   return fmt::format("{}", fmt::join(sentences, " "));
 }
 
-std::tuple<bool, bool, State, int> weight_of(const Drill& drill, const ApplicationSeen& seen) {
+DrillWeight weight_of(const Drill& drill, const ApplicationSeen& seen) {
   const int failed = seen.main_client().value_or(ClientSeen()).failed;
-  return {lost_writes(seen) > 0, !broken_promises(drill, seen).empty(), state_seen(seen), failed};
+  return {lost_writes(seen) > 0, !broken_promises(drill, seen).empty(), !seen.came_back,
+          state_seen(seen),      !seen.update_failure.empty(),          failed};
 }
 
 }  // namespace planner::drills

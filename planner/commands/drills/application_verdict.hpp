@@ -26,7 +26,9 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
 /// What a user should know first: "db came back empty: 212 of 212 writes from before the loss are gone."
 std::string application_sentence(const Drill& drill, const ApplicationSeen& seen);
 
-/// Higher for what a user should read first: lost writes, a broken promise, the state, failed requests.
-std::tuple<bool, bool, application::State, int> weight_of(const Drill& drill, const ApplicationSeen& seen);
+/// Higher for what a user should read first: lost writes, a broken promise, an application that stays down, the state,
+/// a failed update, failed requests.
+using DrillWeight = std::tuple<bool, bool, bool, application::State, bool, int>;
+DrillWeight weight_of(const Drill& drill, const ApplicationSeen& seen);
 
 }  // namespace planner::drills

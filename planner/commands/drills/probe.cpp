@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <regex>
 #include <set>
+#include <span>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::drills {
 namespace {
@@ -46,15 +48,15 @@ std::set<std::string> routed_hosts(std::span<const model::Service> services) {
   return hosts;
 }
 
-bool may_use_host_network(const model::Service& service) {
-  return std::ranges::any_of(
-      service.networks, [](const model::Attachment& each) { return each.name->find("host") != std::string::npos; });
+bool is_host_network(const yaml::YamlField& definition) {
+  const stackfile::StackObject network = stackfile::read_object(definition);
+  return network.external && network.name.value_or(definition.key) == "host";
 }
 
 /// Sets Probe::on_mesh. Returns why no node can answer; empty if one may.
-std::string find_port(Probe& probe, std::span<const model::Service> services) {
+std::string find_port(Probe& probe, const stackfile::Stack& stack) {
   std::set<int> published;
-  for (const model::Service& service : services)
+  for (const model::Service& service : stack.services)
     for (const model::PortMapping& port : service.ports) {
       if (!port.published || *port.protocol != "tcp") continue;
       published.insert(*port.published);
@@ -63,7 +65,7 @@ std::string find_port(Probe& probe, std::span<const model::Service> services) {
       return "";
     }
   probe.on_mesh = false;
-  if (std::ranges::any_of(services, may_use_host_network)) return "";
+  if (std::ranges::any_of(stack.definitions.networks, is_host_network)) return "";
   if (published.empty()) return "no service publishes a TCP port, so no client can reach the application";
   std::vector<std::string> numbers;
   for (const int port : published) numbers.push_back(std::to_string(port));
@@ -72,14 +74,14 @@ std::string find_port(Probe& probe, std::span<const model::Service> services) {
 
 }  // namespace
 
-ProbeReading read_probe(std::string_view written, std::span<const model::Service> services) {
+ProbeReading read_probe(std::string_view written, const stackfile::Stack& stack) {
   if (written.starts_with("https://"))
     return {std::nullopt, "the probe speaks plain HTTP; give it such a port, or use curl in --write and --read"};
   ProbeReading reading{parse_probe(std::string(written))};
   if (!reading.probe)
     return {std::nullopt, "write PORT/PATH, such as 80/health, or with a host name, such as shop.example:80/health"};
-  if (std::string error = find_port(*reading.probe, services); !error.empty()) return {std::nullopt, std::move(error)};
-  if (const std::set<std::string> hosts = routed_hosts(services); reading.probe->host.empty() && !hosts.empty()) {
+  if (std::string error = find_port(*reading.probe, stack); !error.empty()) return {std::nullopt, std::move(error)};
+  if (const std::set<std::string> hosts = routed_hosts(stack.services); reading.probe->host.empty() && !hosts.empty()) {
     reading.probe->host = *hosts.begin();
     reading.note = fmt::format("The probe asked for the host {}, which a router of Traefik names.", *hosts.begin());
     if (hosts.size() > 1)

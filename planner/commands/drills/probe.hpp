@@ -1,13 +1,12 @@
 #pragma once
 // Reads --probe, and completes it from the stack: the kind of the port, and the host name that a proxy expects.
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
-#include "planner/base/model/service.hpp"
 #include "planner/commands/drills/application_rehearsal.hpp"
+#include "planner/input/stackfile/stack.hpp"
 
 namespace planner::drills {
 
@@ -18,6 +17,6 @@ struct ProbeReading {
 };
 
 /// "80/health", "shop.example:80/health" or "http://shop.example/health".
-ProbeReading read_probe(std::string_view written, std::span<const model::Service> services);
+ProbeReading read_probe(std::string_view written, const stackfile::Stack& stack);
 
 }  // namespace planner::drills

@@ -96,6 +96,7 @@ Json json_application(const Drill& drill, const ApplicationSeen& seen) {
           {"services_hit", hit},
           {"services_without_task", seen.without_task},
           {"came_back", seen.came_back},
+          {"update_failure", seen.update_failure.empty() ? Json(nullptr) : Json(seen.update_failure)},
           {"summary", application_sentence(drill, seen)}};
 }
 

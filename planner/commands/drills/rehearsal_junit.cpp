@@ -29,37 +29,34 @@ Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(), Xml::join(wrong, "; "));
 }
 
-struct CaseCounts {
-  std::size_t tests = 0, failures = 0, errors = 0;
-};
-
-Xml suite(const std::string& file, const CaseCounts& counts, const Xml& cases) {
-  return Xml(
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-      "<testsuite name=\"swarmplan rehearse {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n{}</testsuite>\n",
-      file, counts.tests, counts.failures, counts.errors, cases);
-}
-
+/// `broke_off` says why the drills did not begin or go on; it adds a case that fails.
 template <class Plan, class Seen>
-Xml suite_of(const Plan& plan, const Seen& seen) {
-  std::size_t failures = 0;
+Xml suite_of(const Plan& plan, const Seen& seen, const std::string& broke_off = "") {
+  std::size_t tests = plan.drills.size(), failures = 0;
   const std::size_t tried = std::min(plan.drills.size(), seen.drills.size());
   Xml cases;
   for (std::size_t i = 0; i < plan.drills.size(); ++i) {
     cases += case_of(plan, i, seen);
     if (i < tried && !differences(plan, plan.drills[i], seen.drills[i]).empty()) ++failures;
   }
-  return suite(plan.file, {plan.drills.size(), failures, plan.drills.size() - tried}, cases);
+  if (!broke_off.empty()) {
+    cases += Xml("  <testcase classname=\"{}\" name=\"all drills can be tried\">", plan.name);
+    cases +=
+        Xml("<failure message=\"{}\">{}</failure></testcase>\n", broke_off.substr(0, broke_off.find('\n')), broke_off);
+    ++tests;
+    ++failures;
+  }
+  return Xml(
+      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+      "<testsuite name=\"swarmplan rehearse {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\">\n{}</testsuite>\n",
+      plan.file, tests, failures, plan.drills.size() - tried, cases);
 }
 
 }  // namespace
 
 Xml emit_rehearsal_junit(const RehearsalPlan& plan, const RehearsalSeen& seen) {
-  const std::string& why = seen.never_up.empty() ? seen.trouble : seen.never_up;
-  if (!plan.application || seen.started || why.empty()) return suite_of(plan, seen);
-  const Xml start = Xml("  <testcase classname=\"{}\" name=\"the application comes up\">", plan.name);
-  return suite(plan.file, {1, 1, 0},
-               Xml("{}<failure message=\"{}\">{}</failure></testcase>\n", start, why.substr(0, why.find('\n')), why));
+  if (!plan.application) return suite_of(plan, seen);
+  return suite_of(plan, seen, seen.never_up.empty() ? seen.trouble : seen.never_up);
 }
 
 Xml emit_network_rehearsal_junit(const NetworkPlan& plan, const NetworkSeen& seen) { return suite_of(plan, seen); }

@@ -17,17 +17,21 @@ namespace planner::drills {
 namespace {
 
 constexpr const char* kEmptyPaths = "These paths started empty on each node";
-constexpr const char* kSharedStorage = "A folder that never fails stood in for the shared storage of";
-constexpr const char* kLocalVolumes = "A local volume stood in for the driver or the device of";
-constexpr const char* kLogs = "The logs stayed on the nodes, whatever the logging driver of";
-constexpr const char* kLimits = "This machine has too few processors, so there was no limit on them for";
-constexpr const char* kReservations = "All nodes share this machine, so nothing was reserved for";
-constexpr const char* kCapabilities = "The capabilities for the clock and the kernel of this machine were taken from";
-constexpr const char* kConstraints = "Constraints on ids, addresses and processors were changed or left out for";
+constexpr const char* kSharedStorage = "This shared storage was replaced by a folder that never fails";
+constexpr const char* kLocalVolumes = "These volumes were local ones, without their driver or device";
+constexpr const char* kLogs = "These services kept their logs on the nodes, without their logging driver";
+constexpr const char* kLimits = "This machine has too few processors, so these services had no limit on them";
+constexpr const char* kReservations = "All nodes share this machine, so nothing was reserved for these services";
+constexpr const char* kCapabilities = "These services did not get the capabilities for the clock and the kernel";
+constexpr const char* kConstraints =
+    "Constraints on ids, addresses and processors were changed or left out for these services";
+constexpr const char* kOwnSettings = "These settings came from the images, and not from the nodes";
 
-/// A node has these from the real machine, or needs them for its engine.
-constexpr std::array kSystemFolders{"/usr",  "/bin", "/sbin", "/lib", "/lib32", "/lib64",   "/libx32",
-                                    "/proc", "/sys", "/dev",  "/etc", "/run",   "/var/run", "/.rehearsal"};
+/// A node needs these for its engine.
+constexpr std::array kSystemFolders{"/proc", "/sys", "/dev", "/etc", "/run", "/var/run", "/.rehearsal"};
+/// Every real node has these, and an empty one would break the programs of an image.
+constexpr std::array kSystemSettings{"/etc/localtime", "/etc/timezone", "/usr/share/zoneinfo", "/etc/passwd",
+                                     "/etc/group",     "/etc/hosts",    "/etc/resolv.conf"};
 constexpr std::array kSocketsOfEngine{"/var/run/docker.sock", "/run/docker.sock"};
 constexpr std::array kFilesWithoutEnding{"localtime", "timezone",   "machine-id", "hostname", "hosts",
                                          "passwd",    "os-release", "group",      "Caddyfile"};
@@ -71,6 +75,20 @@ std::string bound_folder(const Json& mount) {
   return text_at(mount, "/VolumeOptions/DriverConfig/Options/mountpoint");
 }
 
+/// Volumes with the same export are one folder, whatever their names. One export may also lie inside another.
+std::string shared_folder(const Json& mount, const std::string& server) {
+  const std::string device = text_at(mount, "/VolumeOptions/DriverConfig/Options/device");
+  const std::size_t path = device.find('/');
+  if (server.empty() || path == std::string::npos) return "/volumes/" + text_at(mount, "/Source");
+  return fmt::format("/exports/{}{}", server, device.substr(path));
+}
+
+bool is_system_setting(const Json& mount) {
+  const std::string source = plain_path(text_at(mount, "/Source"));
+  return is_one_of(kSystemSettings, plain_path(text_at(mount, "/Target"))) &&
+         std::ranges::any_of(kSystemSettings, [&](const char* path) { return catalogue::lies_under(source, path); });
+}
+
 }  // namespace
 
 std::string folder_of(Sharing sharing) {
@@ -102,7 +120,7 @@ Sharing SpecChanger::sharing_of(const Json& mount) const {
 /// Returns where the path is on a node.
 std::string SpecChanger::provide(const Json& spec, NodePath path, Sharing sharing) {
   path.path = plain_path(path.path);
-  if (sharing != Sharing::node || path.path == "/" || meets_any(kSystemFolders, path.path) ||
+  if (sharing != Sharing::node || meets_any(kSystemFolders, path.path) || meets_any(kPathsOfPrograms, path.path) ||
       meets_any(engine_folders_, path.path))
     path.path = folder_of(sharing) + path.path;
   path.user = text_at(spec, "/TaskTemplate/ContainerSpec/User");
@@ -135,16 +153,30 @@ void SpecChanger::change_volume(const Json& spec, Json& mount) {
     changed_[kSharedStorage].insert(name);
   else if (folder.empty() && (had_driver || mount["Type"] == "cluster"))
     changed_[kLocalVolumes].insert(name);
+  if (folder.empty() && sharing != Sharing::node) folder = shared_folder(mount, planned_mount(spec, mount).server);
   mount["Type"] = "volume";
   mount.erase("ClusterOptions");
   if (mount.contains("VolumeOptions")) mount["VolumeOptions"].erase("DriverConfig");
-  if (folder.empty() && sharing != Sharing::node) folder = "/volumes/" + name;
   if (folder.empty()) return;
   const bool copied = !planned_mount(spec, mount).copy_of.empty();
   if (!copied && sharing == Sharing::node) changed_[kEmptyPaths].insert(folder);
   const std::string device = provide(spec, {folder, copied ? folder : ""}, sharing);
   mount["VolumeOptions"]["DriverConfig"] = {{"Name", "local"},
                                             {"Options", {{"type", "none"}, {"o", "bind"}, {"device", device}}}};
+}
+
+void SpecChanger::change_mounts(Json& spec) {
+  Json kept = Json::array();
+  for (Json& mount : mounts_of(spec)) {
+    if (is_system_setting(mount)) {
+      changed_[kOwnSettings].insert(text_at(mount, "/Target"));
+      continue;
+    }
+    if (mount["Type"] == "bind") change_bind(spec, mount);
+    if (mount["Type"] == "volume" || mount["Type"] == "cluster") change_volume(spec, mount);
+    kept.push_back(mount);
+  }
+  mounts_of(spec) = std::move(kept);
 }
 
 void SpecChanger::change_container(Json& spec) {
@@ -195,18 +227,14 @@ void SpecChanger::change(std::vector<Json>& specs) {
   for (Json& spec : specs) {
     change_container(spec);
     change_task(spec);
-    for (Json& mount : mounts_of(spec)) {
-      if (mount["Type"] == "bind") change_bind(spec, mount);
-      if (mount["Type"] == "volume" || mount["Type"] == "cluster") change_volume(spec, mount);
-    }
+    change_mounts(spec);
   }
 }
 
 std::vector<std::string> SpecChanger::notes() const {
   std::vector<std::string> sentences;
   for (const auto& [words, things] : changed_)
-    sentences.push_back(fmt::format("{}{} {}.", words, words == kEmptyPaths ? ":" : "",
-                                    text::enumerate({things.begin(), things.end()})));
+    sentences.push_back(fmt::format("{}: {}.", words, text::enumerate({things.begin(), things.end()})));
   return sentences;
 }
 

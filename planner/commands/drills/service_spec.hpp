@@ -1,6 +1,7 @@
 #pragma once
 // Changes a service, as Docker has read it from the stack file, so that it can run on the nodes of a rehearsal and gets
 // nothing of the real machine. The format is the ServiceSpec of Docker's Engine API.
+#include <array>
 #include <map>
 #include <set>
 #include <string>
@@ -10,6 +11,19 @@
 #include "planner/output/languages/json_text.hpp"
 
 namespace planner::drills {
+
+/// What each node has of the real machine, read-only, so that dockerd, runc and iptables can run.
+inline constexpr std::array kPathsOfPrograms{"/usr",
+                                             "/bin",
+                                             "/sbin",
+                                             "/lib",
+                                             "/lib32",
+                                             "/lib64",
+                                             "/libx32",
+                                             "/etc/alternatives",
+                                             "/etc/apparmor.d",
+                                             "/etc/ld.so.cache",
+                                             "/etc/protocols"};
 
 /// On each node, the folder that holds the files of one kind of sharing: "/.rehearsal/zone".
 std::string folder_of(Sharing sharing);
@@ -44,6 +58,7 @@ class SpecChanger {
   Sharing sharing_of(const Json& mount) const;
   void change_bind(const Json& spec, Json& mount);
   void change_volume(const Json& spec, Json& mount);
+  void change_mounts(Json& spec);
   void change_container(Json& spec);
   void change_task(Json& spec);
   std::string provide(const Json& spec, NodePath path, Sharing sharing);

@@ -57,7 +57,8 @@ std::vector<std::size_t> TaskProgress::without_task() const {
     if (task.wanted && task.phase != TaskPhase::complete) restarting.insert(task.service);
   for (const CensusTask& task : census_) {
     all.insert(task.service);
-    if (task.phase == TaskPhase::complete && !restarting.contains(task.service)) fine.insert(task.service);
+    const bool is_done = task.phase == TaskPhase::complete && !restarting.contains(task.service);
+    if (is_done && !application_.services[task.service].is_server) fine.insert(task.service);
   }
   std::vector<std::size_t> services;
   for (std::size_t service = 0; service < application_.services.size(); ++service)

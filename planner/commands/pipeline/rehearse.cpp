@@ -210,12 +210,12 @@ PlannedRehearsal plan_rehearsal_of_dump(std::string_view dump, std::string_view 
 
 /// Adds the application of `facts`, and the drills with what the report says of each.
 void add_application_drills(PlannedRehearsal& planned, report::Report& report, const RehearsalQuestion& question,
-                            const model::InputFiles& inputs) {
+                            const model::InputFiles& inputs, const std::set<std::string>& also_copied) {
   rules::Facts& facts = report.facts;
   find_hazards(facts.cluster, facts.stack, inputs);
   const application::Application application = failure::find_application(facts.cluster, facts.stack);
   drills::DrillsAsked asked = drills_asked(question);
-  describe_application(planned, report, application, *question.application, inputs);
+  describe_application(planned, report, application, *question.application, inputs, also_copied);
   asked.update = services_to_update(planned, question.application->update);
   planned.plan.application->chooses_drills = asked.empty();
   drills::DrillsChosen chosen = drills::choose_drills(facts.cluster, application, asked);
@@ -258,7 +258,7 @@ PlannedRehearsal plan_application_rehearsal(std::string_view text, std::string_v
     facts.stack = stackfile::make_stack(facts.cluster);
     planned.smaller = drills::smaller_layouts(whole);
     add_engines(planned, report, question);
-    add_application_drills(planned, report, question, inputs);
+    add_application_drills(planned, report, question, inputs, paths_from_working_folder(text, file, inputs));
   }
   planned.errors = model::visible(std::move(planned.errors));
   return planned;

@@ -14,7 +14,9 @@
 #include "planner/commands/drills/application_services.hpp"
 #include "planner/commands/drills/probe.hpp"
 #include "planner/commands/drills/saved_images.hpp"
+#include "planner/commands/pipeline/assess.hpp"
 #include "planner/input/compose/conversion.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
 #include "planner/input/stackfile/rehearsable.hpp"
@@ -47,13 +49,6 @@ std::vector<drills::Deployment> deployments_of(const report::Report& report, con
     same->files.push_back(deployed_file(file.text));
   }
   return deployments;
-}
-
-/// ${PWD}/conf is a way to write a relative path.
-bool names_working_folder(const model::InputFiles& inputs) {
-  return std::ranges::any_of(inputs.stacks, [](const model::GivenStack& file) {
-    return file.text.find("${PWD") != std::string::npos || file.text.find("$PWD") != std::string::npos;
-  });
 }
 
 struct Describer {
@@ -90,7 +85,14 @@ void Describer::add_images() const {
     else if (service.is_global() || service.count() > 0)
       images.insert(image);
   }
-  for (const std::string& image : images) application.images.push_back(drills::wanted_image(image));
+  std::vector<std::string> with_digest;
+  for (const std::string& image : images) {
+    application.images.push_back(drills::wanted_image(image));
+    if (image.find('@') != std::string::npos) with_digest.push_back(application.images.back().tagged);
+  }
+  if (!with_digest.empty())
+    note(fmt::format("docker save keeps no digests, so these images were found by their tags alone: {}.",
+                     text::enumerate(with_digest)));
 }
 
 void Describer::add_copied() const {
@@ -109,14 +111,16 @@ void Describer::add_copied() const {
 void Describer::add_externals(const char* kind, const std::vector<std::string>& used,
                               const std::vector<yaml::YamlField>& definitions) const {
   const bool is_network = kind == std::string_view("network");
+  std::set<std::string> names;  // two keys may have the same one
   for (const std::string& key : used) {
     const auto definition = std::ranges::find(definitions, key, &yaml::YamlField::key);
     const bool is_defined = definition != definitions.end();
     const stackfile::StackObject object = is_defined ? stackfile::read_object(*definition) : stackfile::StackObject();
     const std::string name = object.name.is_given() ? *object.name : key;
     if (is_network && std::ranges::find(kNetworksOfEngine, name) != kNetworksOfEngine.end()) continue;
-    if (is_defined ? object.external : !is_network) application.externals.push_back({kind, name});
+    if (is_defined ? object.external : !is_network) names.insert(name);
   }
+  for (const std::string& name : names) application.externals.push_back({kind, name});
 }
 
 void Describer::add_values(model::Asking option, const char* kind, const std::vector<std::string>& values) const {
@@ -169,7 +173,7 @@ void Describer::add_clients(const ApplicationQuestion& question) const {
   application.read = question.read;
   application.wait_s = question.wait_s;
   if (question.probe.empty()) return;
-  drills::ProbeReading reading = drills::read_probe(question.probe, facts.stack.services);
+  drills::ProbeReading reading = drills::read_probe(question.probe, facts.stack);
   if (!reading.probe) planned.errors.push_back({model::Asking::probe, question.probe, std::move(reading.error)});
   application.probe = std::move(reading.probe);
   note(std::move(reading.note));
@@ -189,17 +193,33 @@ void Describer::note_assumptions() const {
 
 }  // namespace
 
+// The services are read once more, with another spelling of the same folder.
+std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file,
+                                                model::InputFiles inputs) {
+  const std::string mark = "/./.";
+  inputs.variables->at("PWD").insert(0, mark);
+  const Opened opened = open_layout(text, file, inputs);
+  std::set<std::string> paths;
+  if (!opened.cluster) return paths;
+  const stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  const stackfile::DataPlaces places(stack);
+  for (const model::Service& service : stack.services)
+    for (const model::Mount& mount : service.volumes)
+      if (const std::string path = places.source_of(service, mount).path; path.starts_with(mark))
+        paths.insert(path.substr(mark.size()));
+  return paths;
+}
+
 void describe_application(PlannedRehearsal& planned, const report::Report& report,
                           const application::Application& application, const ApplicationQuestion& question,
-                          const model::InputFiles& inputs) {
+                          const model::InputFiles& inputs, const std::set<std::string>& also_copied) {
   const stackfile::Stack& stack = report.facts.stack;
   const bool is_named = !stack.name.empty() && stack.name != model::kUnknownStack;
   const std::string unnamed_stack = is_named ? stack.name : report.facts.cluster.name;
   drills::RehearsedApplication& rehearsed = planned.plan.application.emplace();
   rehearsed.deployments = deployments_of(report, inputs, unnamed_stack);
   for (const auto& [name, value] : *inputs.variables) rehearsed.environment.push_back(name + "=" + value);
-  const std::string working_folder = names_working_folder(inputs) ? inputs.variables->at("PWD") : "";
-  rehearsed.services = drills::application_services(stack, application, unnamed_stack, working_folder);
+  rehearsed.services = drills::application_services(stack, application, unnamed_stack, also_copied);
   rehearsed.memory = drills::memory_of_tasks(stack, planned.plan.engines.size());
 
   const Describer describer{planned, report.facts, inputs};

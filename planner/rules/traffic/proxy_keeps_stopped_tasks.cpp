@@ -4,6 +4,8 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/release.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
@@ -51,19 +53,34 @@ bool is_not_reached_by_task(const std::string& key, const model::Text& value) {
                                          key.ends_with(".loadbalancer.server.url"));
 }
 
+/// Traefik ignores its variables as soon as it has a flag.
+std::string refresh_advice(const model::Service& proxy, bool is_version_2) {
+  const bool has_flags = std::ranges::any_of(
+      words_of(proxy), [](const std::string& word) { return word.find("--providers.") != std::string::npos; });
+  const char* flag = is_version_2 ? "--providers.docker.swarmModeRefreshSeconds" : "--providers.swarm.refreshSeconds";
+  const char* variable =
+      is_version_2 ? "TRAEFIK_PROVIDERS_DOCKER_SWARMMODEREFRESHSECONDS" : "TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS";
+  return has_flags ? fmt::format("add {}=1s to the command of {}", flag, proxy.name)
+                   : fmt::format("add {}=1s to the environment of {}", variable, proxy.name);
+}
+
+/// The labels traefik.swarm.* came with 3.2.2.
+bool lacks_swarm_labels(const model::Service& proxy) {
+  const std::string tag = docker::parse_image_name(*proxy.image).value_or(docker::ImageName()).tag;
+  const std::optional<docker::Releases> releases = docker::parse_releases(tag.substr(tag.starts_with('v') ? 1 : 0));
+  return releases && releases->until <= docker::Release{3, 2, 2};
+}
+
 std::string help_for(const model::Service& service, const model::Service& proxy) {
   const bool is_version_2 = std::ranges::any_of(
       words_of(proxy), [](const std::string& word) { return word.find("swarmmode") != std::string::npos; });
-  const std::string help = fmt::format(
-      "add {} to the command of {}",
-      is_version_2 ? "--providers.docker.swarmModeRefreshSeconds=1s" : "--providers.swarm.refreshSeconds=1s",
-      proxy.name);
+  std::string help = refresh_advice(proxy, is_version_2);
   const auto is_sticky = [](const std::string& key, const model::Text&) { return key.find(".sticky") != key.npos; };
   if (service.endpoint_mode == "dnsrr" || has_label(service, is_sticky)) return help;
   // Traefik refuses a service that has labels of both families.
   const auto is_older = [](const std::string& key, const model::Text&) { return key.starts_with("traefik.docker."); };
   return fmt::format("{}, or give the service the label traefik.{}.lbswarm=true", help,
-                     is_version_2 || has_label(service, is_older) ? "docker" : "swarm");
+                     is_version_2 || lacks_swarm_labels(proxy) || has_label(service, is_older) ? "docker" : "swarm");
 }
 
 std::vector<text::Finding> check(const FileAndLayout& in) {

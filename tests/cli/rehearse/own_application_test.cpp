@@ -1,6 +1,12 @@
 // What rehearse says of the user's own application before it needs root, and the rule that came from a rehearsal.
 #include <doctest/doctest.h>
 
+#include <filesystem>
+#include <fstream>
+
+#include "cli/console/error.hpp"
+#include "cli/rehearse/disk.hpp"
+#include "cli/rehearse/estimate.hpp"
 #include "tests/cli/given_stack.hpp"
 
 namespace cli::test::own_application_test {
@@ -40,6 +46,39 @@ TEST_CASE("options that cannot work together are refused") {
   const GivenStack given("  web: {image: 'shop/web:1'}\n");
   CHECK(has(refusal({"rehearse", "stack.yml", "--write", "true"}), "--write and --read belong together"));
   CHECK(has(refusal({"rehearse", "stack.yml", "--network"}), "--network runs placeholders"));
+}
+
+TEST_CASE("a command that cannot start is refused before anything boots") {
+  const GivenStack given("  web: {image: 'shop/web:1'}\n");
+  const auto refusal_of = [](const char* command) {
+    return refusal({"rehearse", "stack.yml", "--write", command, "--read", "true"});
+  };
+  CHECK(has(refusal_of("./put.sh"), "--write: there is no file ./put.sh"));
+  std::ofstream("put.sh") << "#!/bin/sh\r\n";
+  CHECK(has(refusal_of("put.sh"), "write ./put.sh"));
+  CHECK(has(refusal_of("./put.sh -v"), "run chmod +x ./put.sh"));
+  std::filesystem::permissions("put.sh", std::filesystem::perms::owner_all);
+  CHECK(has(refusal_of("./put.sh"), "has the line ends of Windows"));
+  CHECK(has(refusal_of("no-such-client $1"), "the program no-such-client is not in PATH"));
+  CHECK(has(refusal_of("echo 'open"), "the shell cannot read this command"));
+  for (const char* command : {"A=b env", "if true; then echo $1; fi", "{ true; }", "cd . && true", "\"$CLIENT\" put"})
+    CHECK(has(refusal_of(command), "1 image is missing"));
+}
+
+TEST_CASE("too little disk or memory is refused with the way out") {
+  constexpr std::int64_t kGiB = std::int64_t{1} << 30;
+  CHECK_THROWS_WITH_AS(Disk{kGiB * kGiB}, doctest::Contains("sudo TMPDIR=FOLDER"), Error);
+  CHECK(has(too_large(3, 4 * kGiB, {}, 8 * kGiB), "the tasks need 8.0 GiB of it"));
+  CHECK(too_large(3, 4 * kGiB, {}, kGiB).empty());
+}
+
+TEST_CASE("a Traefik that is set up by variables gets a variable, and an older one the label that it knows") {
+  const GivenStack given(
+      "  proxy: {image: 'traefik:v3.1', environment: [TRAEFIK_PROVIDERS_SWARM=true]}\n"
+      "  site: {image: 'site:1', deploy: {update_config: {order: start-first}, labels: [traefik.enable=true]}}\n");
+  CHECK(has(GivenStack::words({"lint", "stack.yml"}),
+            "add TRAEFIK_PROVIDERS_SWARM_REFRESHSECONDS=1s to the environment of proxy, or give the service the label "
+            "traefik.docker.lbswarm=true"));
 }
 
 TEST_CASE("the fix for a missing label is valid TOML") {

@@ -1,0 +1,55 @@
+#include "cli/rehearse/client_command.hpp"
+
+#include <fmt/format.h>
+#include <unistd.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+
+#include "cli/console/error.hpp"
+#include "cli/process/process.hpp"
+
+namespace cli {
+inline namespace rehearse {
+namespace {
+
+/// Empty if it can be started.
+std::string mistake_in_script(const std::string& path) {
+  if (std::error_code failed; !std::filesystem::is_regular_file(path, failed)) return "there is no file " + path;
+  if (access(path.c_str(), X_OK) != 0) return fmt::format("{0} is not executable; run chmod +x {0}", path);
+  std::string first_line;
+  std::getline(std::ifstream(path), first_line);
+  if (first_line.starts_with("#!") && first_line.ends_with('\r'))
+    return fmt::format("{0} has the line ends of Windows, so it cannot start; run sed -i 's/\\r$//' {0}", path);
+  return "";
+}
+
+/// The shell is asked, because the name may be one of its own commands or keywords.
+std::string mistake_in_name(const std::string& name) {
+  Command look_up{{"/bin/sh", "-c", "command -v -- \"$1\"", "sh", name}, {}};
+  if (const char* path = std::getenv("PATH")) look_up.environment.push_back(std::string("PATH=") + path);
+  if (run_program(look_up).ok()) return "";
+  if (std::error_code failed; std::filesystem::is_regular_file(name, failed))
+    return fmt::format("{0} is not in PATH; write ./{0}", name);
+  return fmt::format("the program {} is not in PATH; install it on this machine, or write its whole path", name);
+}
+
+std::string mistake_in_line(const std::string& line) {
+  if (const Outcome read = run_program({{"/bin/sh", "-n", "-c", line}, {}}); !read.ok())
+    return "the shell cannot read this command: " + read.err.substr(0, read.err.find('\n'));
+  const std::string word = line.substr(0, line.find_first_of(" \t\n;|&"));
+  if (word.empty() || word.find_first_of("\"'`$\\=(~*?[<>#") != std::string::npos) return "";  // the shell decides
+  return word.find('/') == std::string::npos ? mistake_in_name(word) : mistake_in_script(word);
+}
+
+}  // namespace
+
+void check_command(const std::string& option, const std::string& line) {
+  if (line.empty()) return;
+  if (const std::string mistake = mistake_in_line(line); !mistake.empty())
+    throw Error(ExitCode::bad_input, fmt::format("{}: {}", option, mistake));
+}
+
+}  // namespace rehearse
+}  // namespace cli
