@@ -11,6 +11,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 #include <sstream>
+#include <tuple>
 
 #include "cli/process/process.hpp"
 #include "cli/rehearse/http.hpp"
@@ -86,19 +87,21 @@ std::string address_on_bridge(const Programs& programs) {
   return address.substr(0, address.find('/'));
 }
 
-/// Makes this namespace answer for the virtual addresses, and pass on their connections.
+/// Makes this namespace answer for the virtual addresses, and pass on their connections. They are not on eth0,
+/// because the engine removes one from there with the last task of its service.
 bool serve(const Programs& programs, const std::vector<TaskEndpoint>& endpoints, BalancedNetwork& network) {
   std::set<std::string> addresses;
   for (const TaskEndpoint& endpoint : endpoints)
     if (!endpoint.virtual_address.empty()) addresses.insert(endpoint.virtual_address);
   std::string changes;
-  for (const std::string& address : addresses) changes += fmt::format("address replace {}/32 dev eth0\n", address);
+  for (const std::string& address : addresses) changes += fmt::format("address replace {}/32 dev lo\n", address);
   for (const std::string& address : network.addresses)
-    if (!addresses.contains(address)) changes += fmt::format("address delete {}/32 dev eth0\n", address);
+    if (!addresses.contains(address)) changes += fmt::format("address delete {}/32 dev lo\n", address);
   if (!feed(programs, {"ip", "-batch", "-"}, changes)) return false;
   network.addresses = std::move(addresses);
   for (const char* device : {"all", "eth0"})
-    std::ofstream(fmt::format("/proc/sys/net/ipv4/conf/{}/send_redirects", device)) << 0;
+    for (const char* setting : {"send_redirects", "arp_ignore"})
+      std::ofstream(fmt::format("/proc/sys/net/ipv4/conf/{}/{}", device, setting)) << 0;
   return set_rules(programs, planner::drills::balancer_rules(endpoints, network.rules.empty()));
 }
 
@@ -136,7 +139,8 @@ bool kernel_has_ipvs(const Programs& programs) {
 }
 
 void be_balancer(const Programs& programs, bool has_ipvs) {
-  std::map<std::pair<std::string, ino_t>, BalancedNetwork> known;
+  // A new namespace may get the number of the one before it, so the time of its creation counts too.
+  std::map<std::tuple<ino_t, time_t, long>, BalancedNetwork> known;
   for (;; pause_for(kPause)) {
     decltype(known) present;
     std::error_code failed;
@@ -145,7 +149,8 @@ void be_balancer(const Programs& programs, bool has_ipvs) {
       const std::string name = file.path().filename();
       struct stat status {};
       if ((name != kIngress && !name.starts_with("lb_")) || stat(file.path().c_str(), &status) != 0) continue;
-      BalancedNetwork& network = present[{name, status.st_ino}] = std::move(known[{name, status.st_ino}]);
+      const std::tuple key(status.st_ino, status.st_ctim.tv_sec, status.st_ctim.tv_nsec);
+      BalancedNetwork& network = present[key] = std::move(known[key]);
       if (!network.forwards) network.forwards = turn_on_forwarding(file.path());
       if (has_ipvs) continue;
       if (network.id.empty()) network.id = id_of_network(name);
