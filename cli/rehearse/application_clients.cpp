@@ -18,7 +18,7 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
-#include "cli/rehearse/http.hpp"
+#include "cli/rehearse/https.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/sandbox.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -58,14 +58,16 @@ RequestLog read_log(const char* log) {
 /// A port that only nodes with a task have is tried on the next node too, as a load balancer would do.
 [[noreturn]] void send_request(const planner::drills::Probe& probe, const std::vector<std::string>& entries,
                                std::size_t turn) {
+  signal(SIGCHLD, SIG_DFL);  // or the exit code of curl would be lost
+  const auto send = probe.is_https ? https_to_address : http_to_address;
   LoggedRequest request{.start = now(), .entry = "-", .failure = "no node is left"};
   for (std::size_t tried = 0; tried < entries.size(); ++tried) {
     request.entry = entries[(turn + tried) % entries.size()];
-    const HttpReply reply = http_to_address(request.entry, probe.port,
-                                            {.path = probe.path,
-                                             .host = probe.host.empty() ? request.entry : probe.host,
-                                             .limit = kLongestRequest,
-                                             .status_only = true});
+    const HttpReply reply = send(request.entry, probe.port,
+                                 {.path = probe.path,
+                                  .host = probe.host.empty() ? request.entry : probe.host,
+                                  .limit = kLongestRequest,
+                                  .status_only = true});
     request.answered = reply.ok();
     request.number = reply.status;
     request.failure = reply.status == 0 ? reply.failure : reply.ok() ? "" : fmt::format("status {}", reply.status);

@@ -21,8 +21,6 @@ namespace {
 
 using planner::drills::RehearsedApplication;
 
-constexpr int kFirstRedirect = 300;
-
 void start_nodes(RehearsalContext& context, const ApplicationFiles& files) {
   context.speaker.doing(0, "making the disks of the nodes");
   set_up_machines(context);
@@ -52,11 +50,10 @@ void note_what_is_not_tried(const RehearsalContext& context, const ApplicationCl
   if (!optional.empty() && context.plan.application->chooses_drills)
     context.speaker.note(fmt::format("The report does not require {}, so no drill was chosen for {}.",
                                      planner::text::enumerate(optional), optional.size() == 1 ? "it" : "them"));
-  if (const RequestLog requests = clients.requests(); !requests.empty() && requests.back().number >= kFirstRedirect)
+  if (planner::drills::is_redirected(clients.requests()))
     context.speaker.note(
-        fmt::format("The probe got the status {}. A proxy sends such a redirect even when the services "
-                    "behind it are down, so choose a path that they answer.",
-                    requests.back().number));
+        "The probe got a redirect. A proxy sends one even when the services behind it are down, so ask for a path that "
+        "they answer. --probe 443/PATH uses HTTPS.");
 }
 
 /// Without this check, a mistake in the commands would look like lost writes.
@@ -157,6 +154,7 @@ std::string prepare_next_drill(RunningApplication& running, const planner::drill
   context.speaker.note(fmt::format(
       "Drill {} did not leave the application as it was, so it was deployed again with empty disks.", drills_run));
   running.clients.stop();
+  running.stored.clear();
   deploy_again(context, running.deployed);
   running.clients.start(all_on(context));
   const ApplicationWatch watch = watch_start(context, running.clients);

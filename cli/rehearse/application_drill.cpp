@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "cli/rehearse/application_watch.hpp"
 #include "cli/rehearse/drill.hpp"
@@ -48,6 +49,7 @@ class ApplicationDrill {
   void begin();
   void update();
   void watch_loss(double lost_at);
+  void find_moved_data(const TaskCensus& after, const std::vector<EngineIndex>& engines);
   void compare_tasks(const TaskCensus& after);
   void restart_for_reading();
   void watch_return();
@@ -87,6 +89,7 @@ void ApplicationDrill::count_writes() {
 
 void ApplicationDrill::begin() {
   before_ = wait_for_census(context_);
+  acknowledged_ = before_loss_ = std::exchange(running_.stored, {});
   clients_.stop();
   add_acknowledged(now());
   clients_.start(left_);
@@ -106,6 +109,17 @@ void ApplicationDrill::update() {
   if (service.needed && update.had_no_task) seen_.interrupted = {service.name};
 }
 
+void ApplicationDrill::find_moved_data(const TaskCensus& after, const std::vector<EngineIndex>& engines) {
+  const std::set<std::size_t> running = services_on(after, engines);
+  std::set<std::size_t> stayed;
+  for (const EngineIndex engine : engines)
+    std::ranges::set_intersection(services_on(before_, {engine}), services_on(after, {engine}),
+                                  std::inserter(stayed, stayed.end()));
+  for (const std::size_t index : services_on(before_, all_engines_))
+    if (application_.services[index].has_local_data && running.contains(index) && !stayed.contains(index))
+      seen_.moved_data.push_back(application_.services[index].name);
+}
+
 void ApplicationDrill::compare_tasks(const TaskCensus& after) {
   const std::set<std::size_t> kept = services_on(before_, left_), running = services_on(after, left_);
   const std::vector<EngineIndex> lost = planner::drills::engines_lost(context_.plan, drill_);
@@ -114,13 +128,7 @@ void ApplicationDrill::compare_tasks(const TaskCensus& after) {
     seen_.hit.push_back({service.name, tasks_on(before_, index, lost), tasks_on(before_, index, all_engines_)});
     if (service.needed && !kept.contains(index)) seen_.interrupted.push_back(service.name);
   }
-  std::set<std::size_t> stayed;
-  for (const EngineIndex engine : left_)
-    std::ranges::set_intersection(services_on(before_, {engine}), services_on(after, {engine}),
-                                  std::inserter(stayed, stayed.end()));
-  for (const std::size_t index : services_on(before_, all_engines_))
-    if (application_.services[index].has_local_data && running.contains(index) && !stayed.contains(index))
-      seen_.moved_data.push_back(application_.services[index].name);
+  find_moved_data(after, left_);
   for (const std::size_t index : services_on(before_, all_engines_))
     if (application_.services[index].needed && !running.contains(index))
       seen_.without_task.push_back(application_.services[index].name);
@@ -144,10 +152,14 @@ void ApplicationDrill::watch_loss(double lost_at) {
   }
   clients_.stop();
   if (application_.probe) seen_.requests = client_seen(clients_.requests(), lost_at, repaired_at);
+  seen_.redirected = planner::drills::is_redirected(clients_.requests());
   if (application_.write.empty()) return;
   seen_.writer = client_seen(clients_.writes(), lost_at, repaired_at);
   add_acknowledged(lost_at);
-  if (!seen_.writer->fails_at_end) count_writes();
+  // While a store waits for its node, a number that --read lacks is not gone.
+  const bool runs_without_data =
+      !seen_.moved_data.empty() && seen_.without_task.empty() && !drill_.application->may_fail_over;
+  if (!seen_.writer->fails_at_end || runs_without_data) count_writes();
 }
 
 /// A program that does not reconnect hides the stored numbers. Jobs may change them, so they run again only if a store
@@ -164,7 +176,9 @@ void ApplicationDrill::restart_for_reading() {
 void ApplicationDrill::watch_return() {
   doing("waiting until the application answers with all nodes");
   clients_.start(all_engines_);
-  seen_.came_back = running_.works = watch_application(context_, clients_, all_engines_, all_engines_).is_up;
+  const ApplicationWatch watch = watch_application(context_, clients_, all_engines_, all_engines_);
+  seen_.came_back = running_.works = watch.is_up;
+  if (seen_.moved_data.empty()) find_moved_data(watch.tasks.census(), all_engines_);
   if (application_.write.empty()) return;
   clients_.stop();
   add_acknowledged(0);
@@ -173,6 +187,7 @@ void ApplicationDrill::watch_return() {
   if (running_.works) count_writes();
   seen_.writes = {static_cast<int>(acknowledged_.size())};
   if (!lost_) return;
+  std::ranges::set_difference(acknowledged_, *lost_, std::inserter(running_.stored, running_.stored.end()));
   seen_.writes->lost = static_cast<int>(lost_->size());
   seen_.writes->all_earlier_lost = !before_loss_.empty() && std::ranges::includes(*lost_, before_loss_);
 }

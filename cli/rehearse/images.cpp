@@ -45,6 +45,13 @@ bool is_compressed(const std::string& archive, const std::string& manifest) {
          (manifest.find("blobs/") != std::string::npos && manifest.find("LayerSources") == std::string::npos);
 }
 
+/// For the command that saves images, which must not overwrite an archive.
+std::string unused_name() {
+  std::string file = "images.tar";
+  for (int number = 2; fs::exists(file); ++number) file = fmt::format("images-{}.tar", number);
+  return file;
+}
+
 /// Gives a node the records of the images, and for each layer a link to its shared files.
 void link_layers(const fs::path& data) {
   const fs::path shared = kLayersOnDisk;
@@ -80,16 +87,15 @@ std::int64_t check_archives(const std::vector<std::string>& archives,
     std::optional<std::set<std::string>> own = planner::drills::tags_in_manifest(manifest);
     if (!own)
       throw Error(ExitCode::bad_input,
-                  Message("--images {}: is not a whole archive of docker save, because it has no manifest.json; "
-                          "docker export writes another format. This writes the right one:\n{}",
-                          archive, Lines{planner::drills::commands_to_save(wanted, "images.tar")}));
+                  Message("--images {}: is not a whole archive of docker save, because it has no manifest.json. "
+                          "It may be cut off, or come from docker export. This writes the right one:\n{}",
+                          archive, Lines{planner::drills::commands_to_save(wanted, unused_name())}));
     tags.merge(*own);
     bytes += static_cast<std::int64_t>(fs::file_size(archive)) * (is_compressed(archive, manifest) ? kGrowth : 1);
   }
   const std::vector<planner::drills::WantedImage> missing = planner::drills::missing_images(wanted, tags);
   if (missing.empty()) return bytes;
-  std::string file = "images.tar";
-  for (int number = 2; fs::exists(file); ++number) file = fmt::format("images-{}.tar", number);
+  const std::string file = unused_name();
   throw Error(
       ExitCode::bad_input,
       Message("a rehearsal reaches no registry, and {} missing. Pull or build {}, run this, and add --images {}:\n{}",

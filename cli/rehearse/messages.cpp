@@ -63,6 +63,7 @@ Json of_application(const planner::drills::ApplicationSeen& seen) {
                {"moved_data", seen.moved_data},
                {"restarted", of_time(seen.restarted_s)},
                {"came_back", seen.came_back},
+               {"redirected", seen.redirected},
                {"update_failure", seen.update_failure}};
   for (const planner::drills::ServiceHit& hit : seen.hit) json["hit"].push_back({hit.name, hit.tasks_lost, hit.tasks});
   if (!seen.writes) return json;
@@ -79,6 +80,7 @@ planner::drills::ApplicationSeen application_of(const Json& json) {
   json.at("without_task").get_to(seen.without_task);
   json.at("moved_data").get_to(seen.moved_data);
   seen.restarted_s = time_of(json.at("restarted"));
+  seen.redirected = json.at("redirected");
   seen.came_back = json.at("came_back");
   seen.update_failure = json.at("update_failure");
   if (json.contains("acknowledged")) seen.writes = {json.at("acknowledged"), std::nullopt, json.at("all_earlier_lost")};

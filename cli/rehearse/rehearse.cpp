@@ -12,6 +12,7 @@
 #include "cli/rehearse/client_command.hpp"
 #include "cli/rehearse/director.hpp"
 #include "cli/rehearse/estimate.hpp"
+#include "cli/rehearse/https.hpp"
 #include "cli/rehearse/images.hpp"
 #include "cli/rehearse/messages.hpp"
 #include "cli/rehearse/programs.hpp"
@@ -78,17 +79,25 @@ std::vector<std::string> inputs_of(const planner::drills::RehearsedApplication& 
   return inputs;
 }
 
-/// What the user can fix without being root is checked first.
-Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
-                               Streams& streams) {
-  const planner::drills::RehearsalPlan& plan = planned.plan;
-  const planner::drills::RehearsedApplication& application = *plan.application;
+void check_inputs(const planner::drills::RehearsedApplication& application, Streams& streams) {
   for (const planner::drills::ExternalObject& object : application.externals)
     if (std::error_code failed; !object.file.empty() && !std::filesystem::is_regular_file(object.file, failed))
       throw Error(ExitCode::bad_input,
                   fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
   check_command("--write", application.write);
   check_command("--read", application.read);
+  if (application.probe && application.probe->is_https) find_curl();
+  for (const std::string& path : application.copied)
+    if (std::error_code failed; !std::filesystem::exists(path, failed))
+      tell(streams, "swarmplan: {} does not exist, so it starts empty on each node\n", path);
+}
+
+/// What the user can fix without being root is checked first.
+Rehearsed rehearse_application(const planner::pipeline::PlannedRehearsal& planned, const RehearseOptions& options,
+                               Streams& streams) {
+  const planner::drills::RehearsalPlan& plan = planned.plan;
+  const planner::drills::RehearsedApplication& application = *plan.application;
+  check_inputs(application, streams);
   const std::int64_t images = check_archives(options.images, application.images);
   const Programs programs = find_programs(options.engine, false, true);
   const std::int64_t on_disk = disk_needed(images, plan.engines.size(), application.copied);

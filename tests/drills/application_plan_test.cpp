@@ -142,13 +142,15 @@ TEST_CASE("the probe is completed from the stack") {
   CHECK(probe("8080").host == "shop.example");
   CHECK(probe("api.example:8080/").host == "api.example");
   CHECK(probe("http://api.example:8080/x").port == 8080);
+  CHECK(probe("https://api.example:8080/x").is_https);
+  CHECK_FALSE(probe("8080").is_https);
 }
 
 TEST_CASE("a wrong question names its cause") {
   CHECK(error_of({"80/"}) == "no service publishes the port 80; the stack publishes 8080");
   CHECK(error_of({"/health"}).starts_with("write PORT/PATH"));
   CHECK(error_of({"8080/a\r\nHost: b"}).starts_with("write PORT/PATH"));
-  CHECK(error_of({"https://shop.example/"}).starts_with("the probe speaks plain HTTP"));
+  CHECK(error_of({"https://shop.example/"}).starts_with("no service publishes the port 443"));
   CHECK(error_of({.update = {"api"}}) == "the stack has no such service; it has db and web");
   CHECK(error_of({.secrets = {"key=file"}}) == "the stack has no external secret of this name; it has key_v2");
 }
@@ -266,6 +268,7 @@ TEST_CASE("a rehearsal that breaks off between two drills says so in every forma
     return pipeline::print_rehearsal(pipeline::plan_as_run(candidates, seen), seen, format, 120);
   };
   CHECK(printed("junit").find("<failure message=\"no task of db keeps running.\">") != std::string::npos);
+  CHECK(printed("junit").find("<system-out>The application stopped") != std::string::npos);
   CHECK(Json::parse(printed("json")).at("never_up") == seen.never_up);
   const std::string text = printed("text");
   CHECK(text.find("The application stopped, because db had no task.") <

@@ -79,6 +79,14 @@ TEST_CASE("the clients decide what was seen, and without them the tasks") {
   CHECK(drills::state_seen({.interrupted = {"db"}, .without_task = {"db"}}) == State::stops);
 }
 
+TEST_CASE("answers do not hide that a service has no task") {
+  drills::ApplicationSeen seen = with_gap(0.1);
+  seen.without_task = {"db"};
+  CHECK(drills::application_sentence(predicted(State::stops), seen).starts_with("db had no task"));
+  seen.redirected = true;
+  CHECK(drills::state_seen(seen) == State::stops);
+}
+
 TEST_CASE("only what is worse than a promise breaks it") {
   const auto broken = [](State state, const drills::ApplicationSeen& seen) {
     return !drills::broken_promises(predicted(state), seen).empty();
@@ -122,7 +130,8 @@ TEST_CASE("the first sentence says what is gone") {
             .starts_with("1 of 300 writes that the application acknowledged is gone."));
   seen.writes->lost.reset();
   CHECK(drills::application_sentence(predicted(State::stops), seen)
-            .ends_with("so none was counted. db started on another node, without its data."));
+            .starts_with("db started on another node, without its data."));
+  CHECK(drills::application_sentence(predicted(State::stops), seen).ends_with("so none was counted."));
 }
 
 TEST_CASE("a slow first start is progress, and a task that fails again and again is not") {

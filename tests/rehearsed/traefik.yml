@@ -6,7 +6,9 @@ services:
       - --providers.${PROVIDER:-swarm}=true
       - --providers.${PROVIDER:-swarm}.exposedByDefault=false
       - --entrypoints.web.address=:80
-    ports: ["80:80"]
+      - --entrypoints.secure.address=:443
+      - --entrypoints.secure.http.tls=true
+    ports: ["80:80", "443:443"]
     volumes: ["/var/run/docker.sock:/var/run/docker.sock:ro"]
     deploy:
       mode: global

@@ -65,6 +65,7 @@ struct Probe {
   int port = 0;
   std::string path;
   bool on_mesh = true;  // every node has the port; otherwise only those with a task
+  bool is_https = false;
 };
 
 struct RehearsedApplication {
@@ -104,7 +105,7 @@ struct ClientSeen {
   std::string last_failure = {};  // "status 502"
 };
 
-/// The writes of one drill.
+/// The writes of one drill, and those that earlier drills have left.
 struct WritesSeen {
   int acknowledged = 0;
   std::optional<int> lost = {};   // nullopt: they could not be read
@@ -129,6 +130,7 @@ struct ApplicationSeen {
   std::optional<double> restarted_s = {};      // until Swarm had started all tasks that it could
   bool came_back = true;                       // it answered again once all nodes were back
   std::string update_failure = {};             // why an update did not end well
+  bool redirected = false;                     // the last answer to the probe was a redirect
 
   /// The one whose requests are counted.
   const std::optional<ClientSeen>& main_client() const { return requests ? requests : writer; }

@@ -101,7 +101,7 @@ std::string tasks_taken(const ApplicationSeen& seen) {
   std::vector<std::string> shares;
   for (const ServiceHit& hit : seen.hit)
     shares.push_back(fmt::format("{} ({} of {})", hit.name, hit.tasks_lost, hit.tasks));
-  return fmt::format("It took tasks of {}.", text::enumerate(shares));
+  return fmt::format("These services lost tasks: {}.", text::enumerate(shares));
 }
 
 report::Section drills_section(const std::vector<Tried>& tried) {
@@ -110,9 +110,11 @@ report::Section drills_section(const std::vector<Tried>& tried) {
     std::vector<std::string> sentences;
     if (tried.size() > 1) sentences.push_back(application_sentence(drill, seen));
     if (seen.requests && seen.writer && seen.writer->failed > 0)
-      sentences.push_back(fmt::format("Besides the requests, {} of {} failed.", seen.writer->failed,
-                                      text::counted(seen.writer->sent, "write")));
+      sentences.push_back(
+          fmt::format("--write failed in {} of {}.", seen.writer->failed, text::counted(seen.writer->sent, "run")));
     if (drill.kind != DrillKind::update && !drill.link) sentences.push_back(tasks_taken(seen));
+    if (state_seen(seen) == application::State::stops && seen.without_task.empty() && !drill.link)
+      sentences.emplace_back("If a program only needs longer to start, raise --wait.");
     if (!drill.kept) sentences.emplace_back("The managers lost their quorum, so Swarm could start no task.");
     if (!sentences.empty())
       section.blocks.emplace_back(

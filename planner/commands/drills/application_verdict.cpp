@@ -47,10 +47,10 @@ std::string stop_sentence(const ApplicationSeen& seen) {
     return fmt::format("The application stopped, because {}.", have_no_task(seen.without_task));
   const bool by_probe = fails_at_end(seen.requests);
   const ClientSeen& client = by_probe ? *seen.requests : *seen.writer;
-  return fmt::format(
-      "The application stopped, although every service that it needs had a task: {} kept failing ({}). If a program "
-      "only needs longer to start, raise --wait.",
-      by_probe ? "requests" : "writes", client.last_failure);
+  const std::string failures =
+      fmt::format("{} kept failing ({})", by_probe ? "requests" : "writes", client.last_failure);
+  if (!seen.moved_data.empty()) return fmt::format("The application stopped: {}.", failures);
+  return fmt::format("The application stopped, although every service that it needs had a task: {}.", failures);
 }
 
 std::string failures_of(const ApplicationSeen& seen) {
@@ -98,6 +98,7 @@ State state_seen(const ApplicationSeen& seen) {
     return seen.interrupted.empty() ? State::works : State::recovers;
   }
   if (fails_at_end(seen.requests) || fails_at_end(seen.writer)) return State::stops;
+  if (seen.redirected && !seen.without_task.empty()) return State::stops;  // only a proxy has answered
   const bool paused = has_paused(seen.requests, kPauseOfRequests) || has_paused(seen.writer, kPauseOfWrites);
   return paused ? State::recovers : State::works;
 }
@@ -133,15 +134,17 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
 std::string application_sentence(const Drill& drill, const ApplicationSeen& seen) {
   std::vector<std::string> sentences;
   if (lost_writes(seen) > 0) sentences.push_back(loss_sentence(seen));
+  if (!(seen.writes && seen.writes->lost) && !seen.moved_data.empty())
+    sentences.push_back(fmt::format("{} started on another node, without {} data.", text::enumerate(seen.moved_data),
+                                    seen.moved_data.size() == 1 ? "its" : "their"));
   if (!seen.update_failure.empty()) sentences.push_back(fmt::format("The update failed: {}.", seen.update_failure));
-  sentences.push_back(answer_sentence(seen));
   if (state_seen(seen) != State::stops && !seen.without_task.empty())
-    sentences.push_back(fmt::format("But {}, which these requests did not notice.", have_no_task(seen.without_task)));
+    sentences.push_back(fmt::format("{}, which the requests did not notice.", have_no_task(seen.without_task)));
+  sentences.push_back(answer_sentence(seen));
+  if (seen.redirected) sentences.emplace_back("The probe got redirects, which a proxy may have sent by itself.");
   if (seen.writes && seen.writes->lost == 0)
     sentences.push_back(fmt::format("None of {} is gone.", text::counted(seen.writes->acknowledged, "write")));
   if (seen.writes && !seen.writes->lost) sentences.emplace_back("The writes could not be read, so none was counted.");
-  if (!(seen.writes && seen.writes->lost) && !seen.moved_data.empty())
-    sentences.push_back(fmt::format("{} started on another node, without its data.", text::enumerate(seen.moved_data)));
   if (!seen.came_back && drill.kind != DrillKind::update)
     sentences.emplace_back("It did not work again by itself when all nodes were back.");
   return fmt::format("{}", fmt::join(sentences, " "));

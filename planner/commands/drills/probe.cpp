@@ -13,18 +13,20 @@
 namespace planner::drills {
 namespace {
 
-constexpr int kLastPort = 65535, kHttpPort = 80;
+constexpr int kLastPort = 65535, kHttpPort = 80, kHttpsPort = 443;
 constexpr std::size_t kLongestProbe = 2000;
 
 std::optional<Probe> parse_probe(const std::string& written) {
   static const std::regex as_option(R"((?:([\w.-]*):)?(\d{1,5})(/[!-~]*)?)");
-  static const std::regex as_address(R"(http://([\w.-]+)(?::(\d{1,5}))?(/[!-~]*)?)");
+  static const std::regex as_address(R"(https?://([\w.-]+)(?::(\d{1,5}))?(/[!-~]*)?)");
   std::smatch parts;
   if (written.size() > kLongestProbe ||
       (!std::regex_match(written, parts, as_option) && !std::regex_match(written, parts, as_address)))
     return std::nullopt;
-  Probe probe{parts[1], parts[2].matched ? std::stoi(parts[2]) : kHttpPort, parts[3].matched ? parts[3].str() : "/"};
+  const int usual_port = written.starts_with("https://") ? kHttpsPort : kHttpPort;
+  Probe probe{parts[1], parts[2].matched ? std::stoi(parts[2]) : usual_port, parts[3].matched ? parts[3].str() : "/"};
   if (probe.port == 0 || probe.port > kLastPort) return std::nullopt;
+  probe.is_https = written.starts_with("https://") || (probe.port == kHttpsPort && !written.starts_with("http://"));
   return probe;
 }
 
@@ -75,8 +77,6 @@ std::string find_port(Probe& probe, const stackfile::Stack& stack) {
 }  // namespace
 
 ProbeReading read_probe(std::string_view written, const stackfile::Stack& stack) {
-  if (written.starts_with("https://"))
-    return {std::nullopt, "the probe speaks plain HTTP; give it such a port, or use curl in --write and --read"};
   ProbeReading reading{parse_probe(std::string(written))};
   if (!reading.probe)
     return {std::nullopt, "write PORT/PATH, such as 80/health, or with a host name, such as shop.example:80/health"};

@@ -16,7 +16,7 @@ struct ProbeReading {
   std::string note = {};   // a sentence on what was assumed
 };
 
-/// "80/health", "shop.example:80/health" or "http://shop.example/health".
+/// "80/health", "shop.example:80/health" or "https://shop.example/health". The port 443 means HTTPS.
 ProbeReading read_probe(std::string_view written, const stackfile::Stack& stack);
 
 }  // namespace planner::drills

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/commands/drills/application_verdict.hpp"
 #include "planner/commands/drills/drill_verdict.hpp"
 #include "planner/commands/drills/rehearsal_report.hpp"
 #include "planner/output/languages/languages.hpp"
@@ -18,6 +19,13 @@ double seconds_of(const NetworkDrillSeen& seen) {
   return longest + seen.recovered.value_or(0);
 }
 
+/// What the user's own application did, also where that was predicted.
+std::string output_of(const Drill& drill, const DrillSeen& seen) {
+  return seen.application ? application_sentence(drill, *seen.application) : "";
+}
+
+std::string output_of(const NetworkDrill&, const NetworkDrillSeen&) { return ""; }
+
 template <class Plan, class Seen>
 Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   const auto& drill = plan.drills[number];
@@ -25,8 +33,12 @@ Xml case_of(const Plan& plan, std::size_t number, const Seen& seen) {
   if (number >= seen.drills.size()) return head + "><error message=\"was not tried\"/></testcase>\n";
   const std::vector<std::string> wrong = differences(plan, drill, seen.drills[number]);
   const Xml start = Xml("{} time=\"{:.1f}\"", head, seconds_of(seen.drills[number]));
-  if (wrong.empty()) return start + "/>\n";
-  return Xml("{}><failure message=\"{}\">{}</failure></testcase>\n", start, wrong.front(), Xml::join(wrong, "; "));
+  const std::string output = output_of(drill, seen.drills[number]);
+  if (wrong.empty() && output.empty()) return start + "/>\n";
+  Xml content;
+  if (!wrong.empty()) content += Xml("<failure message=\"{}\">{}</failure>", wrong.front(), Xml::join(wrong, "; "));
+  if (!output.empty()) content += Xml("<system-out>{}</system-out>", output);
+  return Xml("{}>{}</testcase>\n", start, content);
 }
 
 /// `broke_off` says why the drills did not begin or go on; it adds a case that fails.

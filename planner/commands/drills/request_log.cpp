@@ -45,6 +45,11 @@ bool is_steady(std::span<const LoggedRequest> requests, double now) {
   return last_answer > now - kSteady && std::ranges::any_of(requests, begins_the_run);
 }
 
+bool is_redirected(std::span<const LoggedRequest> requests) {
+  constexpr int kFirstRedirect = 300;
+  return !requests.empty() && requests.back().answered && requests.back().number >= kFirstRedirect;
+}
+
 ClientSeen client_seen(std::span<const LoggedRequest> requests, double from, double to) {
   ClientSeen seen;
   std::vector<double> answers{from, to};

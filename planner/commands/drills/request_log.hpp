@@ -30,6 +30,9 @@ std::vector<LoggedRequest> read_request_log(std::string_view text);
 /// True if no request has failed in the seconds before `now`, and some were answered from the start of them on.
 bool is_steady(std::span<const LoggedRequest> requests, double now);
 
+/// True if the last request of the probe was answered with a redirect.
+bool is_redirected(std::span<const LoggedRequest> requests);
+
 /// Of the requests that ended between two times.
 ClientSeen client_seen(std::span<const LoggedRequest> requests, double from, double to);
 

@@ -219,6 +219,9 @@ void add_application_drills(PlannedRehearsal& planned, report::Report& report, c
   asked.update = services_to_update(planned, question.application->update);
   planned.plan.application->chooses_drills = asked.empty();
   drills::DrillsChosen chosen = drills::choose_drills(facts.cluster, application, asked);
+  if (!facts.cluster.has_layout())
+    for (model::QuestionError& error : chosen.errors)
+      error.what += fmt::format(" (its nodes are {})", names_of_engines(planned.plan));
   std::ranges::move(chosen.errors, std::back_inserter(planned.errors));
   planned.plan.drills = std::move(chosen.drills);
 }

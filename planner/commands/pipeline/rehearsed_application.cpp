@@ -180,11 +180,8 @@ void Describer::add_clients(const ApplicationQuestion& question) const {
 }
 
 void Describer::note_assumptions() const {
-  if (!facts.cluster.has_layout()) {
-    std::vector<std::string> names;
-    for (const drills::RehearsedEngine& engine : planned.plan.engines) names.push_back(engine.name);
-    note(fmt::format("No nodes were given, so these were made up: {}.", text::enumerate(names)));
-  }
+  if (!facts.cluster.has_layout())
+    note(fmt::format("No nodes were given, so these were made up: {}.", names_of_engines(planned.plan)));
   note(drills::assume_labels(facts.cluster.topology, facts.stack, planned.plan.engines));
   if (const std::vector<std::string>& empty = facts.cluster.compose_source.empty_variables; !empty.empty())
     note(fmt::format("These variables were empty: {}. --env-file or --interpolate gives them values.",
@@ -192,6 +189,12 @@ void Describer::note_assumptions() const {
 }
 
 }  // namespace
+
+std::string names_of_engines(const drills::RehearsalPlan& plan) {
+  std::vector<std::string> names;
+  for (const drills::RehearsedEngine& engine : plan.engines) names.push_back(engine.name);
+  return text::enumerate(names);
+}
 
 // The services are read once more, with another spelling of the same folder.
 std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file,

@@ -11,6 +11,9 @@
 
 namespace planner::pipeline {
 
+/// "manager-1, manager-2 and worker-1"
+std::string names_of_engines(const drills::RehearsalPlan& plan);
+
 /// The mounted paths that begin with ${PWD}, which is a way to write a relative one. `inputs` must have that variable.
 std::set<std::string> paths_from_working_folder(std::string_view text, std::string_view file, model::InputFiles inputs);
 

@@ -46,6 +46,7 @@ TEST_CASE("options that cannot work together are refused") {
   const GivenStack given("  web: {image: 'shop/web:1'}\n");
   CHECK(has(refusal({"rehearse", "stack.yml", "--write", "true"}), "--write and --read belong together"));
   CHECK(has(refusal({"rehearse", "stack.yml", "--network"}), "--network runs placeholders"));
+  CHECK(has(refusal({"rehearse", "stack.yml", "--fail", "web"}), "its nodes are manager-1, "));
 }
 
 TEST_CASE("a command that cannot start is refused before anything boots") {
