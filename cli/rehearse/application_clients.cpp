@@ -18,6 +18,7 @@
 #include <sstream>
 
 #include "cli/console/error.hpp"
+#include "cli/rehearse/client_command.hpp"
 #include "cli/rehearse/https.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/sandbox.hpp"
@@ -107,8 +108,7 @@ std::string failure_of(const Outcome& outcome, double limit) {
 }
 
 [[noreturn]] void send_write(const std::string& line, const std::string& entry, std::int64_t number) {
-  const bool uses_number = line.find("$1") != std::string::npos || line.find("${1") != std::string::npos;
-  Command command = users_command(uses_number ? line : line + " \"$1\"", entry, kLongestWrite);
+  Command command = users_command(with_number(line), entry, kLongestWrite);
   command.argv.push_back(std::to_string(number));
   const double start = now();
   const Outcome outcome = run_program(command);

@@ -51,10 +51,10 @@ class ApplicationDrill {
   void watch_loss(double lost_at);
   void find_moved_data(const TaskCensus& after, const std::vector<EngineIndex>& engines);
   void compare_tasks(const TaskCensus& after);
-  void restart_for_reading();
+  bool restart_for_reading();
   void watch_return();
   void add_acknowledged(double lost_at);
-  void count_writes();
+  bool count_writes();
 
   RunningApplication& running_;
   const Drill& drill_;
@@ -76,15 +76,16 @@ void ApplicationDrill::add_acknowledged(double lost_at) {
   before_loss_.merge(planner::drills::acknowledged_until(writes, lost_at));
 }
 
-/// A write that was missing once stays lost, even if the old data comes back with its node.
-void ApplicationDrill::count_writes() {
-  if (application_.write.empty()) return;
+/// A write that was missing once stays lost, even if the old data comes back with its node. Returns whether --read
+/// succeeded.
+bool ApplicationDrill::count_writes() {
   doing("reading the stored numbers");
   std::string failure;
   std::optional<Numbers> missing = clients_.find_missing(acknowledged_, failure);
   if (missing && !lost_) lost_.emplace();
   if (missing) lost_->merge(*missing);
   if (!missing) context_.speaker.note(fmt::format("In the drill \"{}\", --read failed ({}).", drill_.title, failure));
+  return missing.has_value();
 }
 
 void ApplicationDrill::begin() {
@@ -115,9 +116,11 @@ void ApplicationDrill::find_moved_data(const TaskCensus& after, const std::vecto
   for (const EngineIndex engine : engines)
     std::ranges::set_intersection(services_on(before_, {engine}), services_on(after, {engine}),
                                   std::inserter(stayed, stayed.end()));
-  for (const std::size_t index : services_on(before_, all_engines_))
-    if (application_.services[index].has_local_data && running.contains(index) && !stayed.contains(index))
-      seen_.moved_data.push_back(application_.services[index].name);
+  for (const std::size_t index : services_on(before_, all_engines_)) {
+    const ApplicationService& service = application_.services[index];
+    const bool has_moved = running.contains(index) && !stayed.contains(index);
+    if (has_moved && service.to_hit && service.has_local_data) seen_.moved_data.push_back(service.name);
+  }
 }
 
 void ApplicationDrill::compare_tasks(const TaskCensus& after) {
@@ -156,21 +159,20 @@ void ApplicationDrill::watch_loss(double lost_at) {
   if (application_.write.empty()) return;
   seen_.writer = client_seen(clients_.writes(), lost_at, repaired_at);
   add_acknowledged(lost_at);
-  // While a store waits for its node, a number that --read lacks is not gone.
-  const bool runs_without_data =
-      !seen_.moved_data.empty() && seen_.without_task.empty() && !drill_.application->may_fail_over;
-  if (!seen_.writer->fails_at_end || runs_without_data) count_writes();
+  if (!seen_.writer->fails_at_end) count_writes();  // while a store waits for its node, its numbers are not gone
 }
 
 /// A program that does not reconnect hides the stored numbers. Jobs may change them, so they run again only if a store
-/// has started without its data, and may lack its tables.
-void ApplicationDrill::restart_for_reading() {
+/// has started without its data, and may lack its tables. Returns whether they can be read now.
+bool ApplicationDrill::restart_for_reading() {
   doing("restarting the services that have no data");
   for (const ApplicationService& service : application_.services)
     if (!service.may_hold_writes && (!service.is_job || !seen_.moved_data.empty()))
       recreate_service(context_, running_.deployed, service.deployed);
   clients_.start(all_engines_);
-  running_.works = watch_application(context_, clients_, all_engines_, all_engines_).is_up;
+  const ApplicationWatch watch = watch_application(context_, clients_, all_engines_, all_engines_);
+  clients_.stop();
+  return watch.is_up || (watch.complete && !seen_.moved_data.empty());
 }
 
 void ApplicationDrill::watch_return() {
@@ -182,12 +184,12 @@ void ApplicationDrill::watch_return() {
   if (application_.write.empty()) return;
   clients_.stop();
   add_acknowledged(0);
-  if (!running_.works && !lost_) restart_for_reading();
-  clients_.stop();
-  if (running_.works) count_writes();
+  const bool can_be_read = running_.works || (!lost_ && restart_for_reading());
+  const bool was_read = can_be_read && count_writes();
   seen_.writes = {static_cast<int>(acknowledged_.size())};
   if (!lost_) return;
-  std::ranges::set_difference(acknowledged_, *lost_, std::inserter(running_.stored, running_.stored.end()));
+  if (was_read)
+    std::ranges::set_difference(acknowledged_, *lost_, std::inserter(running_.stored, running_.stored.end()));
   seen_.writes->lost = static_cast<int>(lost_->size());
   seen_.writes->all_earlier_lost = !before_loss_.empty() && std::ranges::includes(*lost_, before_loss_);
 }

@@ -104,7 +104,8 @@ ApplicationWatch watch_until_clear(RehearsalContext& context, const ApplicationC
     if (watch.answers && at_rest > 0) return false;  // it ends above, or when a task fails
     return tasks.is_rejected() || tasks.without_progress_for(now()) > application.wait_s + kHopeless;
   });
-  watch.is_up = application.has_clients() ? watch.answers : watch.complete;
+  watch.is_up =
+      application.has_clients() ? watch.answers : !lacks_task(application, tasks, &ApplicationService::needed);
   return watch;
 }
 

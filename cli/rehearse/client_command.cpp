@@ -37,16 +37,27 @@ std::string mistake_in_name(const std::string& name) {
 
 std::string mistake_in_line(const std::string& line) {
   if (const Outcome read = run_program({{"/bin/sh", "-n", "-c", line}, {}}); !read.ok())
-    return "the shell cannot read this command: " + read.err.substr(0, read.err.find('\n'));
-  const std::string word = line.substr(0, line.find_first_of(" \t\n;|&"));
-  if (word.empty() || word.find_first_of("\"'`$\\=(~*?[<>#") != std::string::npos) return "";  // the shell decides
+    return fmt::format("the shell cannot read the command `{}`: {}", line, read.err.substr(0, read.err.find('\n')));
+  const std::string word = program_of(line);
+  if (word.empty()) return "";
   return word.find('/') == std::string::npos ? mistake_in_name(word) : mistake_in_script(word);
 }
 
 }  // namespace
 
+std::string with_number(const std::string& line) {
+  if (line.find("$1") != std::string::npos || line.find("${1") != std::string::npos) return line;
+  return line.substr(0, line.find_last_not_of(" \t\r\n;") + 1) + " \"$1\"";
+}
+
+std::string program_of(const std::string& line) {
+  const std::string word = line.substr(0, line.find_first_of(" \t\n;|&"));
+  const bool is_plain = word.find_first_of("\"'`$\\=(~*?[<>#") == std::string::npos;
+  const bool defines_function = line.starts_with(word + " ()");
+  return is_plain && !defines_function ? word : "";
+}
+
 void check_command(const std::string& option, const std::string& line) {
-  if (line.empty()) return;
   if (const std::string mistake = mistake_in_line(line); !mistake.empty())
     throw Error(ExitCode::bad_input, fmt::format("{}: {}", option, mistake));
 }

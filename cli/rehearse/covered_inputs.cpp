@@ -29,10 +29,14 @@ CoveredInputs::CoveredInputs(const std::vector<std::string>& inputs, const std::
     const auto hides = [&](const std::string& folder) {
       return path.starts_with(folder + "/") && device_of(path) != device_of(folder);
     };
-    if (missing || handles_.contains(path)) continue;
-    if (path.starts_with("/run/") || std::ranges::any_of(overlaid, hides))
-      handles_[path] = open(path.c_str(), O_PATH | O_CLOEXEC);
+    if (missing) continue;
+    if (input.starts_with("/run/")) keep(input);  // it may lead through a link
+    if (path.starts_with("/run/") || std::ranges::any_of(overlaid, hides)) keep(path);
   }
+}
+
+void CoveredInputs::keep(const std::string& path) {
+  if (!handles_.contains(path)) handles_[path] = open(path.c_str(), O_PATH | O_CLOEXEC);
 }
 
 CoveredInputs::~CoveredInputs() {

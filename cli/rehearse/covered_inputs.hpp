@@ -20,6 +20,8 @@ class CoveredInputs {
   void uncover() const;
 
  private:
+  void keep(const std::string& path);
+
   std::map<std::string, int> handles_;  // by path, so that a folder comes before what is in it
 };
 

@@ -133,13 +133,15 @@ std::string enter_root(const MachineDisk& disk, const std::string& folder, const
 }
 
 void provide_paths(Engine& engine, const Programs& programs, std::vector<NodePath> paths) {
+  for (const NodePath& wanted : paths)
+    for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name))
+      if (!fs::exists(clear_way_to(*engine.disk, on_node))) engine.disk->provided.push_back(on_node);
   // Copies come first, and a folder before what is in it.
   std::ranges::sort(paths, {}, [](const NodePath& each) { return std::pair(each.copy_of.empty(), each.path); });
   for (const NodePath& wanted : paths)
     for (const std::string& on_node : planner::drills::paths_on_node(wanted, engine.name)) {
       const fs::path path = clear_way_to(*engine.disk, on_node);
       if (fs::exists(path)) continue;
-      engine.disk->provided.push_back(on_node);
       fs::create_directories(path.parent_path());
       if (wanted.copy_of.empty() || !fs::exists(wanted.copy_of)) {
         create_empty(path, wanted);

@@ -72,7 +72,7 @@ Rehearsed rehearse(const planner::pipeline::PlannedRehearsal& planned, const Reh
 std::vector<std::string> inputs_of(const planner::drills::RehearsedApplication& application,
                                    const RehearseOptions& options) {
   std::vector<std::string> inputs = options.images;
-  inputs.emplace_back(".");  // for the commands of --write and --read
+  inputs.insert(inputs.end(), {".", program_of(application.write), program_of(application.read)});
   inputs.insert(inputs.end(), application.copied.begin(), application.copied.end());
   for (const planner::drills::Deployment& deployment : application.deployments) inputs.push_back(deployment.folder);
   for (const planner::drills::ExternalObject& object : application.externals) inputs.push_back(object.file);
@@ -84,8 +84,10 @@ void check_inputs(const planner::drills::RehearsedApplication& application, Stre
     if (std::error_code failed; !object.file.empty() && !std::filesystem::is_regular_file(object.file, failed))
       throw Error(ExitCode::bad_input,
                   fmt::format("--{} {}: there is no file {}", object.kind, object.name, object.file));
-  check_command("--write", application.write);
-  check_command("--read", application.read);
+  if (!application.write.empty()) {
+    check_command("--write", with_number(application.write));
+    check_command("--read", application.read);
+  }
   if (application.probe && application.probe->is_https) find_curl();
   for (const std::string& path : application.copied)
     if (std::error_code failed; !std::filesystem::exists(path, failed))

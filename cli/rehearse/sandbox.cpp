@@ -64,8 +64,8 @@ bool furnish(const std::vector<std::string>& inputs) {
       mount("rehearsal", "/run", "tmpfs", MS_NOSUID | MS_NODEV, "mode=755,size=90%") != 0 ||
       !protect("/etc", "/etc/docker") || !protect("/opt", "/opt") || !protect("/var", "/var/lib"))
     return false;
+  hide_name_servers();  // it writes to /run, where no real file may be yet
   covered.uncover();
-  hide_name_servers();
   return true;
 }
 

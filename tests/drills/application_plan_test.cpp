@@ -301,6 +301,7 @@ TEST_CASE("a job that waits for its next run is not missing, but a server that h
   CHECK_FALSE(without_task("cleaner", "complete"));
   CHECK(without_task("cleaner", "failed"));
   CHECK(without_task("postgres", "complete"));
+  CHECK_FALSE(without_task("redis, command: sh /seed.sh", "complete"));
 }
 
 TEST_CASE("a path with templates exists for each slot") {

@@ -78,7 +78,8 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     own.to_hit = application::counts_for_verdict(part, quorums);
     own.may_hold_writes = own.may_hold_writes || part.store || part.is_member();
     own.is_job = own.is_job || part.optional == model::Optional::job;
-    own.is_server = !own.is_job && (part.store || !service.ports.empty());
+    const bool runs_store = part.store && service.command.empty() && service.entrypoint.empty();  // not its client
+    own.is_server = !own.is_job && (runs_store || !service.ports.empty());
   }
   return services;
 }

@@ -61,8 +61,10 @@ TEST_CASE("a command that cannot start is refused before anything boots") {
   std::filesystem::permissions("put.sh", std::filesystem::perms::owner_all);
   CHECK(has(refusal_of("./put.sh"), "has the line ends of Windows"));
   CHECK(has(refusal_of("no-such-client $1"), "the program no-such-client is not in PATH"));
-  CHECK(has(refusal_of("echo 'open"), "the shell cannot read this command"));
-  for (const char* command : {"A=b env", "if true; then echo $1; fi", "{ true; }", "cd . && true", "\"$CLIENT\" put"})
+  CHECK(has(refusal_of("echo 'open"), "the shell cannot read the command"));
+  CHECK(has(refusal_of("{ true; }"), "`{ true; } \"$1\"`"));
+  for (const char* command :
+       {"A=b env", "if true; then echo $1; fi", "put () { true; }; put", "cd . && true", "\"$CLIENT\" put"})
     CHECK(has(refusal_of(command), "1 image is missing"));
 }
 
