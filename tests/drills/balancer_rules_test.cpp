@@ -21,6 +21,7 @@ TEST_CASE("new connections go to the tasks in turn, and a task that is about to 
   CHECK(has("--dport 8080 -m statistic --mode nth --every 1 --packet 0 -j DNAT --to-destination 10.0.0.2:80\n"));
   CHECK_FALSE(has("--to-destination 10.0.0.3"));
   CHECK(has("-A TASKS -d 10.0.0.3 -j ACCEPT"));
+  CHECK(rules.find("-A TASKS") < rules.find("-A BALANCE"));
   CHECK(drills::read_endpoint_table("404 page not found").empty());
 }
 

@@ -110,16 +110,18 @@ std::string balancer_rules(std::vector<TaskEndpoint> endpoints, bool first) {
                                port.published)]
           .push_back(fmt::format("{}:{}", endpoint.address, port.target));
   }
-  std::string rules = "*nat\n:BALANCE - [0:0]\n";
+  // IPVS ends a connection to a task that has left the table when the next packet comes (expire_nodest_conn).
+  // The two tables change one after the other, so a new task must be let through before it gets connections.
+  std::string rules = "*filter\n:TASKS - [0:0]\n";
+  if (first) rules += "-A FORWARD -j TASKS\n";
+  rules += known + "-A TASKS -p tcp -j REJECT --reject-with tcp-reset\nCOMMIT\n";
+  rules += "*nat\n:BALANCE - [0:0]\n";
   if (first) rules += "-A PREROUTING -j BALANCE\n-A POSTROUTING -m conntrack --ctstate DNAT -j MASQUERADE\n";
   for (const auto& [match, tasks] : destinations)
     for (std::size_t i = 0; i < tasks.size(); ++i)
       rules += fmt::format("-A BALANCE {} -m statistic --mode nth --every {} --packet 0 -j DNAT --to-destination {}\n",
                            match, tasks.size() - i, tasks[i]);
-  // IPVS ends a connection to a task that has left the table when the next packet comes (expire_nodest_conn).
-  rules += "COMMIT\n*filter\n:TASKS - [0:0]\n";
-  if (first) rules += "-A FORWARD -j TASKS\n";
-  return rules + known + "-A TASKS -p tcp -j REJECT --reject-with tcp-reset\nCOMMIT\n";
+  return rules + "COMMIT\n";
 }
 
 std::string node_rules(const std::vector<TaskEndpoint>& of_ingress, const std::string& address, bool first) {
