@@ -138,6 +138,8 @@ foreach(case pinned_database unpinned_database traefik_providers traefik_update 
   add_test_with_images(rehearsed_${case} ENGINE SLOW applications COMMAND ${words})
   add_test_with_images(rehearsed_${case}_on_newer_engines NEWER SLOW applications COMMAND ${words} ${NEWER_ENGINE})
 endforeach()
+# The fixes need nodes that react within 2 s, which other engines would prevent.
+set_tests_properties(rehearsed_traefik_update rehearsed_traefik_update_on_newer_engines PROPERTIES RUN_SERIAL ON)
 add_oracle_test(NAME local_data_on_engines ENGINE COST 500 COMMAND ${SWARM}/local_data_on_engines $<TARGET_FILE:swarmplan>)
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
