@@ -64,12 +64,17 @@ bool only_lacks_objects(const Outcome& outcome) {
     const auto says = [&](const char* words) { return line.find(words) != std::string::npos; };
     if (!(says("error response from daemon") && !says("rpc error") && says(" not found")) &&
         std::ranges::none_of(std::array{"no such node", "no such service", "no such task", "no such object",
-                                        "no such network", "no such secret", "no such config"},
+                                        "no such network", "no such secret", "no such config", "no such volume"},
                              says))
       return false;
     some = true;
   }
   return some && !outcome.timed_out;
+}
+
+bool has_cluster_mount(const std::string& answer) {
+  return answer.find(R"("Type": "cluster")") != std::string::npos ||
+         answer.find(R"("Type":"cluster")") != std::string::npos;
 }
 
 using Ids = std::span<const std::string>;
@@ -105,6 +110,13 @@ class Docker {
     for (std::string line; std::getline(lines, line);)
       if (!line.empty()) result.push_back(line);
     return result;
+  }
+
+  /// Empty for a client before 23.0, which does not know them.
+  std::vector<std::string> cluster_volumes() const {
+    const std::vector<std::string> how{"volume", "ls", "--cluster", "-q"};
+    const bool known = run_program(command(how, {}, kLaterAnswer)).err.find("unknown flag") == std::string::npos;
+    return known ? list(how) : std::vector<std::string>();
   }
 
   /// Adds what `docker KIND inspect` prints for these objects.
@@ -181,6 +193,8 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
   docker.inspect({"node", "inspect"}, nodes, answers);
   const std::vector<std::string> services = docker.list({"service", "ls", "-q"});
   docker.inspect({"service", "inspect"}, services, answers);
+  if (std::ranges::any_of(answers, has_cluster_mount))
+    docker.inspect({"volume", "inspect"}, docker.cluster_volumes(), answers);
   std::vector<std::string> tasks;
   const std::vector<std::string> running{
       "service", "ps", "-q", "--no-trunc", "--filter", "desired-state=running", "--filter", "desired-state=ready"};

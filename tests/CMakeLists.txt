@@ -63,7 +63,7 @@ function(add_oracle_test)
   if(ORACLE_ENGINE OR ORACLE_NEWER OR ORACLE_CLIENT)
     set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS engine TIMEOUT 7200)
   endif()
-  if(ORACLE_SLOW MATCHES "^(tools|deploy|recovery|drills|applications)$")
+  if(ORACLE_SLOW MATCHES "^(tools|deploy|recovery|drills|times|applications)$")
     set_property(TEST ${ORACLE_NAME} APPEND PROPERTY LABELS slow ${ORACLE_SLOW})
   elseif(ORACLE_SLOW OR ORACLE_KEYWORDS_MISSING_VALUES)
     message(FATAL_ERROR "No part of ./dev test full would run ${ORACLE_NAME}.")
@@ -140,6 +140,12 @@ foreach(case pinned_database unpinned_database traefik_providers traefik_update 
 endforeach()
 # The fixes need nodes that react within 2 s, which other engines would prevent.
 set_tests_properties(rehearsed_traefik_update rehearsed_traefik_update_on_newer_engines PROPERTIES RUN_SERIAL ON)
+set(TIMES ${SWARM}/times_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME times_on_engines ENGINE SLOW times COMMAND ${TIMES} 5 3)
+add_oracle_test(NAME times_on_newer_engines NEWER SLOW times COMMAND ${TIMES} 5 3 ${NEWER_ENGINE})
+add_oracle_test(NAME times_with_long_heartbeat_on_newer_engines NEWER SLOW times COMMAND ${TIMES} 10 2 ${NEWER_ENGINE})
+add_oracle_test(NAME heartbeat_on_newer_engines NEWER SLOW times
+  COMMAND ${SWARM}/heartbeat_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 add_oracle_test(NAME local_data_on_engines ENGINE COST 500 COMMAND ${SWARM}/local_data_on_engines $<TARGET_FILE:swarmplan>)
 
 # Running Swarms, damaged in many ways, as lint and report judge them.

@@ -4,10 +4,12 @@
 #include <signal.h>
 
 #include <algorithm>
+#include <chrono>
 #include <iterator>
 #include <sstream>
 
 #include "cli/rehearse/docker.hpp"
+#include "cli/rehearse/down_events.hpp"
 #include "cli/rehearse/network.hpp"
 #include "cli/rehearse/services.hpp"
 #include "planner/commands/drills/drill_verdict.hpp"
@@ -20,7 +22,7 @@ using planner::drills::DrillKind;
 using planner::drills::DrillSeen;
 using planner::drills::EngineIndex;
 
-// Seconds. A lost quorum shows after two election timeouts; nodes become Down after up to 52 s.
+// Seconds. A lost quorum shows after two election timeouts; nodes become Down after up to 71 s by default.
 constexpr double kWatch = 400;
 constexpr double kReturn = 600;
 constexpr double kPartialCut = 25;  // that nobody is Down proves nothing before three heartbeats are missed
@@ -33,6 +35,7 @@ struct Watched {
   double start = 0;
   TaskCount lasting{};  // tasks that ran after the loss; with a poor link, before it
   Unlocking unlocking{context};
+  std::chrono::system_clock::time_point began = std::chrono::system_clock::now();
 
   void doing(const std::string& what) const {
     context.speaker.doing(2 + number, fmt::format("{}: {}", drill.title, what));
@@ -52,6 +55,7 @@ struct Watched {
   void undo();
   void unlock();
   void forget_changes() const;
+  void note_down();
 };
 
 std::vector<EngineIndex> Watched::find(const std::vector<NodeLine>& nodes, bool (*wanted)(const NodeLine&)) const {
@@ -64,6 +68,18 @@ std::vector<EngineIndex> Watched::find(const std::vector<NodeLine>& nodes, bool 
 
 bool is_down(const NodeLine& node) { return node.status == "Down"; }
 bool is_drained(const NodeLine& node) { return node.availability == "Drain"; }
+
+bool takes(const Drill& drill, std::optional<EngineIndex> engine) {
+  const auto parts_it = [&](const auto& pair) { return pair.first == engine || pair.second == engine; };
+  return engine && (std::ranges::binary_search(drill.down, *engine) || std::ranges::any_of(drill.parted, parts_it));
+}
+
+void Watched::note_down() {
+  std::vector<EngineIndex> witnesses, all;
+  std::ranges::set_difference(managers_on(context), drill.down, std::back_inserter(witnesses));
+  std::ranges::set_union(seen.ever_down, marked_down_since(context, witnesses, began), std::back_inserter(all));
+  seen.ever_down = std::move(all);
+}
 
 /// Uses any manager that accepts the change.
 bool Watched::set_availability(const std::vector<EngineIndex>& which, const char* word) const {
@@ -81,9 +97,12 @@ bool Watched::set_availability(const std::vector<EngineIndex>& which, const char
 void Watched::happen() {
   wait_until(kWatch, [&] {
     const auto nodes = nodes_at(context.programs, context.at(managers_on(context).front()));
-    if (nodes) seen.were_drained = find(*nodes, is_drained);
-    return nodes.has_value();
+    if (!nodes) return false;
+    seen.were_drained = find(*nodes, is_drained);
+    seen.lost_leader = takes(drill, leader_among(context, *nodes));
+    return true;
   });
+  began = std::chrono::system_clock::now();
   start = now();
   switch (drill.kind) {
     case DrillKind::drain:
@@ -258,11 +277,13 @@ void Watched::watch_services() {
 
 /// Checks that running tasks do not move when the nodes return.
 void Watched::watch_return() {
+  note_down();
   if (context.plan.stack.empty()) return;
   doing("checking the tasks after the return");
   if (!wait_until_at_rest(context, kWatch, all_on(context))) seen.trouble = unsettled(context, "the return");
   if (drill.for_good) lasting.ids.clear();  // tasks may restart
   const TaskCount back = count(&planner::drills::ServiceSeen::returned, all_on(context));
+  note_down();
   int& stopped = drill.link ? seen.link.tasks_restarted : seen.moved;
   for (const std::string& id : lasting.ids) stopped += back.ids.contains(id) ? 0 : 1;
   force_updates();
@@ -298,9 +319,11 @@ DrillSeen run_drill(RehearsalContext& context, const Drill& drill, int number,
     watched.watch_link();
   } else {
     watched.watch_quorum();
+    watched.note_down();
     watched.watch_services();
   }
   meanwhile(watched.start);
+  watched.note_down();
   if (watched.drill.for_good) {
     watched.doing("following RUNBOOK.md without the dead managers");
     recover_for_good(context, watched.drill, watched.seen);

@@ -93,6 +93,8 @@ planner::drills::DrillSeen drill_of(const Json& json) {
   for (const Json& side : json.at("sides"))
     drill.sides.push_back({side.at("kept"), side.at("reachable"), side.at("words")});
   drill.called_down = engines_of(json.at("down"));
+  drill.ever_down = engines_of(json.at("ever_down"));
+  drill.lost_leader = json.at("lost_leader");
   drill.called_drained = engines_of(json.at("drained"));
   drill.were_drained = engines_of(json.at("were_drained"));
   drill.noticed = time_of(json.at("noticed"));
@@ -161,6 +163,8 @@ void Speaker::seen(const planner::drills::DrillSeen& drill) const {
              {"recovered", of_time(drill.recovered)},
              {"services", services},
              {"mended", of_time(drill.mended)},
+             {"ever_down", numbers_of(drill.ever_down)},
+             {"lost_leader", drill.lost_leader},
              {"moved", drill.moved},
              {"started", drill.started},
              {"led_again", of_time(drill.led_again)},

@@ -43,6 +43,18 @@ TEST_CASE("the running Swarm is a layout") {
   CHECK(contains(run({"lint", "--live"}).out, "swarm: 1 manager, 0 workers"));
 }
 
+TEST_CASE("a snapshot has the cluster volumes, without what may be a password") {
+  const FakeDocker docker(one_node + R"('service ls -q') echo s1;;
+'service inspect s1') echo '[{"ID":"s1","Spec":{"TaskTemplate":{"ContainerSpec":{"Mounts":[{"Type": "cluster"}]}}}}]';;
+'volume ls --cluster -q') echo files;;
+'volume inspect files') echo '[{"Name":"files","Mountpoint":"","Options":{"key":"hush"},"ClusterVolume":
+  {"Info":{"VolumeContext":{"key":"hush"}},"Spec":{"AccessMode":{"Scope":"multi","MountVolume":{"MountFlags":["hush"]}}}}}]';;
+)");
+  const std::string snapshot = run({"snapshot"}).out;
+  CHECK(contains(snapshot, R"("Scope":"multi")"));
+  CHECK_FALSE(contains(snapshot, "hush"));
+}
+
 TEST_CASE("--live does not read the cluster.toml of the working folder") {
   const FakeDocker docker(one_node);
   const TemporaryFolder folder;

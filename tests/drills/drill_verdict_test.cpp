@@ -161,4 +161,28 @@ TEST_CASE("tasks outside the prediction, and tasks that move by themselves") {
             "after the force-updates");
 }
 
+TEST_CASE("a healthy node that was marked Down is named, and is a difference unless the drill has that risk") {
+  drills::RehearsalPlan plan = plan_of({{"r.a"}, {}, {}, {}, {}, {}});
+  drills::Drill& drill = plan.drills.front();
+  drills::DrillSeen seen = as_foretold(plan, drill);
+  seen.ever_down = seen.called_down;
+  seen.lost_leader = true;
+  CHECK(drills::disturbance_sentence(plan, drill, seen).empty());
+
+  const drills::EngineIndex healthy = drill.sides.front().engines.back();
+  const std::string name = plan.engines[healthy].name;
+  seen.ever_down.push_back(healthy);
+  seen.moved = 1;
+  CHECK(drills::differences(plan, drill, seen).empty());
+  check_one({drills::disturbance_sentence(plan, drill, seen)}, "Swarm marked " + name + " Down, although it was up");
+
+  seen.lost_leader = false;
+  seen.moved = 0;
+  check_one(drills::differences(plan, drill, seen), "Down, but not predicted: " + name);
+
+  drill.heartbeat_needed = 10;
+  CHECK(drills::differences(plan, drill, seen).empty());
+  check_one({drills::disturbance_sentence(plan, drill, seen)}, "make it 10 s");
+}
+
 }  // namespace planner::test::drill_verdict_test

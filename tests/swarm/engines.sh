@@ -9,6 +9,8 @@
 #   engine_socket NAME         where it listens; NAME or ADDRESS
 #   engine_stop NAME           as a power cut: kill -9
 #   engine_start_again NAME    after engine_stop, with the state that it left; returns at once
+#   engine_power_off NAME...   as a power cut of whole machines: first their cables, then their engines and containers
+#   engine_power_on NAME...    after engine_power_off; returns when they answer
 #   engine_join NAME TOKEN ADDRESS [OPTION...]  joins the Swarm of the manager at ADDRESS; returns when it is a member
 #   engine_change NAME ARGUMENT...  runs docker there, for changes of nodes and services; says nothing if they succeed
 #   wait_for SECONDS COMMAND...  until COMMAND succeeds
@@ -146,6 +148,33 @@ engine_start_again() {
   home=$(dirname "$(readlink "$engines_home/$1.sock")")
   rm -f "$home/pid"
   engine_run "$(<"$home/name")" "$home"
+}
+
+engine_number() { basename "$(dirname "$(readlink "$engines_home/$1.sock")")"; }
+
+# The cables go first, so that nothing says goodbye.
+engine_power_off() {
+  local name process processes
+  for name; do ip -n switch link set "p$(engine_number "$name")" down; done
+  for name; do
+    mapfile -t processes < <(docker -H "$(engine_socket "$name")" ps -q |
+      xargs -r docker -H "$(engine_socket "$name")" inspect --format '{{.State.Pid}}')
+    engine_stop "$name"
+    mapfile -t -O "${#processes[@]}" processes < <(ip netns pids "e$(engine_number "$name")")
+    for process in "${processes[@]}"; do
+      ((process == 0)) || kill -KILL "$process" 2>/dev/null || true # some end by themselves
+    done
+  done
+}
+
+engine_power_on() {
+  local name
+  for name; do
+    ip -n switch link set "p$(engine_number "$name")" up
+    engine_start_again "$name"
+    disown # or bash would tell of its end
+  done
+  engines_wait
 }
 
 # Docker's command gives up after 20 s, but the engine keeps trying.

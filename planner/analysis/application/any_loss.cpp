@@ -254,7 +254,8 @@ std::vector<double> shape_of(const Part& part) {
     add(*doubt ? (*doubt)->cause : Cause::none);
   add(number(part.unsure));
   for (const Group& group : part.groups) {
-    add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.delay_s);
+    add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.holds_volume);
+    add(group.waits.delay_s, group.waits.stop_s, group.waits.check_s);
     add(group.fixed.size(), group.servers.size(), group.branches.size(), group.room.has_value());
     if (const std::optional<Room>& room = group.room)
       add(room->open.value(), room->safe.value(), room->full, room->at_deploy);

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/analysis/application/restart_waits.hpp"
 #include "planner/base/model/service_role.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
@@ -70,7 +71,8 @@ struct Group {
   std::optional<SetIndex> restarts_on = {};
   std::optional<Room> room = {};        // nullopt: every spot always has room
   int attempts = 0;                     // restarts that its policy allows; 0: any number
-  double delay_s = 0;                   // by which its restart delay exceeds the default
+  RestartWaits waits = {};              // what its settings add to a restart
+  bool holds_volume = false;            // a task on a dead node keeps a cluster volume from its replacement
   std::vector<SpotIndex> servers = {};  // of its network storage: all members stop with one of these
 };
 
@@ -111,6 +113,7 @@ enum class Cause {
   no_managers,  // Swarm would restart it elsewhere, but the managers have lost their quorum
   room,         // the nodes that are left may be full
   attempts,     // its restart attempts may be used up on nodes that Swarm has not yet found dead
+  volume,       // its task on a dead node keeps the cluster volume
   // Only of State::unknown.
   not_checked,  // Part::not_checked says why
   place,        // it depends on something whose place is not known
@@ -178,6 +181,7 @@ struct Part {
   std::vector<std::size_t> uses;      // it cannot work without these, unless they are optional
   std::vector<std::size_t> routes;    // of a proxy: it passes requests to these, and works without them
   std::vector<std::size_t> includes;  // of the entry: the proxies, or else the services that publish ports
+  std::vector<std::size_t> supplies;  // of a registry: the services whose images come from it
 
   std::vector<model::DomainIndex> fatal;      // the loss of one stops the part until it is back; sorted
   std::vector<model::NodeIndex> fatal_nodes;  // sorted
@@ -215,7 +219,7 @@ struct Application {
   IndexedVector<model::PlaceIndex, std::shared_ptr<const SpotRuns>> maybe_in;
   std::shared_ptr<Links> links;  // null: every place reaches every other
 
-  double restart_s = 0;              // at most, from a loss until Swarm has started the tasks elsewhere
+  double restart_s = 0;              // at most, from a loss until its tasks start elsewhere, without Group::waits
   double restart_new_leader_s = 0;   // the same if the loss takes the leader
   std::optional<double> failover_s;  // at most, until DNS sends no client to a lost load balancer; nullopt: no [dns]
 };

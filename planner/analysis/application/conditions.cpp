@@ -34,6 +34,11 @@ bool counts_for_verdict(const Part& part, const std::set<std::size_t>& quorums) 
 }
 
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application) {
+  return conditions_of(cluster, application, find_heartbeat_risk(cluster, application));
+}
+
+std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
+                                  const std::optional<HeartbeatRisk>& risk) {
   std::vector<OnlyIf> all;
   std::set<std::pair<std::string, std::string>> known;
   const auto add = [&](const std::string& part, const model::Condition& condition) {
@@ -49,6 +54,7 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   if (cluster.as_written)
     for (const std::string& clause : cluster.as_written->conditions) add("", {clause});
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });
+  if (risk) add("", condition_of(cluster, *risk));
   return all;
 }
 

@@ -1,10 +1,12 @@
 #pragma once
 // What the promises of a verdict depend on: things that a user can break, and that swarmplan cannot see.
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/heartbeat_risk.hpp"
 
 namespace planner::application {
 
@@ -13,8 +15,12 @@ struct OnlyIf {
   model::Condition condition;
 };
 
-/// Those of the required parts and of their members, each once.
+/// Those of the required parts and of their members, each once, for any single loss.
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application);
+
+/// The same for one loss, which has this risk.
+std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
+                                  const std::optional<HeartbeatRisk>& risk);
 
 /// "every node has ./kiosk.conf"
 std::string clause_of(const model::Condition& condition);

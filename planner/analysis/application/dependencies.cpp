@@ -16,6 +16,8 @@
 #include <string_view>
 #include <unordered_map>
 
+#include "planner/input/stackfile/own_registries.hpp"
+
 namespace planner::application {
 namespace {
 
@@ -54,6 +56,7 @@ class PartLinker {
   void link() {
     name_parts();
     add_edges();
+    add_registries();
     choose_optional();
     add_entry();
   }
@@ -62,6 +65,7 @@ class PartLinker {
   void name_parts();
   void add_named(const std::vector<std::string>& names, std::vector<std::size_t>& to) const;
   void add_edges();
+  void add_registries();
   Optional asked_for(std::size_t part) const;
   bool moves_with_host_port(std::size_t part) const;
   void choose_optional();
@@ -118,6 +122,18 @@ void PartLinker::add_edges() {
   }
 }
 
+/// A running task does not use its registry. The rule image-from-own-swarm makes it a condition of each restart.
+void PartLinker::add_registries() {
+  const stackfile::OwnRegistries registries(cluster_.services);
+  for (const model::Service& service : cluster_.services) {
+    const std::optional<stackfile::OwnRegistry> registry = registries.of(service);
+    if (!registry || registry->service == nullptr || registry->service == &service) continue;
+    if (const auto part = services_.find(registry->service->name); part != services_.end())
+      add_named({service.name}, parts_[part->second].supplies);
+  }
+  for (std::size_t i = 0; i < parts_.size(); ++i) sort_without(parts_[i].supplies, i);
+}
+
 /// A quorum is optional if all its members are.
 Optional PartLinker::asked_for(std::size_t part) const {
   if (parts_[part].kind != Kind::quorum) return roles_[part] == nullptr ? Optional::no : roles_[part]->optional;
@@ -160,14 +176,14 @@ bool PartLinker::moves_with_host_port(std::size_t part) const {
   return !service.is_global() && !parts_[part].held && std::ranges::any_of(service.ports, &model::PortMapping::is_host);
 }
 
-/// Stores often publish a port for their administrators, so they count only if nothing else has one.
+/// Stores and registries often publish a port for their administrators, so they count only if nothing else has one.
 void PartLinker::add_entry() {
   std::vector<std::size_t> proxies, servers, stores;
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (roles_[i] != nullptr && (roles_[i]->published || roles_[i]->routed) && parts_[standing_for(i)].required)
-      (roles_[i]->proxy && roles_[i]->published ? proxies
-       : roles_[i]->store                       ? stores
-                                                : servers)
+      (roles_[i]->proxy && roles_[i]->published          ? proxies
+       : roles_[i]->store || !parts_[i].supplies.empty() ? stores
+                                                         : servers)
           .push_back(standing_for(i));
   const std::size_t index = others_.at("entry");
   Part& entry = parts_[index];

@@ -127,11 +127,13 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   stackfile::KeptData data = places_.of(service);
   const model::Hazard* hazard = worst_hazard(hazards_[service.declared_name()]);
   const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
-  if (forgets && !data.may_stay_behind()) data = {stackfile::Reach::node, hazard->why};
+  if (forgets && !data.may_stay_behind())
+    data = {.reach = stackfile::Reach::node, .what = hazard->why, .held = data.held};
   const Tie tie = tie_of(service, data, tasks);
   const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
   if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
+  add_held_volume(data.held, tasks);
   add_doubts(service, data, tasks, part);
   if (hazard != nullptr) apply_hazard(*hazard, tasks_.seen(), tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;

@@ -61,4 +61,11 @@ void need_separate_data(const model::Cluster& cluster, const Application& applic
   part.tie = Tie::data;
 }
 
+void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {
+  if (!volume) return;
+  Group& group = tasks.group;
+  group.holds_volume = true;
+  if (volume->of_all_tasks && !group.branches.empty()) group.branches = {{tasks.eligible, group.count, 0, group.count}};
+}
+
 }  // namespace planner::application

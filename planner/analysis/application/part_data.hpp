@@ -13,4 +13,7 @@ void add_data(const model::Cluster& cluster, const Application& application, con
 /// Part::required must be final.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);
 
+/// The tasks that share a cluster volume which only one node may use are all on that node.
+void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks);
+
 }  // namespace planner::application

@@ -76,7 +76,7 @@ struct Count {
   int waiting = 0;               // members that are not lost, but may never have found room
   Cause obstacle = Cause::none;  // to a restart or a start
   bool touched = false;          // the loss takes a spot that the part may use
-  double delay_s = 0;
+  double wait_s = 0;             // the longest that the settings of a movable group add to its restart
 
   void add(const Application& application, const Group& group, const SpotRuns& runs, const SpotRuns& down);
 };
@@ -99,9 +99,13 @@ void Count::add(const Application& application, const Group& group, const SpotRu
   if (!group.restarts_on || taken.at_worst == 0) return;
   const int nodes_lost = count_in(application.sets[*group.restarts_on], runs);
   if (nodes_lost == std::ssize(application.sets[*group.restarts_on])) return;
-  movable.add(taken);
-  delay_s = std::max(delay_s, group.delay_s);
-  if (with_room == 0)
+  const int dead = count_in(application.sets[*group.restarts_on], down);
+  const bool held = group.holds_volume && taken_from(application, group, down).at_worst > 0;  // a drain releases it
+  movable.add({taken.at_worst, held ? 0 : taken.at_best});
+  wait_s = std::max(wait_s, group.waits.after(dead, nodes_lost > dead));
+  if (held)
+    obstacle = std::max(obstacle, Cause::volume);
+  else if (with_room == 0)
     obstacle = std::max(obstacle, Cause::room);
   else if (group.attempts > 0 && nodes_lost > group.attempts)
     obstacle = std::max(obstacle, Cause::attempts);
@@ -172,7 +176,7 @@ Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool
   }
   outcome.cause = doubt_of(count, running, back, down);
   outcome.state = outcome.cause != Cause::none ? State::unknown : running < part.needs ? State::recovers : State::works;
-  if (back > 0 && outcome.promised() && !part.if_restarted) outcome.seconds = *time + count.delay_s;
+  if (back > 0 && outcome.promised() && !part.if_restarted) outcome.seconds = *time + count.wait_s;
   if (part.kind == Kind::entry && outcome.left < part.up) outcome.seconds = application.failover_s;
   return outcome;
 }

@@ -51,7 +51,7 @@ struct Outcome {
   Cause cause = Cause::none;  // from State::unknown on
   int left = 0;               // of Part::members, at the moment of the loss, with the worst placement
   int left_at_best = 0;       // with the best placement
-  /// At most this long until the lost tasks run elsewhere, or until DNS leaves out the lost load balancers. Also set
+  /// At most this long until the lost tasks work elsewhere, or until DNS leaves out the lost load balancers. Also set
   /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
   const Part* through = nullptr;  // of the entry: the state and the cause are those of this part, which it includes

@@ -113,6 +113,9 @@ std::string why_services_stop(Cause cause) {
     case Cause::partition: return "the managers no longer reach the nodes that are left";
     case Cause::room: return "the nodes that are left may have no room for a new task";
     case Cause::attempts: return "max_attempts may be used up on nodes that Swarm has not yet found dead";
+    case Cause::volume:
+      return "Swarm keeps a cluster volume for the task on the lost node for 24 hours, unless the volume has the scope "
+             "multi and the sharing all";
     case Cause::pinned: return "no other node meets their constraints";
     default: return "Swarm does not replace their tasks with ones that work";
   }

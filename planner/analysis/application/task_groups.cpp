@@ -18,7 +18,6 @@
 
 #include "planner/analysis/application/spots.hpp"
 #include "planner/base/docker/docker_values.hpp"
-#include "planner/base/docker/timing.hpp"
 #include "planner/base/text/ascii.hpp"
 
 namespace planner::application {
@@ -46,13 +45,6 @@ std::string_view branch_of(const docker::NodeAttributes& node, const std::string
   const std::string kind = text::lower_case(preference);
   if (kind.starts_with("node.labels.")) return docker::label_of(node.labels, key);
   return kind.starts_with("engine.labels.") && node.engine_labels ? docker::label_of(*node.engine_labels, key) : "";
-}
-
-void add_restart_policy(const model::Service& service, Group& group) {
-  if (!service.restart) return;
-  group.attempts = model::bounded(service.restart->max_attempts.value_or(0));
-  if (const std::optional<double> delay = docker::parse_docker_duration(*service.restart->delay))
-    group.delay_s = std::max(0.0, *delay - docker::kRestartDelay);
 }
 
 }  // namespace
@@ -244,7 +236,8 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               usable.may_grow,
               seen() ? std::set<std::string>() : nodes_->of(spec).unseen};
   Group& group = tasks.group;
-  add_restart_policy(spec, group);
+  if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
+  group.waits = restart_waits_of(spec, cluster_.engines);
   if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
   if (seen()) {
     group.fixed = seen_[service];

@@ -10,6 +10,7 @@
 #include "planner/analysis/drift/differences.hpp"
 #include "planner/analysis/drift/match_nodes.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/natural_order.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -76,11 +77,18 @@ void hold_back_roles(std::vector<Difference>& differences, const live::Dump& dum
       difference.mend = {Mend::Act::by_hand, {}, "not yet. " + why.substr(0, why.size() - 1)};
 }
 
-/// A dump without the settings of the Swarm says nothing about the lock.
+/// A dump without the settings of the Swarm says nothing about the lock or the heartbeat.
 std::vector<Difference> swarm_differences(const model::Cluster& planned, const live::Dump& dump) {
-  if (!dump.autolock || planned.autolock) return {};
-  return {
-      {Kind::swarm, "", "", "autolock", "off", "on", {Mend::Act::by_hand, {}, "docker swarm update --autolock=false"}}};
+  std::vector<Difference> differences;
+  const auto add = [&](const char* what, const std::string& wanted, const std::string& live, const std::string& fix) {
+    differences.push_back({Kind::swarm, "", "", what, wanted, live, {Mend::Act::by_hand, {}, fix}});
+  };
+  if (dump.autolock && !planned.autolock) add("autolock", "off", "on", "docker swarm update --autolock=false");
+  if (const std::optional<model::StatedTime>& stated = planned.network.dispatcher_heartbeat; stated && dump.heartbeat) {
+    const std::string wanted = docker::heartbeat_text(stated->seconds), live = docker::heartbeat_text(*dump.heartbeat);
+    if (wanted != live) add("heartbeat", wanted, live, docker::heartbeat_command(stated->seconds));
+  }
+  return differences;
 }
 
 /// Services without a compose file and a section are placeholders.

@@ -12,6 +12,7 @@
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/timing.hpp"
 
 namespace planner::failure {
@@ -117,10 +118,9 @@ application::Application find_application(const model::Cluster& cluster, const s
                                           application::Placed placed) {
   application::Application parts = application::find_parts(cluster, stack, placed);
   if (!cluster.links.empty()) parts.links = links_of(cluster, parts);
-  const std::optional<model::StatedTime>& heartbeat = cluster.network.dispatcher_heartbeat;
-  const Failover times = failover_times(heartbeat ? heartbeat->seconds : docker::kDispatcherHeartbeat);
-  parts.restart_s = times.replaced_leader_outside.most;
-  parts.restart_new_leader_s = times.replaced_leader_inside.most;
+  const Failover times = failover_times(docker::heartbeat_of(cluster));
+  parts.restart_s = times.down_leader_outside.most + docker::kRestartWork;
+  parts.restart_new_leader_s = times.down_leader_inside.most + docker::kRestartWork;
   if (cluster.dns) parts.failover_s = cluster.dns->failover_s;
   return parts;
 }
@@ -150,6 +150,7 @@ void add_application(const model::Cluster& cluster, const application::Applicati
     simulation.parts.push_back(outcome);
   }
   simulation.application = application::application_after(application, simulation.parts);
+  simulation.heartbeat_risk = application::heartbeat_risk_of(cluster, application, loss);
   simulation.blocked_by = application::Users(application).blocked_by(simulation.parts);
   if (!cluster.goals.survive.empty() || !cluster.goals.application.empty())
     break_goals(cluster, application, failure, simulation);

@@ -8,7 +8,7 @@ struct Span {
   double most = 0;
 };
 
-/// For the loss of one node. After the loss of a zone some tasks take longer: see failover.cpp.
+/// For the loss of one or more nodes, and a service with the default restart delay and without a health check.
 struct Failover {
   Span down_leader_outside;      // from the death until `docker node ls` shows Down; the leader is up
   Span down_leader_inside;       // the leader died too

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/analysis/application/heartbeat_risk.hpp"
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/failure/failure.hpp"
 #include "planner/analysis/failure/reach.hpp"
@@ -54,6 +55,7 @@ struct Simulation {
   std::vector<DataQuorumAfter> quorums = {};     // those that are checked
   application::ApplicationAfter application = {};
   std::vector<std::vector<const application::Part*>> blocked_by = {};  // as `parts`: what each uses, and stops
+  std::optional<application::HeartbeatRisk> heartbeat_risk = {};
 
   /// True if the managers keep their quorum, no part of the application stops, and no goal is broken.
   bool holds() const;

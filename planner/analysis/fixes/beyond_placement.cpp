@@ -52,6 +52,11 @@ std::string on_data(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   if (part.hazard && part.data.staying.empty()) return "";  // the finding has the fix
   if (part.members > 1 && part.needs == 1) return "";
+  if (!part.supplies.empty())
+    return fmt::format(
+        "keep the images in a registry outside the Swarm. Until then, pull them on every node after each deploy, and "
+        "declare {} optional if the application needs nothing else from it",
+        part.id);
   const std::string volume = part.data.unmounted && (part.held || part.members > 1)
                                  ? fmt::format("give {} a named volume for its data", part.id)
                                  : "";
@@ -63,6 +68,21 @@ std::string on_data(const Asked& asked, Fix& fix) {
   if (part.store) return then(volume, on_store(asked));
   fix.only_copy = fix.words.empty() && !part.hazard && volume.empty();
   return then(volume, shared_storage_words(asked.cluster(), {part.id}));
+}
+
+std::string on_held_volume(const Asked& asked, const stackfile::HeldVolume& volume) {
+  const std::string by_hand = fmt::format(
+      "after the loss of its node, {} needs you: make sure that the node is off, and run `docker node rm --force "
+      "NODE`, which releases the cluster volume {}. Swarm does not detach it from that machine, so your storage may "
+      "need that too",
+      asked.part.id, volume.name);
+  if (volume.access_known) return by_hand;
+  const model::Cluster& cluster = asked.cluster();
+  return then(by_hand, fmt::format("if the volume was created with `--scope multi --sharing all`, {}",
+                                   cluster.live && !cluster.as_written
+                                       ? "take a new snapshot, which shows that"
+                                       : "say so in its definition: `x-cluster-spec: {access_mode: {scope: multi, "
+                                         "sharing: all}}`"));
 }
 
 std::string on_members(const Asked& asked) {
@@ -98,6 +118,8 @@ std::string reason_of(const Asked& asked) {
   const std::string name = application::part_name(part);
   if (asked.cause == Cause::server)
     return "it stops with the server of its storage. Use storage that does not depend on one node";
+  if (asked.cause == Cause::volume)
+    return "its members keep their cluster volumes on a lost node until you run `docker node rm --force NODE`";
   if (part.kind == Kind::database || part.kind == Kind::storage)
     return fmt::format("it is outside the Swarm. Replicate it to more places, and name them in `regions` of [{}]",
                        part.id);
@@ -186,7 +208,8 @@ void say_what_is_left(const Asked& asked, Fix& fix) {
     fix.rest = fmt::format("fix for {}: {}", part.id, part.hazard->fix);
     return;
   }
-  fix.rest = open_question(asked);
+  fix.rest =
+      asked.cause == Cause::volume && part.data.held ? on_held_volume(asked, *part.data.held) : open_question(asked);
   if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
   if (own_data && part.hazard) fix.rest = then(fmt::format("fix for {}: {}", part.id, part.hazard->fix), fix.rest);
   if (!fix.rest.empty()) return;

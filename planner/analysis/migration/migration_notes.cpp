@@ -7,6 +7,7 @@
 
 #include "planner/analysis/migration/migration.hpp"
 #include "planner/base/docker/engine_facts.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
@@ -79,6 +80,13 @@ class Notes {
                                   migration_.proved == roles::Proved::nothing ? "exposed states" : "steps"));
   }
 
+  void on_heartbeat() {
+    const double wanted = docker::heartbeat_of(to_.cluster);
+    if (to_.cluster.network.dispatcher_heartbeat && wanted != docker::heartbeat_of(from_.cluster))
+      notes.push_back(fmt::format("{} has a heartbeat of {:g} s, and no step sets it. Run `{}` on a manager first.",
+                                  to_.file, wanted, docker::heartbeat_command(wanted)));
+  }
+
   void on_engines() {
     constexpr const docker::EngineFact& fact = docker::engine_fact("promotion-asks-dead-manager");
     const auto affected = [&](const Side& side) {
@@ -146,6 +154,7 @@ std::vector<std::string> notes_on(const Migration& migration, const Side& from, 
   notes.on_layouts();
   notes.on_labels();
   notes.on_managers();
+  notes.on_heartbeat();
   notes.on_engines();
   notes.on_services(services);
   return std::move(notes.notes);

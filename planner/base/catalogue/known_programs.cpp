@@ -91,4 +91,9 @@ std::string_view tool_built_into(std::string_view image) {
   return {};
 }
 
+bool label_names_hosts(std::string_view key) {
+  const bool of_caddy = key.starts_with("caddy") && key.find('.') == std::string_view::npos;
+  return of_caddy || (key.starts_with("traefik.") && key.ends_with(".rule"));
+}
+
 }  // namespace planner::catalogue

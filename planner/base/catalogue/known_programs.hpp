@@ -7,6 +7,9 @@ namespace planner::catalogue {
 /// `image` is in lower case, and may have a registry, a tag and a digest.
 bool is_proxy_image(std::string_view image);
 
+/// True for the key of a label whose value has the host names that a proxy passes to the service.
+bool label_names_hosts(std::string_view key);
+
 /// A proxy that opens the connection to its clients' network itself, so it publishes no port.
 bool is_tunnel_image(std::string_view image);
 

@@ -11,6 +11,10 @@ namespace planner::docker {
 constexpr double kElectionLeast = 10;
 constexpr double kElectionMost = 19;
 
+// A split vote needs another election. Of 84 losses of the leader, 13 needed two and one needed three, and that one was
+// over after 38.2 s: tests/distance/measured.jsonl. Nothing limits their number, but each further one is rarer.
+constexpr double kElectionsAllowed = 2;
+
 // manager/dispatcher/dispatcher.go: DefaultHeartBeatPeriod 5 s, gracePeriodMultiplier 3; period.go: a jitter of 0.5 s,
 // whatever the period (defaultHeartBeatEpsilon).
 constexpr double kDispatcherHeartbeat = 5;
@@ -25,6 +29,22 @@ constexpr double kRestartDelay = 5;
 
 // agent/session.go: dispatcherRPCTimeout, the limit for each heartbeat call of a node.
 constexpr double kHeartbeatCallTimeout = 5;
+
+// agent/agent.go: a node pauses before it tries another manager. The longest pause doubles with each failure.
+constexpr double kFirstSessionPause = 0.1;
+constexpr double kLongestSessionPause = 8;
+
+// manager/orchestrator/restart/restart.go: how long a replacement waits at most for a task that is stopping;
+// api/defaults/service.go: the default of stop_grace_period.
+constexpr double kOldTaskTimeout = 60;
+constexpr double kStopGracePeriod = 10;
+
+// github.com/moby/moby daemon/health.go: the defaults of a health check's interval and start_interval.
+constexpr double kCheckInterval = 30;
+constexpr double kCheckStartInterval = 5;
+
+// Our allowance for the engines' own work, from marking a node Down to starting a container. Measured: docs/quorum.md.
+constexpr double kRestartWork = 3.5;
 
 // The round trips that Swarm bears, in milliseconds. Measured on Docker Engine 20.10, 26.1 and 28.5: docs/distance.md.
 

@@ -149,6 +149,7 @@ report::Story application_story(const RehearsalPlan& plan, const RehearsalSeen& 
                     table_section(tried),
                     never_up_section(seen),
                     std::move(differences),
+                    disturbances_section(plan, seen),
                     drills_section(tried),
                     distance_section(plan, seen),
                     poor_links_section(plan, seen),

@@ -109,7 +109,7 @@ std::optional<double> longest_gap(const ApplicationSeen& seen) {
   return std::max(seen.requests->longest_gap_s, of_writes >= kPauseOfWrites ? of_writes : 0);
 }
 
-std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen) {
+std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen, bool disturbed) {
   const ApplicationPrediction& predicted = *drill.application;
   std::vector<std::string> broken;
   if (!predicted.promised()) return broken;
@@ -120,12 +120,12 @@ std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSe
     broken.push_back(promise + ", but it stopped");
   else if (!seen.without_task.empty())
     broken.push_back(fmt::format("{}, but {}", promise, have_no_task(seen.without_task)));
-  else if (predicted.state == State::works && state == State::recovers && !predicted.may_fail_over)
+  else if (predicted.state == State::works && state == State::recovers && !predicted.may_fail_over && !disturbed)
     broken.push_back(promise + ", but it was interrupted");
   if (state != State::stops && !seen.came_back) broken.push_back(promise + ", but it stopped when all nodes were back");
   if (lost_writes(seen) > 0)
     broken.push_back(fmt::format("{}, but {}", promise, writes_gone(lost_writes(seen), seen.writes->acknowledged, "")));
-  if (predicted.restart_s && seen.restarted_s && *seen.restarted_s > *predicted.restart_s + kSlowMachine)
+  if (!disturbed && predicted.restart_s && seen.restarted_s && *seen.restarted_s > *predicted.restart_s + kSlowMachine)
     broken.push_back(fmt::format("the report says that the lost tasks start within {:.0f} s, but it took {:.0f} s",
                                  *predicted.restart_s, *seen.restarted_s));
   return broken;

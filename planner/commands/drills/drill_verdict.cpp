@@ -94,7 +94,8 @@ void compare_services(const RehearsalPlan& plan, const Drill& drill, const Drill
                       std::vector<std::string>& wrong) {
   if (!drill.kept) compare_sums(plan, seen, wrong);
   if (drill.for_good) return;
-  if (seen.moved > 0)
+  const bool disturbed = is_disturbed(plan, drill, seen);
+  if (seen.moved > 0 && !disturbed)
     wrong.push_back(fmt::format(
         "no task should have moved when all engines returned, but {} running tasks were stopped", seen.moved));
   if (drill.services.empty()) return;
@@ -105,6 +106,7 @@ void compare_services(const RehearsalPlan& plan, const Drill& drill, const Drill
   for (std::size_t i = 0; i < drill.services.size(); ++i) {
     const std::string& name = plan.services[i].name;
     compare(name, "before", drill.services[i].before, seen.services[i].before, wrong);
+    if (disturbed) continue;
     compare(name, "after the loss", drill.services[i].after, seen.services[i].after, wrong);
     if (drill.kept) compare(name, "after the return", drill.services[i].returned, seen.services[i].returned, wrong);
     if (!drill.mend.empty())
@@ -130,7 +132,35 @@ bool predicts_down(const Drill& drill) {
   return drill.kept && (drill.sides.front().meshed || !drill.by_leader.empty());
 }
 
+std::vector<EngineIndex> healthy_down(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+  const bool parted = !drill.parted.empty();
+  if (drill.link || drill.for_good || (parted && drill.kept && !predicts_down(drill))) return {};
+  std::vector<EngineIndex> healthy;
+  std::ranges::set_difference(seen.ever_down, drill.kept ? predicted_down(plan, drill, seen.leader) : drill.down,
+                              std::back_inserter(healthy));
+  return healthy;
+}
+
+bool is_disturbed(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+  return (drill.heartbeat_needed || seen.lost_leader || !drill.kept) && !healthy_down(plan, drill, seen).empty();
+}
+
+std::string disturbance_sentence(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+  if (!is_disturbed(plan, drill, seen)) return "";
+  const std::vector<EngineIndex> healthy = healthy_down(plan, drill, seen);
+  const std::string cause =
+      drill.heartbeat_needed
+          ? fmt::format("The heartbeat is too short for the loss of {} managers at once: make it {:g} s.",
+                        drill.managers - drill.left, *drill.heartbeat_needed)
+          : "That can happen when the managers elect a new leader; a longer heartbeat makes it rarer.";
+  return fmt::format(
+      "Swarm marked {} Down, although {} up. That restarts tasks, so this drill does not show where "
+      "they run or how long they pause. {}",
+      names_of(plan, healthy), healthy.size() == 1 ? "it was" : "they were", cause);
+}
+
 std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen) {
+  const bool disturbed = is_disturbed(plan, drill, seen);
   std::vector<std::string> wrong;
   if (seen.sides.size() != drill.sides.size())
     wrong.emplace_back("the drill was not watched to its end");
@@ -139,7 +169,12 @@ std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& dri
   else
     for (std::size_t i = 0; i < drill.sides.size(); ++i) compare_side(drill.sides[i], seen.sides[i], wrong);
   if (predicts_down(drill)) {
-    compare_lists(plan, predicted_down(plan, drill, seen.leader), seen.called_down, "Down", wrong);
+    std::vector<EngineIndex> down;
+    if (disturbed)
+      std::ranges::set_difference(seen.called_down, healthy_down(plan, drill, seen), std::back_inserter(down));
+    else
+      std::ranges::set_union(seen.called_down, healthy_down(plan, drill, seen), std::back_inserter(down));
+    compare_lists(plan, predicted_down(plan, drill, seen.leader), down, "Down", wrong);
     std::vector<EngineIndex> drained;
     std::ranges::set_difference(drill.drained, seen.were_drained, std::back_inserter(drained));
     compare_lists(plan, drained, seen.called_drained, "drained", wrong);
@@ -156,7 +191,7 @@ std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& dri
                     seen.started == 1 ? std::string("1 manager") : fmt::format("{} managers", seen.started)));
   if (!seen.recovered) wrong.emplace_back("the Swarm did not recover after all engines had returned");
   if (drill.application && seen.application)
-    std::ranges::move(broken_promises(drill, *seen.application), std::back_inserter(wrong));
+    std::ranges::move(broken_promises(drill, *seen.application, disturbed), std::back_inserter(wrong));
   if (!seen.trouble.empty()) wrong.push_back(seen.trouble);
   return wrong;
 }

@@ -23,6 +23,16 @@ std::vector<EngineIndex> predicted_down(const RehearsalPlan& plan, const Drill& 
 /// Whether the drill predicts which nodes are Down.
 bool predicts_down(const Drill& drill);
 
+/// The engines that Swarm marked Down although they were up and reached the managers. Sorted.
+std::vector<EngineIndex> healthy_down(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+
+/// True if there are such engines, and the report or the manual names that risk for the drill. Their tasks have then
+/// restarted, so the drill says nothing about where tasks run, or for how long they pause.
+bool is_disturbed(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+
+/// Names these engines, the cause and the fix; empty unless the drill is disturbed.
+std::string disturbance_sentence(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
+
 /// Returns one sentence per difference, and an empty list if the prediction was right.
 std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& drill, const DrillSeen& seen);
 

@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "planner/analysis/failure/simulation.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/commands/drills/application_verdict.hpp"
 
@@ -139,6 +140,9 @@ Drill Planner::plan(DrillKind kind, const failure::FailureQuestion& asked, const
   drill.majority = simulation.quorum->majority;
   drill.left = simulation.quorum->left;
   drill.kept = simulation.quorum->kept;
+  if (const int lost = drill.managers - drill.left;
+      drill.kept && docker::is_too_short(docker::heartbeat_of(cluster), lost))
+    drill.heartbeat_needed = docker::heartbeat_for(lost);
   part(drill, failure);
   tell_sides(drill, simulation);
   for (const failure::UnderLeaders& each : simulation.quorum->by_leader) {

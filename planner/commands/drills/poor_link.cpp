@@ -4,6 +4,7 @@
 
 #include "planner/analysis/links/round_trips.hpp"
 #include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/commands/drills/booted.hpp"
 #include "planner/commands/drills/drills.hpp"
@@ -21,10 +22,8 @@ std::optional<double> read_percent(std::string_view value) {
 
 /// Lost packets never are: TCP may lose the same one many times. A shorter heartbeat than Swarm's was not tried.
 bool is_harmless(const PoorLink& link, const model::Cluster& cluster) {
-  const model::Network& network = cluster.network;
   if (links::has_link_quality(cluster)) return false;
-  if (network.dispatcher_heartbeat && network.dispatcher_heartbeat->seconds < docker::kDispatcherHeartbeat)
-    return false;
+  if (docker::heartbeat_of(cluster) < docker::kDispatcherHeartbeat) return false;
   return link.rtt_ms && *link.rtt_ms <= docker::kHarmlessRttMs;
 }
 

@@ -100,6 +100,7 @@ struct Drill {
   std::vector<DownUnder> by_leader = {};
   std::optional<PoorLink> link = {};  // of slow, lossy and flap
   std::optional<ApplicationPrediction> application = {};
+  std::optional<double> heartbeat_needed = {};  // seconds, if the Swarm's is too short for the managers that are lost
 };
 
 /// The links from one zone to another, taken together.
@@ -188,6 +189,8 @@ struct DrillSeen {
   std::optional<EngineIndex> leader = {};  // at the end of the drill
   LinkSeen link = {};                      // with Drill::link; called_down then has all that were Down at any time
   std::optional<ApplicationSeen> application = {};
+  std::vector<EngineIndex> ever_down = {};  // marked Down at any time of the drill, however briefly; sorted
+  bool lost_leader = false;                 // the drill took the leader, or parted it from some engines
 };
 
 /// How long the Swarm took for changes that one manager was asked for.

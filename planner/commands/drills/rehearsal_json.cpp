@@ -122,6 +122,7 @@ Json json_drill(const RehearsalPlan& plan, const Drill& drill, const DrillSeen* 
   json["observed"] = {{"nodes_down", drill.kept ? json_names(plan, seen->called_down) : Json(nullptr)},
                       {"noticed_s", time_of(seen->noticed)},
                       {"recovered_s", time_of(seen->recovered)}};
+  json["observed"]["healthy_nodes_down"] = json_names(plan, healthy_down(plan, drill, *seen));
   if (seen->leader) json["observed"]["leader"] = plan.engines[*seen->leader].name;
   if (drill.link) json["link"] = json_poor_link(*drill.link, seen->link);
   if (plan.autolock && !drill.for_good) {

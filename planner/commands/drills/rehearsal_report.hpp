@@ -21,6 +21,8 @@ report::Section distance_section(const RehearsalPlan& plan, const RehearsalSeen&
 report::Section poor_links_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 /// Returns a section without blocks if all drills took place and were as predicted.
 report::Section differences_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
+/// Returns a section without blocks if Swarm marked no healthy node Down, or if that counts as a difference.
+report::Section disturbances_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 /// Returns an empty section if no service was rehearsed.
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen);
 

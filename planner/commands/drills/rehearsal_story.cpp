@@ -166,6 +166,14 @@ report::Section differences_section(const RehearsalPlan& plan, const RehearsalSe
   return section;
 }
 
+report::Section disturbances_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
+  report::Section section{"Healthy nodes that were marked Down", {}};
+  for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i)
+    if (const std::string sentence = disturbance_sentence(plan, plan.drills[i], seen.drills[i]); !sentence.empty())
+      section.blocks.emplace_back(report::Paragraph{sentence, plan.drills[i].title + ":", "", 0});
+  return section;
+}
+
 report::Section rehearsed_services_section(const RehearsalPlan& plan, const RehearsalSeen& seen) {
   report::Table table{{"drill", "service", "when", "predicted", "seen"}, {}, {}};
   for (std::size_t i = 0; i < seen.drills.size() && i < plan.drills.size(); ++i)
@@ -213,6 +221,7 @@ report::Story rehearsal_story(const RehearsalPlan& plan, const RehearsalSeen& se
                                 plan.distances ? "" : "latency, ", lossy ? "" : "packet loss, ")));
   story.sections = {std::move(verdict),
                     std::move(table),
+                    disturbances_section(plan, seen),
                     distance_section(plan, seen),
                     poor_links_section(plan, seen),
                     rehearsed_services_section(plan, seen),

@@ -7,11 +7,13 @@
 #include <set>
 #include <tuple>
 
+#include "planner/analysis/application/heartbeat_risk.hpp"
 #include "planner/base/model/edit_topology.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/toml_text/print_toml.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/import_swarm.hpp"
+#include "planner/input/layout/edit_heartbeat.hpp"
 #include "planner/input/layout/edit_managers.hpp"
 #include "planner/input/live/live_cluster.hpp"
 #include "planner/output/report/outlook.hpp"
@@ -58,6 +60,15 @@ void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::S
   suggestion.harm += clauses.size();
 }
 
+/// `facts` are those of `spec`. Returns false if its heartbeat is long enough.
+bool set_heartbeat(const rules::Facts& facts, std::string& spec, report::Suggestion& suggestion) {
+  const std::optional<application::HeartbeatRisk> risk =
+      application::find_heartbeat_risk(facts.cluster, facts.application);
+  suggestion.heartbeat = risk ? std::optional(risk->needed_s) : std::nullopt;
+  if (risk) spec = layout::with_heartbeat(spec, risk->needed_s);
+  return risk.has_value();
+}
+
 class SpecChange {
  public:
   SpecChange(const report::Report& before, const model::InputFiles& inputs, report::Suggestion& suggestion)
@@ -74,8 +85,8 @@ class SpecChange {
       for (const char letter : start + new_site_tables(facts_.cluster, suggestion_.new_site, target.counts.back()))
         edited.text += letter == '\n' && crlf ? std::string("\r\n") : std::string(1, letter);
     }
-    const Assessed after =
-        assess(edited.text, facts_.file, facts_.dump ? model::InputFiles() : inputs_, {.chance = false, .within = {}});
+    Assessed after = judged(edited.text);
+    if (after.report && set_heartbeat(after.report->facts, edited.text, suggestion_)) after = judged(edited.text);
     if (!after.report) return refuse("after the change, " + after.errors.front().message);
     if (!has_layout(after.report->facts, target))
       return refuse("its failure domains name managers in a way that a changed role or count would alter");
@@ -88,6 +99,10 @@ class SpecChange {
   }
 
  private:
+  Assessed judged(std::string_view spec) const {
+    return assess(spec, facts_.file, facts_.dump ? model::InputFiles() : inputs_, {.chance = false, .within = {}});
+  }
+
   layout::ManagerEdits edits_for(std::string_view spec, bool name_new) const {
     const model::Topology& topology = facts_.cluster.topology;
     const distribution::RoleChanges& roles = suggestion_.roles;
@@ -192,7 +207,11 @@ class SpecChange {
 
 std::string change_spec(std::string_view spec, const report::Report& before, const model::InputFiles& inputs,
                         const distribution::Arrangement& target, report::Suggestion& suggestion) {
-  if (!before.facts.dump && target.changes == 0 && target.seat_changes == 0) return std::string(spec);
+  if (!before.facts.dump && target.changes == 0 && target.seat_changes == 0) {
+    std::string same_managers(spec);
+    set_heartbeat(before.facts, same_managers, suggestion);
+    return same_managers;
+  }
   SpecChange change(before, inputs, suggestion);
   std::string changed = change.apply(spec, target, false);
   // Counting may give a new manager the name of a machine that the spec names.

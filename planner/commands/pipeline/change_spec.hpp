@@ -1,5 +1,6 @@
 #pragma once
-// Gives a spec or a running Swarm the suggested managers, and finds out what that changes beside the managers.
+// Gives a spec or a running Swarm the suggested managers and the heartbeat that they need, and finds out what else that
+// changes.
 #include <string>
 #include <string_view>
 

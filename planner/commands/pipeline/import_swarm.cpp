@@ -61,9 +61,8 @@ std::string imported_spec(const live::Dump& dump, model::Cluster running) {
   for (model::Service& service : running.services) {
     const stackfile::KeptData data = places.of(service);
     const auto is_node = [&](const std::string& server) { return nodes.node_named(server).has_value(); };
-    const stackfile::Reach reach = doubted.contains(service.name) || std::ranges::any_of(data.servers, is_node)
-                                       ? stackfile::Reach::node
-                                       : data.reach;
+    const bool stays = doubted.contains(service.name) || data.held || std::ranges::any_of(data.servers, is_node);
+    const stackfile::Reach reach = stays ? stackfile::Reach::node : data.reach;
     if (reach == stackfile::Reach::none && stackfile::database_served(service).empty()) continue;
     // Where the reach is not known, the spec promises the least.
     constexpr std::string_view kWords[] = {"disposable", "all", "node", "region", "zone", "node"};

@@ -72,7 +72,8 @@ Proposal best_proposal(std::string_view text, const report::Report& report, cons
       suggestion.worse = distribution::loss_words({facts.cluster.topology, *advice}, target);
       if (facts.dump) compare_services(suggestion);
     }
-    if (wants_spec || !facts.dump) proposal.second = change_spec(text, report, inputs, target, suggestion);
+    proposal.second = change_spec(text, report, inputs, target, suggestion);
+    if (facts.dump && !wants_spec) suggestion.not_editable.clear();  // only its heartbeat was asked for
     return proposal;
   };
   distribution::MachineHints hints = machine_hints(facts, text);
@@ -99,6 +100,10 @@ std::vector<std::string> notes_of(const report::Suggestion& suggestion) {
                                     : "they are not enough for the goals"));
   for (const std::string& sentence : report::machine_sentences(suggestion))
     notes.push_back(text::lower_case(sentence.substr(0, 1)) + sentence.substr(1, sentence.size() - 2));
+  if (suggestion.heartbeat)
+    notes.push_back(
+        fmt::format("this spec sets the heartbeat to {:g} s, because one failure domain has several managers",
+                    *suggestion.heartbeat));
   for (const std::string& clause : suggestion.worse) notes.push_back("this gets worse: " + clause);
   return notes;
 }

@@ -27,6 +27,9 @@ void read_settings(const JsonValue& spec, model::Service& service);
 /// Appends a definition for each named volume that the service mounts.
 void add_volumes(const JsonValue& spec, std::vector<yaml::YamlField>& volumes);
 
+/// Appends what `docker volume inspect` prints of a cluster volume, as x-cluster-spec says it. Skips other volumes.
+void add_cluster_volume(const JsonValue& volume, std::vector<yaml::YamlField>& volumes);
+
 GenericResources read_generic(const JsonValue& resources);
 
 }  // namespace planner::live

@@ -11,9 +11,12 @@
 
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/constraint.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/names.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
+#include "planner/base/docker/timing.hpp"
 #include "planner/base/model/cluster.hpp"
 #include "planner/base/model/input_files.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -64,6 +67,8 @@ Toml network_of(const Dump& dump, const model::Cluster& running) {
   if (running.network.mask && *running.network.mask != 24) text += Toml("mask = {}\n", *running.network.mask);
   if (dump.data_path_port && *dump.data_path_port != docker::kDefaultDataPathPort)
     text += Toml("data_path_port = {}\n", *dump.data_path_port);
+  if (dump.heartbeat && *dump.heartbeat != docker::kDispatcherHeartbeat)
+    text += Toml("dispatcher_heartbeat = {}\n", docker::heartbeat_text(*dump.heartbeat));
   return text.empty() ? text : "\n[network]\n" + text;
 }
 
@@ -176,11 +181,25 @@ void add_policies(const model::Service& service, Entries& entries) {
   if (service.restart->condition && service.restart->condition != "any")
     restart.emplace_back("condition", Toml::of(*service.restart->condition));
   if (service.restart->max_attempts) restart.emplace_back("max_attempts", Toml("{}", *service.restart->max_attempts));
+  if (const std::optional<double> delay = docker::parse_docker_duration(*service.restart->delay);
+      delay && *delay != docker::kRestartDelay)
+    restart.emplace_back("delay", Toml::of(*service.restart->delay));
   if (service.update->parallelism && *service.update->parallelism != 1)
     update.emplace_back("parallelism", Toml("{}", *service.update->parallelism));
   if (service.update->order == "start-first") update.emplace_back("order", Toml::of(*service.update->order));
   if (!restart.empty()) entries.emplace_back("restart", inline_table(restart));
   if (!update.empty()) entries.emplace_back("update", inline_table(update));
+}
+
+/// Only what decides how soon a new task gets requests. The test is a command, and may have a password.
+void add_check_times(const model::Service& service, Entries& entries) {
+  if (!service.healthcheck) return;
+  const model::Healthcheck& check = *service.healthcheck;
+  if (!check.test.empty() && check.test.front() == "NONE") return;
+  const std::string usual = fmt::format("{:g}s", docker::kCheckInterval);
+  Entries fields{{"interval", Toml::of(check.interval ? *check.interval : usual)}};
+  if (check.start_period) fields.emplace_back("start_period", Toml::of(*check.start_period));
+  entries.emplace_back("healthcheck", inline_table(fields));
 }
 
 /// `running` is made of the dump. Services of `stack` lose its name in front.
@@ -221,6 +240,7 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     add_reservations(service, entries);
     add_ports(service, entries);
     add_policies(service, entries);
+    add_check_times(service, entries);
     if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
       entries.emplace_back("data", Toml::of(data));
     if (const std::string_view optional = service.label(model::kOptionalLabel);
@@ -293,6 +313,9 @@ Toml import_spec(const Dump& dump, const model::Cluster& running) {
         "deploy\n# a stack from this spec before you add them." +
         services.text;
   std::vector<std::string> left_out = nodes.left_out();
+  if (!dump.heartbeat)
+    left_out.emplace_back(
+        "the heartbeat: if docker info shows another than 5 seconds, set network.dispatcher_heartbeat");
   std::ranges::copy(services.left_out, std::back_inserter(left_out));
   return text + left_out_comment(left_out);
 }

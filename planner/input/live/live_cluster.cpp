@@ -258,6 +258,7 @@ model::Cluster make_cluster(const Dump& dump, const Places& places) {
   if (!dump.address_pools.empty()) cluster.network.address_pools = dump.address_pools;
   cluster.network.mask = dump.mask ? dump.mask : mask_of_ingress(dump);
   cluster.network.data_path_port = dump.data_path_port;
+  if (dump.heartbeat) cluster.network.dispatcher_heartbeat = model::StatedTime{*dump.heartbeat, cluster.where};
   cluster.autolock = dump.autolock;
   const std::vector<std::string> names = node_names(dump);
   cluster.services = services_of(dump, names);

@@ -1,6 +1,7 @@
 // The services of a running Swarm in the model's terms, and where their tasks run.
 #include <algorithm>
 
+#include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/docker/constraint.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
@@ -36,13 +37,15 @@ std::string by_host_name(const std::string& text, const Dump& dump, const std::v
 
 namespace {
 
-/// Takes what decides where tasks run and what data they hold. Only `drift` reads the other settings.
+/// Takes what decides where and how soon tasks run, and what data they hold. Only `drift` reads the other settings.
 model::Service service_of(const Dump& dump, const DumpedService& dumped, const std::vector<std::string>& names) {
   model::Service service{.name = dumped.name,
                          .where = dumped.where,
                          .image = dumped.image,
                          .command = dumped.command,
                          .entrypoint = dumped.entrypoint,
+                         .healthcheck = dumped.healthcheck,
+                         .stop_grace_period = dumped.stop_grace_period,
                          .ports = dumped.ports,
                          .networks = network_names(dump, dumped.networks),
                          .volumes = dumped.volumes,
@@ -55,11 +58,14 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
                          .placement_unknown = dumped.placement_unknown};
   service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker, model::Role::service};
   for (const model::Pair& label : dumped.labels)
-    if (label.name->starts_with("swarmplan.")) service.labels.push_back(label);
+    if (label.name->starts_with("swarmplan.") || catalogue::label_names_hosts(*label.name))
+      service.labels.push_back(label);
   for (const auto& [name, value] : dumped.env) service.env.push_back({name, *value});
-  if (const yaml::YamlValue* hostname = dumped.other_keys.get("hostname")) {
-    service.other_keys = yaml::new_mapping();
-    yaml::add(service.other_keys, "hostname", *hostname);
+  for (const char* key : {"hostname", "healthcheck"}) {
+    const yaml::YamlValue* value = dumped.other_keys.get(key);
+    if (value == nullptr) continue;
+    if (!service.other_keys.is_mapping()) service.other_keys = yaml::new_mapping();
+    yaml::add(service.other_keys, key, *value);
   }
   for (const model::Text& text : dumped.constraints) service.constraints.emplace_back(by_host_name(*text, dump, names));
   for (const model::Text& preference : dumped.preferences)

@@ -39,6 +39,7 @@ struct EngineInfo {
   int managers = 0, nodes = 0;           // 0 unless it is a manager with a leader
   std::vector<std::string> endpoints{};  // of the managers that it remembers
   text::SourceRange where{};
+  std::optional<std::int64_t> heartbeat{};  // seconds, as its text rounds them
 };
 
 struct Pasted {

@@ -9,6 +9,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/moment.hpp"
 #include "planner/input/live/pasted.hpp"
+#include "planner/input/tables/docker_columns.hpp"
 
 namespace planner::live {
 namespace {
@@ -130,6 +131,7 @@ void BlockReader::read_info_key(const std::string& key, tables::Words value) {
   if (key == "Managers:") info.managers = tables::leading_number(said);
   if (key == "Nodes:") info.nodes = tables::leading_number(said);
   if (key == "Autolock Managers:") info.autolock = said == "true";
+  if (key == "Heartbeat Period:") info.heartbeat = tables::age_in(value);
   if (key == "Node Address:") info.address = typed_text(value);
   if (key == "Name:") info.name = said;
   if (key != "Manager Addresses:") heading_.clear();

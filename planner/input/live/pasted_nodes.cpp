@@ -171,6 +171,17 @@ const EngineInfo* best_info(const std::vector<EngineInfo>& infos) {
   return best;
 }
 
+void take_heartbeat(const EngineInfo& info, Dump& dump) {
+  constexpr std::int64_t kMinute = 60;
+  if (dump.heartbeat || !info.heartbeat) return;
+  dump.heartbeat = static_cast<double>(*info.heartbeat);
+  if (*info.heartbeat >= kMinute)
+    dump.not_shown.push_back(fmt::format(
+        "docker info rounds a long heartbeat down, so restarts may take longer than with {} s: swarmplan snapshot "
+        "shows the exact one.",
+        *info.heartbeat));
+}
+
 bool is_too_much(const Pasted& pasted) {
   const std::size_t objects = pasted.rows + pasted.described.size() + pasted.infos.size();
   std::size_t nodes = pasted.described.size() + pasted.nodes.size();
@@ -193,6 +204,7 @@ std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump) {
   dump.no_leader = find_no_leader(pasted, dump);
   const EngineInfo* info = best_info(pasted.infos);
   dump.autolock = dump.autolock || (info != nullptr && info->autolock);
+  if (info != nullptr) take_heartbeat(*info, dump);
   if (lacks_leader(dump)) return std::nullopt;
   if (std::optional<text::Finding> trouble = check_infos(pasted.infos, dump)) return trouble;
   if (dump.nodes.empty() && info != nullptr) add_nodes_of(*info, dump);

@@ -70,7 +70,7 @@ DumpedNode read_node(const JsonValue& value, const text::TextIndex& index) {
   return node;
 }
 
-enum class Kind { node, service, task, network, secret, config, cluster, moment, file, listed, other };
+enum class Kind { node, service, task, network, secret, config, volume, cluster, moment, file, listed, other };
 
 Kind kind_of(const JsonValue& value) {
   const JsonValue& spec = value["Spec"];
@@ -79,6 +79,7 @@ Kind kind_of(const JsonValue& value) {
   if (is_listed(value)) return Kind::listed;
   if (spec.has("TaskTemplate") && !value.has("ServiceID")) return Kind::service;
   if (value.has("ServiceID") || value.has("DesiredState")) return Kind::task;
+  if (value.has("Mountpoint")) return Kind::volume;
   if (value.has("IPAM")) return Kind::network;
   if (value.has("RootRotationInProgress") || spec.has("Orchestration")) return Kind::cluster;
   if (value.has("SystemTime")) return Kind::moment;
@@ -148,7 +149,10 @@ void read_value(const JsonValue& value, const text::TextIndex& index, Dump& dump
     case Kind::network: dump.networks.push_back(read_network(value)); return;
     case Kind::secret: dump.secrets.push_back({value["ID"].text, value["Spec"]["Name"].text}); return;
     case Kind::config: dump.configs.push_back({value["ID"].text, value["Spec"]["Name"].text}); return;
+    case Kind::volume: add_cluster_volume(value, dump.volumes); return;
     case Kind::cluster:
+      if (const std::int64_t period = value["Spec"]["Dispatcher"]["HeartbeatPeriod"].number; period > 0)
+        dump.heartbeat = static_cast<double>(period) / 1e9;
       dump.address_pools = texts_in(value["DefaultAddrPool"]);
       dump.mask = number_between(value["SubnetSize"], 1, 29);
       dump.data_path_port = number_between(value["DataPathPort"], 1024, 49151);

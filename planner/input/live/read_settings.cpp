@@ -161,6 +161,8 @@ yaml::YamlValue read_other_keys(const JsonValue& container, const JsonValue& log
   yaml::add_if_any(keys, "labels", mapping_of(own_labels(container["Labels"])));
   yaml::add_if_any(keys, "sysctls", mapping_of(pairs_in(container["Sysctls"])));
   yaml::add_if_any(keys, "ulimits", read_ulimits(container["Ulimits"]));
+  if (const std::int64_t early = container["Healthcheck"]["StartInterval"].number; early > 0)
+    add_text(yaml::mapping_in(keys, "healthcheck"), "start_interval", duration_text(early));
   add_text(logging, "driver", log["Name"].text);
   yaml::add_if_any(logging, "options", mapping_of(pairs_in(log["Options"])));
   yaml::add_if_any(keys, "logging", std::move(logging));
@@ -236,6 +238,24 @@ void add_volumes(const JsonValue& spec, std::vector<yaml::YamlField>& volumes) {
       yaml::add(yaml::mapping_in(definition, "driver_opts"), name, yaml::new_text(value));
     volumes.push_back({mount["Source"].text, {}, std::move(definition)});
   }
+}
+
+void add_cluster_volume(const JsonValue& volume, std::vector<yaml::YamlField>& volumes) {
+  const JsonValue& cluster = volume["ClusterVolume"];
+  if (!cluster.is_object()) return;
+  yaml::YamlValue spec = yaml::new_mapping();
+  add_text(yaml::mapping_in(spec, "access_mode"), "scope", cluster["Spec"]["AccessMode"]["Scope"].text);
+  add_text(yaml::mapping_in(spec, "access_mode"), "sharing", cluster["Spec"]["AccessMode"]["Sharing"].text);
+  yaml::YamlValue segments = yaml::new_sequence();
+  for (const JsonValue* topologies :
+       {&cluster["Info"]["AccessibleTopology"], &cluster["Spec"]["AccessibilityRequirements"]["Requisite"]})
+    for (const JsonValue& topology : topologies->items)
+      segments.items.push_back(mapping_of(pairs_in(topology["Segments"])));
+  yaml::add_if_any(spec, "accessibility_requirements", std::move(segments));
+  yaml::YamlValue definition = yaml::new_mapping();
+  yaml::add(definition, "external", yaml::new_flag(true));
+  yaml::add(definition, "x-cluster-spec", std::move(spec));
+  volumes.push_back({volume["Name"].text, {}, std::move(definition)});
 }
 
 }  // namespace planner::live

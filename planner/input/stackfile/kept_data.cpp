@@ -67,6 +67,17 @@ Reach reach_of_topology(const yaml::YamlValue& value) {
   return reach;
 }
 
+/// On another node. Source: github.com/moby/swarmkit manager/scheduler/volumes.go, checkVolume.
+bool allows_second_task(const yaml::YamlValue& access_mode, bool read_only) {
+  const auto setting = [&](const char* key) {
+    const yaml::YamlValue* value = access_mode.get(key);
+    return value == nullptr ? "" : text::lower_case(value->text);
+  };
+  const std::string sharing = setting("sharing");
+  const bool may_read = read_only && (sharing == "readonly" || sharing == "onewriter");
+  return setting("scope") == "multi" && (sharing == "all" || may_read);
+}
+
 bool is_bind(const model::Mount& mount) {
   return mount.type == "bind" || (!mount.source && mount.source->find('/') != std::string::npos);
 }
@@ -129,12 +140,29 @@ MountData DataPlaces::of_path(const std::string& path) const {
   return data;
 }
 
+const yaml::YamlValue* DataPlaces::cluster_spec_of(const model::Mount& mount) const {
+  const auto found = volumes_.find(*mount.source);
+  return found == volumes_.end() ? nullptr : found->second->value.get("x-cluster-spec");
+}
+
+std::optional<HeldVolume> DataPlaces::held_by(const model::Service& service) const {
+  for (const model::Mount& mount : service.volumes) {
+    if (mount.type != "cluster") continue;
+    const yaml::YamlValue* spec = cluster_spec_of(mount);
+    const yaml::YamlValue* access = spec == nullptr ? nullptr : spec->get("access_mode");
+    if (access != nullptr && allows_second_task(*access, *mount.read_only)) continue;
+    const bool one_each = mount.source->starts_with("group:") || mount.source->find("{{") != std::string::npos;
+    return HeldVolume{text::shortened(*mount.source), access != nullptr, !one_each};
+  }
+  return std::nullopt;
+}
+
 MountData DataPlaces::of_volume(const model::Mount& mount) const {
   if (mount.source->empty()) return {Reach::node, std::string(kAnonymousVolume)};
   const std::string name = "the volume " + text::shortened(*mount.source);
   const auto found = volumes_.find(*mount.source);
   const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
-  const yaml::YamlValue* cluster = found == volumes_.end() ? nullptr : found->second->value.get("x-cluster-spec");
+  const yaml::YamlValue* cluster = cluster_spec_of(mount);
   if (const Reach reach = cluster == nullptr ? Reach::none : reach_of_topology(*cluster); reach != Reach::none)
     return {reach, name};
   const std::string driver = text::shortened(*volume.driver), type = text::lower_case(option_text(volume, "type"));
@@ -180,6 +208,7 @@ MountData DataPlaces::of(const model::Service& service, const model::Mount& moun
 KeptData DataPlaces::shown_by(const model::Service& service) const {
   KeptData kept;
   if (service.listed) return {Reach::unknown, "", "a table of tasks does not show volumes and constraints"};
+  kept.held = held_by(service);
   bool has_place = false;  // for the files of a database
   for (const model::Mount& mount : service.volumes) {
     MountData data = of(service, mount);
@@ -220,6 +249,7 @@ KeptData DataPlaces::of(const model::Service& service) const {
   KeptData shown = shown_by(service);
   KeptData kept{
       *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
+  kept.held = std::move(shown.held);
   if (*stated == Reach::all) kept.storage = {"the data of " + service.declared_name()};
   if (kept.may_stay_behind()) kept.staying = std::move(shown.staying);
   return kept;

@@ -1,6 +1,7 @@
 #pragma once
 // Says which nodes reach the data that a service writes. The verdict, the scripts and the rules all ask here.
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -25,6 +26,14 @@ struct MountData {
   bool certificates = false;     // it holds only those that a proxy can request again
 };
 
+/// A cluster volume (CSI) that Swarm gives to no other node while a task has it. A task on a dead node has it for a
+/// day.
+struct HeldVolume {
+  std::string name = {};
+  bool access_known = false;  // otherwise it is taken to have Docker's defaults: the scope single and the sharing none
+  bool of_all_tasks = true;   // false: each task gets its own, from a group or by a template
+};
+
 struct KeptData {
   Reach reach = Reach::none;              // the narrowest of all mounts
   std::string what = {};                  // of that mount, a clause: "it has the volume db"
@@ -36,6 +45,7 @@ struct KeptData {
   std::vector<std::string> storage = {};  // what all nodes reach: "the volume media", "/mnt/pool"
   bool unmounted = false;                 // it has no named volume and no path for its data, so each task starts anew
   bool certificates = false;              // of a proxy, on its node: it requests them again elsewhere
+  std::optional<HeldVolume> held = {};
 
   /// True if a task that moves to another node may find its data missing.
   bool may_stay_behind() const { return reach > Reach::all; }
@@ -64,6 +74,8 @@ class DataPlaces {
  private:
   MountData of_path(const std::string& path) const;
   MountData of_volume(const model::Mount& mount) const;
+  const yaml::YamlValue* cluster_spec_of(const model::Mount& mount) const;
+  std::optional<HeldVolume> held_by(const model::Service& service) const;
 
   std::map<std::string_view, const yaml::YamlField*> volumes_;
   std::span<const std::string> shared_;

@@ -4,7 +4,7 @@
 
 /** From the best to the worst. The first two are promises. */
 const STATES = ["works", "recovers", "unknown", "may_stop", "stops"];
-const OBSTACLES = ["", "server", "room", "attempts"];
+const OBSTACLES = ["", "server", "room", "attempts", "volume"];
 
 /** @type {(outcome: Outcome) => number} */
 const gravityOf = (outcome) => STATES.indexOf(outcome.state);
@@ -41,7 +41,7 @@ function takenFrom(facts, group, loss) {
 
 /** @type {(facts: Facts, part: Part, loss: Loss) => Count} */
 function countOf(facts, part, loss) {
-  const count = { lost: [0, 0], movable: [0, 0], restarted: 0, waiting: 0, obstacle: "", touched: false, delay: 0 };
+  const count = { lost: [0, 0], movable: [0, 0], restarted: 0, waiting: 0, obstacle: "", touched: false, wait: 0 };
   /** @type {(sum: number[], more: number[]) => void} */
   const add = (sum, more) => more.forEach((members, i) => (sum[i] += members));
   /** @type {(cause: string) => void} */
@@ -67,9 +67,10 @@ function countOf(facts, part, loss) {
     }
     const nodes = group.restartsOn < 0 ? { lost: 0, left: 0 } : countIn(loss, facts.sets[group.restartsOn]);
     if (taken[0] === 0 || nodes.left === 0) continue;
-    add(count.movable, taken);
-    count.delay = Math.max(count.delay, group.delay);
-    if (withRoom === 0) obstruct("room");
+    add(count.movable, [taken[0], group.holdsVolume ? 0 : taken[1]]);
+    count.wait = Math.max(count.wait, group.waits[nodes.lost > 1 ? 1 : 0]);
+    if (group.holdsVolume) obstruct("volume");
+    else if (withRoom === 0) obstruct("room");
     else if (group.attempts > 0 && nodes.lost > group.attempts) obstruct("attempts");
     else count.restarted += taken[0];
   }
@@ -115,7 +116,7 @@ function outcomeWithout(facts, part, loss, restart) {
   }
   const cause = doubtOf(facts, part, loss, count, running, back);
   const state = cause ? "unknown" : running < part.needs ? "recovers" : "works";
-  const seconds = part.kind === "entry" && left < part.up ? facts.failoverSeconds : back > 0 ? time + count.delay : 0;
+  const seconds = part.kind === "entry" && left < part.up ? facts.failoverSeconds : back > 0 ? time + count.wait : 0;
   return { part, state, cause, left, best, seconds };
 }
 

@@ -14,7 +14,8 @@
  * @property {number} restartsOn A set.
  * @property {number[] | null} room The sets open and safe, full, and 1 for at_deploy.
  * @property {number} attempts
- * @property {number} delay
+ * @property {number[]} waits What its settings add to a restart if one of its nodes is lost, and if several are.
+ * @property {boolean} holdsVolume
  * @property {Runs} servers
  *
  * @typedef {object} Part As application::Part.
@@ -64,6 +65,7 @@
  * @property {string} input The spec, as words of a command.
  * @property {number} restartSeconds
  * @property {number} newLeaderSeconds
+ * @property {string} heartbeatNote Empty if the heartbeat is known to be the default.
  * @property {number} failoverSeconds 0 without DNS.
  * @property {boolean} decentralized
  * @property {boolean} hasLayout Otherwise the nodes are made up, and the managers are not shown.
@@ -118,7 +120,7 @@
  * @property {number} waiting
  * @property {string} obstacle
  * @property {boolean} touched
- * @property {number} delay
+ * @property {number} wait
  *
  * @typedef {object} Outcome As application::Outcome.
  * @property {Part} part

@@ -6,6 +6,7 @@
 #include "planner/output/page/page_parts.hpp"
 #include "planner/output/report/application_words.hpp"
 #include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/outlook.hpp"
 
 namespace planner::page {
 namespace {
@@ -37,7 +38,8 @@ Json group_facts(const application::Group& group) {
           {"room", room ? Json(std::vector{room->open.value(), room->safe.value(), room->full, room->at_deploy ? 1 : 0})
                         : Json(nullptr)},
           {"attempts", group.attempts},
-          {"delay", group.delay_s},
+          {"waits", std::vector{group.waits.after(1, false), group.waits.after(2, false)}},
+          {"holdsVolume", group.holds_volume},
           {"servers", runs_of(group.servers)}};
 }
 
@@ -146,6 +148,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
   Json json = {{"input", report::input_words(facts)},
                {"restartSeconds", application.restart_s},
                {"newLeaderSeconds", application.restart_new_leader_s},
+               {"heartbeatNote", report::heartbeat_note(facts.cluster)},
                {"failoverSeconds", application.failover_s.value_or(0)},
                {"decentralized", facts.cluster.control == model::Control::decentralized},
                {"hasLayout", facts.cluster.has_layout()},

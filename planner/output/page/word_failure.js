@@ -57,6 +57,7 @@ const CAUSES = {
   server: "the server of the network storage is lost",
   room: "the nodes that are left may have no room for a new task",
   attempts: "max_attempts may be used up on nodes that Swarm has not yet found dead",
+  volume: "Swarm keeps a cluster volume for the task on the lost node for 24 hours",
   partition: "the network is partitioned, and the managers may not reach what is left",
   unplaced: "no label says where some of its nodes are",
 };
@@ -68,7 +69,9 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
     const included = through ? [through] : part.includes.map((number) => facts.parts[number]);
     if (included.length > 0) return `Requests come in through ${listed(included.map(partName))}.`;
   }
-  if (state === "recovers") return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s.`;
+  if (state === "recovers") {
+    return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s. ${facts.heartbeatNote}`.trim();
+  }
   if (state === "unknown" && cause === "room") return "Other tasks may have taken the room that its tasks need.";
   const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
   if (state === "unknown" || (CAUSES[cause] && !counts)) return sentence(CAUSES[cause] || cause);

@@ -16,6 +16,10 @@ name = "shop"             # the stack's name: services become shop_web …
 [goals]                   # what must hold; lint makes a goal missed an error
 survive = { zone = 1 }    # any one zone may die
 
+# With two or three managers in one zone, its loss can make Swarm mark healthy nodes Down. Then add:
+# [network]
+# dispatcher_heartbeat = "10s"
+
 # A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
 # they are named fra-a-manager-1, fra-a-worker-1, fra-a-worker-2 …
 [fra.a]

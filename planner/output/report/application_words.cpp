@@ -86,6 +86,8 @@ std::string why_it_matters(const Application& application, const Part& part) {
     const std::vector<std::string> routed = required_names(application, part.routes);
     return fmt::format("requests{} come in through it", routed.empty() ? "" : " for " + all_of_names(routed));
   }
+  if (const std::vector<std::string> supplied = required_names(application, part.supplies); !supplied.empty())
+    return fmt::format("new tasks of {} pull their image from it", all_of_names(supplied));
   application::Users::Of users = application::Users(application).of(part);
   std::erase_if(users.direct, [&](const Part* user) { return are_one_cluster(application, part, *user); });
   const std::vector<std::string> direct = required_names(users.direct), further = required_names(users.further);
@@ -142,7 +144,7 @@ std::string flow_words(const Application& application) {
 std::string unneeded_words(const Application& application) {
   std::vector<std::string> names, jobs;
   for (const Part& part : application.parts)
-    if (part.optional != model::Optional::no && !part.is_member())
+    if (part.optional != model::Optional::no && !part.is_member() && required_names(application, part.supplies).empty())
       (part.optional == model::Optional::job ? jobs : names).push_back(part.id);
   for (const std::string& job : jobs) names.push_back("the job " + job);
   return names.empty() ? "" : fmt::format("The application does not need {}.", text::enumerate(names));

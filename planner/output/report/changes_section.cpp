@@ -6,6 +6,7 @@
 #include <set>
 
 #include "planner/analysis/application/conditions.hpp"
+#include "planner/analysis/application/heartbeat_risk.hpp"
 #include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
@@ -159,6 +160,14 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   return advice;
 }
 
+void add_heartbeat_fix(const rules::Facts& facts, std::vector<Advice>& advice) {
+  if (const auto risk = application::find_heartbeat_risk(facts.cluster, facts.application))
+    advice.push_back(
+        {fmt::format("To keep healthy nodes from being marked Down when {} managers are lost at once, {}. "
+                     "Restarts then take longer.",
+                     risk->managers, application::heartbeat_fix(facts.cluster, *risk))});
+}
+
 /// What would settle each part whose state is not known, the first few.
 void add_settling(const Survey& survey, std::vector<Advice>& advice) {
   const model::Cluster& cluster = survey.facts.cluster;
@@ -235,6 +244,7 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   add_settling(survey, fixes);
   if (survey.verdict.weakest == nullptr)
     add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts), fixes);
+  add_heartbeat_fix(survey.facts, fixes);
   std::set<std::pair<std::string, std::string>> fixed;  // rule and service
   for (const model::Hazard& hazard : survey.facts.cluster.hazards)
     if (hazard.kind != text::Bearing::Kind::condition) fixed.emplace(hazard.rule, hazard.service);

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 #include <set>
 
+#include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
@@ -35,13 +37,41 @@ std::string spare_note(const Outlook& outlook) {
   return "";
 }
 
+/// The longest that the settings of a part add to its restart after any single loss.
+class LongestWait {
+ public:
+  explicit LongestWait(const Survey& survey) : survey_(survey) {}
+
+  double of(const application::Part& part) {
+    double longest = 0;
+    for (const application::Group& group : part.groups)
+      if (group.restarts_on) longest = std::max(longest, group.waits.after(most_lost(*group.restarts_on), false));
+    return longest;
+  }
+
+ private:
+  int most_lost(application::SetIndex nodes) {
+    const application::Application& all = survey_.facts.application;
+    const auto [known, fresh] = most_lost_.try_emplace(nodes, 1);
+    if (!fresh) return known->second;
+    for (const application::LevelLosses& level : survey_.verdict.levels)
+      for (const auto& [domain, hits] : level.domains)
+        known->second = std::max(known->second, application::count_in(all.sets[nodes], all.in_domain[domain]));
+    return known->second;
+  }
+
+  const Survey& survey_;
+  std::map<application::SetIndex, int> most_lost_;
+};
+
 std::string restart_note(const Survey& survey) {
   if (survey.facts.cluster.control == model::Control::decentralized)
     return "Nothing is restarted elsewhere: the remaining hosts carry the load.";
   std::vector<std::string> restarted, interrupted;
   const std::map<const application::Part*, double> recover = interrupted_parts(survey.verdict);
   std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise
-  double delay_s = 0;
+  LongestWait waits(survey);
+  double wait_s = 0;
   for (const Hit& hit : survey.verdict.any_node)
     if (!hit.outcome.promised()) in_doubt.insert(hit.part);
   std::set<std::string> crowded;  // some of their tasks may stay pending
@@ -60,14 +90,14 @@ std::string restart_note(const Survey& survey) {
                                     std::ranges::none_of(part->groups, restarts)))
       continue;
     restarted.push_back(part->id);
-    for (const application::Group& group : part->groups) delay_s = std::max(delay_s, group.delay_s);
+    wait_s = std::max(wait_s, waits.of(*part));
   }
   if (restarted.empty()) return "";
   const application::Application& app = survey.facts.application;
   std::string note = fmt::format(
       "Swarm restarts the lost tasks of {} on other nodes within {:.0f} s, or {:.0f} s if the leader is lost too.",
       restarted.size() > kServicesNamed ? fmt::format("{} services", restarted.size()) : text::join(restarted, " and "),
-      std::ceil(app.restart_s + delay_s), std::ceil(app.restart_new_leader_s + delay_s));
+      std::ceil(app.restart_s + wait_s), std::ceil(app.restart_new_leader_s + wait_s));
   if (!interrupted.empty()) note += fmt::format(" Until then, {} may be down.", any_of_names(interrupted, " and "));
   return note;
 }
@@ -112,7 +142,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const std::string restarts = by_node ? "" : restart_note(survey);
   const bool interrupts = !interrupted_parts(survey.verdict).empty();
   notes.push_back(restarts);
-  if (interrupts) notes.emplace_back("The time to pull an image and to start the program comes on top.");
+  if (interrupts) notes.emplace_back(kTimeOnTop);
   if (interrupts || !restarts.empty()) notes.push_back(heartbeat_note(facts.cluster));
   if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
     notes.push_back(

@@ -46,7 +46,11 @@ std::vector<std::string> managers_in(const model::Topology& topology, const mode
 /// "after 14 to 22 s, or 41 to 57 s if the leader is lost too"
 std::string replaced_after(const model::Cluster& cluster);
 
-/// The sentence that follows times of restart for a running Swarm, whose heartbeat is not read. Empty for a spec.
+inline constexpr const char* kTimeOnTop =
+    "The time to pull an image, to start the program and to pass a health check that is built into the image comes on "
+    "top.";
+
+/// The sentence that follows times of restart; empty if the heartbeat is known to be the default.
 std::string heartbeat_note(const model::Cluster& cluster);
 
 std::vector<std::string> hosts_of(const model::Topology& topology, const std::vector<model::NodeIndex>& nodes);

@@ -1,5 +1,6 @@
 #pragma once
 // The parts of the JSON report. They are defined in report_json*.cpp.
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/report.hpp"
 
@@ -26,6 +27,11 @@ Json json_service_losses(const std::vector<failure::ServiceLoss>& losses);
 
 /// The parts that are checked with the losses that stop them, and the others with the reason.
 Json json_application(const rules::Facts& facts);
+
+Json json_conditions(const std::vector<application::OnlyIf>& conditions);
+
+/// The heartbeat that the times of restarts count, and whether it is only assumed.
+Json json_heartbeat(const model::Cluster& cluster);
 
 /// One object for each edge.
 Json json_edges(const rules::Facts& facts);

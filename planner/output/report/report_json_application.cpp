@@ -6,6 +6,7 @@
 
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/failure/promise.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/report_json.hpp"
 #include "planner/output/report/story.hpp"
@@ -37,13 +38,6 @@ Json json_part(const model::Topology& topology, const application::Application& 
   json["restarts_empty"] = part.restarts_empty;
   if (!part.note.empty()) json["note"] = part.note;
   return json;
-}
-
-Json json_conditions(const rules::Facts& facts) {
-  Json all = Json::array();
-  for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
-    all.push_back({{"part", part.empty() ? Json() : Json(part)}, {"text", application::clause_of(condition)}});
-  return all;
 }
 
 Json json_fixes(const rules::Facts& facts) {
@@ -102,9 +96,21 @@ Json json_application(const rules::Facts& facts) {
           {"missed_goals", std::move(missed)},
           {"goals", std::move(goals)},
           {"assumed", std::move(assumed)},
-          {"only_if", json_conditions(facts)},
+          {"only_if", json_conditions(application::conditions_of(facts.cluster, all))},
+          {"heartbeat", json_heartbeat(facts.cluster)},
           {"unless_shared", facts.unless_shared.paths},
           {"fixes", json_fixes(facts)}};
+}
+
+Json json_conditions(const std::vector<application::OnlyIf>& conditions) {
+  Json all = Json::array();
+  for (const auto& [part, condition] : conditions)
+    all.push_back({{"part", part.empty() ? Json() : Json(part)}, {"text", application::clause_of(condition)}});
+  return all;
+}
+
+Json json_heartbeat(const model::Cluster& cluster) {
+  return {{"seconds", docker::heartbeat_of(cluster)}, {"assumed", docker::heartbeat_is_assumed(cluster)}};
 }
 
 }  // namespace planner::report

@@ -3,7 +3,7 @@
 
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/links/change_times.hpp"
-#include "planner/base/docker/timing.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/output/report/report_json.hpp"
 
 namespace planner::report {
@@ -194,8 +194,7 @@ void add_survival(const rules::Facts& facts, Json& quorum) {
   if (facts.loss) quorum["loss"] = json_loss(*facts.loss);
   if (facts.partitions) quorum["partitions"] = json_partitions(*facts.partitions);
   if (facts.latency.latency) quorum["latency"] = json_latency(facts.cluster, facts.latency);
-  const std::optional<model::StatedTime>& stated = facts.cluster.network.dispatcher_heartbeat;
-  const double heartbeat = stated ? stated->seconds : docker::kDispatcherHeartbeat;
+  const double heartbeat = docker::heartbeat_of(facts.cluster);
   const failure::Failover times = failure::failover_times(heartbeat);
   quorum["failover"] = {{"dispatcher_heartbeat_s", heartbeat},
                         {"down_s",

@@ -173,7 +173,9 @@ Section one_down_section(const Outlook& outlook) {
                 "", "", 0});
   if (model::count_roles(outlook.cluster.topology).worker > 0)
     section.blocks.emplace_back(Paragraph{
-        fmt::format("Swarm restarts the tasks of replicated services elsewhere {}.", replaced_after(outlook.cluster)),
+        fmt::format("Swarm restarts the tasks of replicated services elsewhere {}. A longer restart delay and the "
+                    "first health check come on top.",
+                    replaced_after(outlook.cluster)),
         "", "", 0});
   section.blocks.emplace_back(
       Paragraph{"If it is lost permanently, run this on a remaining manager, once for each dead manager:", "", "", 0});

@@ -176,14 +176,15 @@ Json json_parts_after(const Simulated& simulated) {
     std::ranges::set_union(part.uses, part.routes, std::back_inserter(uses));
     std::vector<std::string> blocked_by;
     for (const application::Part* each : simulated.simulation.blocked_by[i]) blocked_by.push_back(each->id);
-    if (part.checked() && (part.kind != application::Kind::swarm || simulated.cluster.has_layout()))
-      json.push_back({{"id", part.id},
-                      {"kind", std::string(name_of(part.kind))},
-                      {"state", std::string(name_of(outcome.state))},
-                      {"left", outcome.left},
-                      {"optional", part.optional != model::Optional::no},
-                      {"uses", ids(uses)},
-                      {"blocked_by", blocked_by}});
+    if (!part.checked() || (part.kind == application::Kind::swarm && !simulated.cluster.has_layout())) continue;
+    json.push_back({{"id", part.id},
+                    {"kind", std::string(name_of(part.kind))},
+                    {"state", std::string(name_of(outcome.state))},
+                    {"left", outcome.left},
+                    {"optional", part.optional != model::Optional::no},
+                    {"uses", ids(uses)},
+                    {"blocked_by", blocked_by}});
+    if (outcome.seconds) json.back()["seconds"] = std::ceil(*outcome.seconds);
   }
   return json;
 }
@@ -222,6 +223,9 @@ JsonText emit_simulation_json(const Simulated& simulated) {
     }
     json["application"]["seconds"] = std::ceil(seconds);
   }
+  json["application"]["heartbeat"] = json_heartbeat(simulated.cluster);
+  json["application"]["only_if"] =
+      json_conditions(conditions_of(simulated.cluster, simulated.application, simulation.heartbeat_risk));
   json["nodes"] = json_roles(simulation.nodes);
   json["drained_nodes"] = json_roles(simulation.drained);
   json["places"] = Json::array();

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <set>
 
 #include "planner/base/text/wording.hpp"
@@ -147,7 +148,8 @@ Section goals_kept_section(const Simulated& simulated) {
 Section replacement_section(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
   if (!simulation.quorum || !simulation.quorum->kept || simulation.asked.fail.empty()) return {};
-  std::vector<std::string> names, without_data;
+  std::vector<std::string> names, without_data, without_volume;
+  double seconds = 0;
   std::set<std::string_view> replaced;
   if (simulated.forecast)
     for (const failure::ServiceForecast& service : simulated.forecast->services)
@@ -156,8 +158,12 @@ Section replacement_section(const Simulated& simulated) {
   for (std::size_t i = 0; i < simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
     if (part.kind != application::Kind::service || part.optional == model::Optional::job) continue;
-    if (simulation.parts[i].seconds && part.groups.front().delay_s == 0 && replaced.contains(part.id))
+    if (const std::optional<double> own = simulation.parts[i].seconds; own && replaced.contains(part.id)) {
       names.push_back(part.id);
+      seconds = std::max(seconds, *own);
+    }
+    if (simulation.parts[i].cause == application::Cause::volume && replaced.contains(part.id))
+      without_volume.push_back(part.id);
     if (part.leaves_data && part.tie == application::Tie::data && replaced.contains(part.id))
       without_data.push_back(part.id);
   }
@@ -165,7 +171,9 @@ Section replacement_section(const Simulated& simulated) {
   if (!names.empty() || !simulated.forecast) {
     section.blocks.emplace_back(plain(fmt::format(
         "Swarm restarts lost tasks of {} on other nodes {}. Nothing moves back by itself.",
-        names.empty() ? "replicated services" : any_of_names(names, " and "), replaced_after(simulated.cluster))));
+        names.empty() ? "replicated services" : any_of_names(names, " and "),
+        names.empty() ? replaced_after(simulated.cluster) : fmt::format("within {:.0f} s", std::ceil(seconds)))));
+    section.blocks.emplace_back(plain(kTimeOnTop));
     if (const std::string note = heartbeat_note(simulated.cluster); !note.empty())
       section.blocks.emplace_back(plain(note));
   }
@@ -175,6 +183,11 @@ Section replacement_section(const Simulated& simulated) {
                               "counts these as running.",
                               any_of_names(without_data, " and ")),
                   "CAREFUL:", "", 0});
+  if (!without_volume.empty())
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("The table below counts lost tasks of {} as running, but they wait for their cluster volume.",
+                    any_of_names(without_volume, " and ")),
+        "CAREFUL:", "", 0});
   return section;
 }
 

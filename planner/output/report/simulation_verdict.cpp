@@ -4,7 +4,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -155,6 +157,21 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
                      matters.empty() ? "" : "; " + matters));
 }
 
+/// If the application is not promised, only those of the restarts that are.
+void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
+  std::vector<application::OnlyIf> conditions =
+      conditions_of(simulated.cluster, simulated.application, simulated.simulation.heartbeat_risk);
+  const bool promised = simulated.simulation.application.state <= State::recovers;
+  std::set<std::string_view> restarted;
+  for (const Hit& hit : hits)
+    if (hit.outcome.state == State::recovers) restarted.insert(hit.part->id);
+  std::erase_if(conditions,
+                [&](const application::OnlyIf& each) { return !promised && !restarted.contains(each.part); });
+  std::ranges::move(
+      condition_blocks(promised ? "This holds only if" : "The restart works only if", clauses_of(conditions)),
+      std::back_inserter(blocks));
+}
+
 /// The first sentence: the stopped part that matters most.
 void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
@@ -287,10 +304,7 @@ Section simulation_verdict(const Simulated& simulated) {
          has_application(simulated.cluster) ? "THE APPLICATION KEEPS WORKING:" : "EVERY CHECKED PART KEEPS WORKING:",
          managers ? parts_in_short(parts) : "the remaining hosts carry the load");
   }
-  if (simulated.simulation.application.state <= State::recovers)
-    std::ranges::move(
-        condition_blocks("This holds only if", condition_clauses(simulated.cluster, simulated.application)),
-        std::back_inserter(blocks));
+  add_conditions(simulated, hits, blocks);
   add_unneeded(simulated, blocks);
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);

@@ -94,7 +94,16 @@ struct Trimmer {
     task["Spec"] = spec;
     drop(task, {}, {"NetworksAttachments", "Volumes"});
   }
+  /// Its plugin's options and context may hold passwords.
+  void volume(Json& volume) {
+    drop(volume, {}, {"Options", "Labels", "Status"});
+    drop(volume, {"ClusterVolume"}, {"PublishStatus"});
+    drop(volume, {"ClusterVolume", "Info"}, {"VolumeContext", "VolumeID"});
+    drop(volume, {"ClusterVolume", "Spec"}, {"Secrets"});
+    drop(volume, {"ClusterVolume", "Spec", "AccessMode"}, {"MountVolume"});
+  }
   void trim(Json& value) {
+    if (value.contains("ClusterVolume")) return volume(value);
     if (at_path(value, {"Spec", "TaskTemplate"}) != nullptr) return service(value);
     if (value.contains("ServiceID")) return task(value);
     drop(value, {"Description", "Engine"}, {"Plugins"});

@@ -19,7 +19,11 @@ struct Suggestion {
   std::vector<std::string> added = {};   // host names of the machines that the changed spec has, and this one has not
   std::vector<std::string> worse = {};   // clauses on what the layout that is written survives less well
   std::size_t harm = 0;                  // of `worse`, those on the application, and new findings
+  std::optional<double> heartbeat = {};  // seconds, if the layout that is written needs a longer one than it has
 };
+
+/// The sentence on Suggestion::heartbeat; empty without one.
+std::string heartbeat_sentence(const Suggestion& suggestion);
 
 /// Sentences on the machines that must be added, and on those that can go.
 std::vector<std::string> machine_sentences(const Suggestion& suggestion);

@@ -45,6 +45,7 @@ JsonText suggestion_json(const Suggestion& suggestion) {
   json["add"] = suggestion.added;
   json["remove"] = hosts_of(topology, suggestion.roles.remove);
   json["gets_worse"] = suggestion.worse;
+  json["dispatcher_heartbeat_s"] = suggestion.heartbeat ? Json(*suggestion.heartbeat) : Json();
   json["quorums"] = Json::array();
   for (const auto& [part, advice] : facts.advice.quorums) {
     Json quorum = {{"id", facts.application.parts[part].id}, {"assumed", facts.application.parts[part].assumed}};

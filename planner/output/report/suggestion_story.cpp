@@ -5,6 +5,7 @@
 #include <map>
 
 #include "planner/analysis/distribution/advice_words.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/suggestion.hpp"
@@ -146,7 +147,8 @@ std::vector<Section> worse_sections(const Suggestion& suggestion) {
   std::vector<Section> sections{worse_section(without_new_site(suggestion), suggestion.worse)};
   if (suggestion.worse.empty() && suggestion.not_editable.empty() &&
       (changes_something(advice.best) || !suggestion.new_site.empty()))
-    sections.front().blocks.emplace_back(plain("Nothing that swarmplan checks gets worse."));
+    sections.front().blocks.emplace_back(plain(suggestion.heartbeat ? "Nothing else that swarmplan checks gets worse."
+                                                                    : "Nothing that swarmplan checks gets worse."));
   if (advice.with_new_site && suggestion.new_site.empty())
     sections.push_back(
         worse_section(", with a new site",
@@ -190,7 +192,7 @@ Section next_commands_section(const Suggestion& suggestion) {
     pointers.lines.emplace_back("With a new site",
                                 fmt::format("swarmplan suggest {} --format toml --new-site {} >new.toml", input,
                                             suggestion.new_site.empty() ? "REGION.ZONE" : suggestion.new_site));
-  if (changes_something(advice->best) && suggestion.new_site.empty())
+  if ((changes_something(advice->best) || suggestion.heartbeat) && suggestion.new_site.empty())
     pointers.lines.emplace_back(advice->with_new_site ? "Without it" : "The new spec",
                                 fmt::format("swarmplan suggest {} --format toml >new.toml", input));
   if (pointers.lines.empty()) return {};
@@ -199,6 +201,15 @@ Section next_commands_section(const Suggestion& suggestion) {
 }
 
 }  // namespace
+
+std::string heartbeat_sentence(const Suggestion& suggestion) {
+  if (!suggestion.heartbeat) return "";
+  const model::Cluster& cluster = suggestion.facts.cluster;
+  return fmt::format(
+      "One failure domain has several managers, so the new spec sets the heartbeat to {:g} s. With {:g} s, Swarm can "
+      "mark healthy nodes Down after its loss. Restarts then take longer. On a running Swarm, run `{}`.",
+      *suggestion.heartbeat, docker::heartbeat_of(cluster), docker::heartbeat_command(*suggestion.heartbeat));
+}
 
 std::vector<std::string> machine_sentences(const Suggestion& suggestion) {
   const model::Topology& topology = suggestion.facts.cluster.topology;
@@ -235,6 +246,7 @@ Story suggestion_story(const Suggestion& suggestion) {
   } else if (facts.advice.managers) {
     for (Section& section : managers_advice_sections(suggestion)) story.sections.push_back(std::move(section));
     story.sections.push_back(machines_section(suggestion));
+    if (suggestion.heartbeat) story.sections.push_back({"Heartbeat", {plain(heartbeat_sentence(suggestion))}});
     for (Section& section : worse_sections(suggestion)) story.sections.push_back(std::move(section));
   } else {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});

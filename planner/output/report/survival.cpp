@@ -8,6 +8,7 @@
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/links/change_times.hpp"
 #include "planner/analysis/links/round_trips.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/timing.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/outlook.hpp"
@@ -175,8 +176,7 @@ std::string what_a_zone_buys(const rules::Facts& facts) {
 }  // namespace
 
 std::string replaced_after(const model::Cluster& cluster) {
-  const std::optional<model::StatedTime>& stated = cluster.network.dispatcher_heartbeat;
-  const failure::Failover times = failure::failover_times(stated ? stated->seconds : docker::kDispatcherHeartbeat);
+  const failure::Failover times = failure::failover_times(docker::heartbeat_of(cluster));
   const failure::Span &outside = times.replaced_leader_outside, &inside = times.replaced_leader_inside;
   return fmt::format("after {:.0f} to {:.0f} s, or {:.0f} to {:.0f} s if the leader is lost too",
                      std::floor(outside.least), std::ceil(outside.most), std::floor(inside.least),
@@ -184,10 +184,13 @@ std::string replaced_after(const model::Cluster& cluster) {
 }
 
 std::string heartbeat_note(const model::Cluster& cluster) {
-  if (!cluster.live || cluster.network.dispatcher_heartbeat) return "";
-  return fmt::format(
-      "The times assume the default heartbeat of {:g} s. If docker info shows a longer one, restarts take longer.",
-      docker::kDispatcherHeartbeat);
+  const double heartbeat = docker::heartbeat_of(cluster);
+  if (docker::heartbeat_is_assumed(cluster))
+    return fmt::format(
+        "The times assume the default heartbeat of {:g} s. If docker info shows a longer one, restarts take longer.",
+        heartbeat);
+  return heartbeat == docker::kDispatcherHeartbeat ? ""
+                                                   : fmt::format("The times count the heartbeat of {:g} s.", heartbeat);
 }
 
 Section survival_section(const rules::Facts& facts) {

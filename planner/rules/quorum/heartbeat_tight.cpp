@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "planner/analysis/failure/failover.hpp"
-#include "planner/base/docker/timing.hpp"
+#include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -15,8 +15,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!facts.latency.latency) return {};
   const links::Latency& latency = *facts.latency.latency;
   const model::Network& network = facts.cluster.network;
-  const double heartbeat =
-      network.dispatcher_heartbeat ? network.dispatcher_heartbeat->seconds : docker::kDispatcherHeartbeat;
+  const double heartbeat = docker::heartbeat_of(facts.cluster);
   if (latency.longest_rtt_ms * network.heartbeat_rtts <= heartbeat * 1000) return {};
   const double enough = std::ceil(latency.longest_rtt_ms * network.heartbeat_rtts / 1000);
   const auto id = [&](model::PlaceIndex place) { return facts.cluster.topology.places[place].id; };

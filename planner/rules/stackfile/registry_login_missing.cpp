@@ -4,35 +4,52 @@
 #include <map>
 
 #include "planner/base/docker/image_name.hpp"
-#include "planner/base/docker/template.hpp"
+#include "planner/input/stackfile/own_registries.hpp"
 #include "planner/rules/rule.hpp"
 
 namespace planner::rules::registry_login_missing {
 namespace {
 
+text::Finding login_expires(const std::string& registry, const model::Service& service) {
+  return {
+      .message = fmt::format("Swarm keeps the login of the last deploy, and one for {} ends after 12 hours: a task "
+                             "of {} that moves later is rejected on each node that does not have the image yet",
+                             registry, service.name),
+      .help =
+          "deploy with --with-registry-auth. Every few hours, log in again on a manager and run docker service "
+          "update --with-registry-auth for each service. Or pull the images on every node after each deploy",
+      .bearing = {.kind = text::Bearing::Kind::condition,
+                  .clause = "every node already has the image of {}, or the registry login that Swarm has stored is "
+                            "younger than 12 hours",
+                  .services = {service.name}}};
+}
+
+text::Finding login_is_missing(const std::string& registry, const model::Service& service) {
+  return {
+      .message = fmt::format("{} asks for a login, and the nodes have none: without --with-registry-auth only nodes "
+                             "that have the image already start tasks of {}",
+                             registry, service.name),
+      .help = "log in, then docker stack deploy --with-registry-auth, with a login that does not expire",
+      .bearing = {.things = {registry}, .services = {service.name}}};
+}
+
+/// One finding for each registry.
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   std::vector<text::Finding> findings;
-  std::map<std::string, std::size_t> of_registry;  // one finding for each
+  std::map<std::string, std::size_t> of_registry;
   for (const model::Service& service : stack.services) {
-    const std::optional<docker::ImageName> image =
-        docker::parse_image_name(service.image ? *service.image : docker::with_variables_as(*service.image, "x"));
+    const std::optional<docker::ImageName> image = stackfile::image_name_of(service);
     if (!image || !docker::asks_for_login(image->registry)) continue;
     if (const auto [known, fresh] = of_registry.try_emplace(image->registry, findings.size()); !fresh) {
       findings[known->second].bearing.services.push_back(service.name);
       continue;
     }
-    findings.push_back(
-        {.severity = text::Severity::info,
-         .message = fmt::format("{} asks for a login, and the nodes have none: without --with-registry-auth only nodes "
-                                "that have the image already start tasks of {}",
-                                image->registry, service.name),
-         .where = service.image.where,
-         .place = service.name,
-         .help = docker::has_short_login(image->registry)
-                     ? "the login ends after 12 hours, and a task that moves later finds no image: give each node the "
-                       "credential helper of the registry, or deploy with --with-registry-auth and again twice a day"
-                     : "log in, then docker stack deploy --with-registry-auth",
-         .bearing = {.things = {image->registry}, .services = {service.name}}});
+    text::Finding finding = docker::has_short_login(image->registry) ? login_expires(image->registry, service)
+                                                                     : login_is_missing(image->registry, service);
+    finding.severity = text::Severity::info;
+    finding.where = service.image.where;
+    finding.place = service.name;
+    findings.push_back(std::move(finding));
   }
   return findings;
 }
@@ -46,6 +63,7 @@ extern const Rule rule{
     .severity = text::Severity::info,
     .harm = model::Harm::start,
     .only_if = "every node can pull images from {}, which asks for a login",
+    .running = true,
     .page = page,
     .check = check,
 };

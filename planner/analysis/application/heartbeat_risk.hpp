@@ -1,0 +1,30 @@
+#pragma once
+// Losses that the managers survive, but after which Swarm can mark healthy nodes Down and restart their tasks.
+#include <optional>
+#include <string>
+
+#include "planner/analysis/application/application.hpp"
+#include "planner/analysis/application/links_after.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::application {
+
+struct HeartbeatRisk {
+  int managers = 0;                               // that are lost at once
+  double needed_s = 0;                            // a heartbeat that is long enough for that
+  std::optional<model::DomainIndex> domain = {};  // that holds them
+};
+
+/// For the single domain with the most managers; nullopt if the heartbeat is long enough for all. Needs Part::fatal.
+std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application);
+
+/// The same for one loss.
+std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
+                                               const Loss& loss);
+
+model::Condition condition_of(const model::Cluster& cluster, const HeartbeatRisk& risk);
+
+/// What to set, as a clause: the key of a spec, or the command for a running Swarm.
+std::string heartbeat_fix(const model::Cluster& cluster, const HeartbeatRisk& risk);
+
+}  // namespace planner::application

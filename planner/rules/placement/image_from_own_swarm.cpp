@@ -1,0 +1,84 @@
+// Images that come from a registry which can be lost together with the tasks that need it.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
+#include "planner/input/stackfile/own_registries.hpp"
+#include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/rule.hpp"
+
+namespace planner::rules::image_from_own_swarm {
+namespace {
+
+bool keeps_images_in_bucket(const model::Service& registry) {
+  return std::ranges::any_of(registry.env, [](const model::Pair& variable) {
+    return variable.name == "REGISTRY_STORAGE_S3_BUCKET" || variable.name == "REGISTRY_STORAGE_GCS_BUCKET" ||
+           variable.name == "REGISTRY_STORAGE_AZURE_CONTAINER";
+  });
+}
+
+/// It has several tasks, and all of them have the same images.
+bool outlives_a_node(const model::Service& registry, const stackfile::DataPlaces& places) {
+  if (!registry.is_global() && registry.count() < 2) return false;
+  return keeps_images_in_bucket(registry) || places.of(registry).reach == stackfile::Reach::all;
+}
+
+text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vector<const model::Service*>& users) {
+  std::vector<std::string> names;
+  names.reserve(users.size());
+  for (const model::Service* user : users) names.push_back(user->declared_name());
+  names.erase(std::unique(names.begin(), names.end()), names.end());  // the parts of one service
+  const std::string source = registry.service == nullptr
+                                 ? fmt::format("a registry on the nodes themselves ({})", registry.address)
+                                 : fmt::format("{} in this Swarm", registry.service->declared_name());
+  return {.severity = registry.service == nullptr ? text::Severity::info : text::Severity::warning,
+          .message = fmt::format("the image of {} comes from {}: if that is lost too, a task that moves is rejected "
+                                 "on each node that does not have the image yet",
+                                 text::enumerate(names), source),
+          .where = users.front()->image.where,
+          .place = users.front()->name,
+          .help =
+              "keep the images in a registry outside the Swarm. Until then, pull them on every node after each "
+              "deploy",
+          .bearing = {.kind = text::Bearing::Kind::condition,
+                      .clause = "every node already has the image of {}, or can still pull it from " + source,
+                      .services = names}};
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  const stackfile::OwnRegistries registries(in.stack.services);
+  std::map<std::string, std::pair<stackfile::OwnRegistry, std::vector<const model::Service*>>> by_address;
+  for (const model::Service& service : in.stack.services) {
+    if (service.is_global() || service.is_job()) continue;  // their tasks never move
+    if (const std::optional<stackfile::OwnRegistry> registry = registries.of(service))
+      by_address.try_emplace(registry->address, *registry, 0).first->second.second.push_back(&service);
+  }
+  if (by_address.empty()) return {};
+  const stackfile::DataPlaces places = data_places(in);
+  std::vector<text::Finding> findings;
+  for (const auto& [address, found] : by_address) {
+    const auto& [registry, users] = found;
+    if (registry.service == nullptr || !outlives_a_node(*registry.service, places))
+      findings.push_back(finding_on(registry, users));
+  }
+  return findings;
+}
+
+}  // namespace
+
+extern const RulePage page;  // image_from_own_swarm.md
+
+extern const Rule rule{
+    .name = "image-from-own-swarm",
+    .severity = text::Severity::warning,
+    .harm = model::Harm::comeback,
+    .running = true,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::image_from_own_swarm

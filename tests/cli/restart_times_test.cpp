@@ -1,0 +1,89 @@
+// "Within N seconds": what it counts, and that every command has the same figure. tests/swarm/times_on_engines holds it
+// against real engines.
+#include <doctest/doctest.h>
+
+#include "tests/cli/given_stack.hpp"
+#include "tests/cli/swarm_dump.hpp"
+
+namespace cli::test::restart_times_test {
+namespace {
+
+constexpr int kWorker = 20, kLeader = 75;  // until a new task may start, rounded up
+
+int seconds_after(const Names& input, const char* lost, const char* how = "--fail") {
+  Names arguments{"simulate", how, lost};
+  arguments.insert(arguments.end(), input.begin(), input.end());
+  return GivenStack::json_of(arguments)["application"]["seconds"];
+}
+
+int seconds_with(const std::string& keys, const char* lost, const std::string& spec = "") {
+  const GivenStack given("  web: {image: shop/web:1, " + keys + "}\n", spec);
+  return seconds_after({"cluster.toml"}, lost);
+}
+
+TEST_CASE("the wait for the first health check is counted") {
+  const auto with_check = [](const std::string& keys, const std::string& spec = "") {
+    return seconds_with("healthcheck: {" + keys + "}", "a1", spec) - kWorker - 5;
+  };
+  CHECK(with_check("test: 'true'") == 30);
+  CHECK(with_check("test: 'true', interval: 2m") == 120);
+  CHECK(with_check("interval: 10s") == 10);
+  CHECK(with_check("test: 'true', interval: 2m, start_period: 1m") == 5);
+  CHECK(with_check("test: 'true', interval: 2m, start_period: 1m", "[cluster]\nengine = \"24.0\"\n") == 120);
+  CHECK(with_check("test: [NONE], interval: 2m") == 0);
+  CHECK(with_check("disable: true") == 0);
+}
+
+TEST_CASE("the restart delay passes twice if two nodes of the service are lost") {
+  const std::string slow = "deploy: {restart_policy: {delay: 60s}}";
+  CHECK(seconds_with(slow, "a1") == kWorker + 60);
+  CHECK(seconds_with(slow, "fra.a:worker") == kWorker + 120);
+  CHECK(seconds_with(slow, "fra.a") == kLeader + 120);
+  CHECK(seconds_with("deploy: {restart_policy: {delay: 0s}}", "fra.a:worker") == kWorker);
+}
+
+TEST_CASE("a drain waits for the old task to stop") {
+  const GivenStack given("  web: {image: shop/web:1, stop_grace_period: 45s}\n");
+  CHECK(seconds_after({"cluster.toml"}, "a1", "--drain") == kWorker + 45);
+}
+
+TEST_CASE("the verdict, the note below the table and a simulation have one figure") {
+  const GivenStack given("  web: {image: shop/web:1, healthcheck: {test: 'true'}}\n");
+  const std::string report = GivenStack::words({"report", "cluster.toml"});
+  CHECK(has(report, "down for up to 115 s"));
+  CHECK(has(report, "within 60 s, or 115 s if the leader is lost too"));
+  CHECK(has(GivenStack::words({"simulate", "cluster.toml", "--fail", "fra.a"}), "of web on other nodes within 115 s"));
+}
+
+TEST_CASE("the heartbeat and the health check of a running Swarm reach the JSON, the page and the imported spec") {
+  const GivenStack given("");
+  nlohmann::json dump = swarm_dump({{"Healthcheck", {{"Test", {"CMD", "true"}}, {"Interval", 12'000'000'000}}}});
+  given.folder.write("plain.json", dump.dump());
+  dump.push_back(swarm_settings(10));
+  given.folder.write("swarm.json", dump.dump());
+  given.folder.write("imported.toml", run({"import", "swarm.json"}).out);
+
+  CHECK(seconds_after({"plain.json"}, "w1") == kWorker + 5 + 12);
+  CHECK(GivenStack::application({"plain.json"})["heartbeat"] == nlohmann::json{{"seconds", 5}, {"assumed", true}});
+  CHECK(has(run({"report", "plain.json", "--format", "html"}).out, R"("heartbeatNote":"The times assume)"));
+  for (const char* file : {"swarm.json", "imported.toml"}) {
+    CHECK(seconds_after({file}, "w1") == kWorker + 15 + 5 + 12);
+    CHECK(GivenStack::application({file})["heartbeat"] == nlohmann::json{{"seconds", 10}, {"assumed", false}});
+    CHECK(has(run({"report", file, "--format", "html"}).out, R"("restartSeconds":35)"));
+  }
+  CHECK(has(run({"import", "plain.json"}).out, "the heartbeat"));
+}
+
+TEST_CASE("the heartbeat is read from the text of docker info") {
+  const GivenStack given("  web: {image: shop/web:1}\n");
+  CHECK(has(GivenStack::words({"report", "nodes.txt", "stack.yml"}), "assume the default heartbeat"));
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "assume the default heartbeat"));
+  given.folder.write("nodes.txt", read_file("nodes.txt") +
+                                      "$ docker info\nServer:\n Swarm: active\n  Is Manager: true\n  Managers: 3\n"
+                                      "  Nodes: 5\n  Dispatcher:\n   Heartbeat Period: 20 seconds\n");
+  CHECK(seconds_after({"nodes.txt", "stack.yml"}, "w1") == kWorker + 45 + 5);
+  CHECK(has(GivenStack::words({"report", "nodes.txt", "stack.yml"}), "The times count the heartbeat of 20 s."));
+}
+
+}  // namespace
+}  // namespace cli::test::restart_times_test
