@@ -141,6 +141,11 @@ endforeach()
 # The fixes need nodes that react within 2 s, which other engines would prevent.
 set_tests_properties(rehearsed_traefik_update rehearsed_traefik_update_on_newer_engines PROPERTIES RUN_SERIAL ON)
 add_oracle_test(NAME local_data_on_engines ENGINE COST 500 COMMAND ${SWARM}/local_data_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME images_on_engines ENGINE SLOW drills COMMAND ${SWARM}/images_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME images_on_newer_engines NEWER SLOW drills
+  COMMAND ${SWARM}/images_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
+add_oracle_test(NAME cluster_volume_on_newer_engines NEWER SLOW drills
+  COMMAND ${SWARM}/cluster_volume_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
 add_oracle_test(NAME snapshot_on_engines ENGINE COST 2000 COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan>)
