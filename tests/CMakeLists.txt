@@ -147,6 +147,11 @@ add_oracle_test(NAME times_with_long_heartbeat_on_newer_engines NEWER SLOW times
 add_oracle_test(NAME heartbeat_on_newer_engines NEWER SLOW times
   COMMAND ${SWARM}/heartbeat_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 add_oracle_test(NAME local_data_on_engines ENGINE COST 500 COMMAND ${SWARM}/local_data_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME images_on_engines ENGINE SLOW drills COMMAND ${SWARM}/images_on_engines $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME images_on_newer_engines NEWER SLOW drills
+  COMMAND ${SWARM}/images_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
+add_oracle_test(NAME cluster_volume_on_newer_engines NEWER SLOW drills
+  COMMAND ${SWARM}/cluster_volume_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 
 # Running Swarms, damaged in many ways, as lint and report judge them.
 add_oracle_test(NAME snapshot_on_engines ENGINE COST 2000 COMMAND ${SWARM}/snapshot_on_engines $<TARGET_FILE:swarmplan>)
