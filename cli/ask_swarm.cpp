@@ -180,12 +180,17 @@ planner::report::Snapshot ask_swarm(const std::string& context, bool environment
     answers.push_back(std::move(cluster));
   docker.inspect({"node", "inspect"}, nodes, answers);
   const std::vector<std::string> services = docker.list({"service", "ls", "-q"});
+  const std::size_t before_services = answers.size();
   docker.inspect({"service", "inspect"}, services, answers);
+  const std::vector<std::string> with_history =
+      planner::report::services_with_history(std::span(answers).subspan(before_services));
   std::vector<std::string> tasks;
   const std::vector<std::string> running{
       "service", "ps", "-q", "--no-trunc", "--filter", "desired-state=running", "--filter", "desired-state=ready"};
   for (const Ids some : in_parts(services))
     for (std::string& task : docker.list(running, some)) tasks.push_back(std::move(task));
+  for (const Ids some : in_parts(with_history))
+    for (std::string& task : docker.list({"service", "ps", "-q", "--no-trunc"}, some)) tasks.push_back(std::move(task));
   docker.inspect({"inspect", "--type", "task"}, std::move(tasks), answers);
   docker.inspect({"network", "inspect"}, docker.list({"network", "ls", "-q", "--no-trunc", "--filter", "scope=swarm"}),
                  answers);

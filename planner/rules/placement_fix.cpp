@@ -6,12 +6,14 @@
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/input/live/manager_trouble.hpp"
+#include "planner/rules/down_together.hpp"
 
 namespace planner::rules {
 
 std::string managers_fix(const Facts& facts) {
   if (facts.dump && !live::why_repair_first(*facts.dump).empty())
     return "change no role until the other findings on the managers are fixed; then run swarmplan suggest";
+  if (facts.dump && down_together(*facts.dump)) return std::string(kNodesFirst) + "; then run swarmplan suggest";
   const distribution::Advice advice =
       facts.advice.managers
           ? *facts.advice.managers

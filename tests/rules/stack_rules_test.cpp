@@ -204,7 +204,7 @@ TEST_CASE("registries that ask for a login are named once each") {
   CHECK(findings[1].where.line == 4);
 }
 
-TEST_CASE("restart attempts without a window finally leave a slot empty; with a window they are forgotten") {
+TEST_CASE("restart attempts without a window finally leave a slot empty; a window gets no finding") {
   const auto policy = [](const std::string& keys) {
     return reported("  s: {image: box:1, deploy: {restart_policy: {" + keys + "}}}\n");
   };

@@ -69,7 +69,7 @@ struct Group {
   /// Lost members work again on one of these spots if one is left and the managers keep their quorum. Nullopt: never.
   std::optional<SetIndex> restarts_on = {};
   std::optional<Room> room = {};        // nullopt: every spot always has room
-  int attempts = 0;                     // restarts that its policy allows; 0: any number
+  int attempts = 0;                     // restarts that its policy still allows; 0: any number
   double delay_s = 0;                   // by which its restart delay exceeds the default
   std::vector<SpotIndex> servers = {};  // of its network storage: all members stop with one of these
 };
@@ -85,6 +85,7 @@ enum class Tie {
   data,        // Part::data stays on the node
   global,      // a global service has one task on each node
   no_restart,  // its restart condition is none
+  used_up,     // its running tasks have used up max_attempts
   no_swarm,    // in a decentralized plan nothing moves
   sealed,      // a new task serves only after somebody has unsealed it
   label,       // the input does not show whether another node has the label that it asks for

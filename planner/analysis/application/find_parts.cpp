@@ -89,7 +89,8 @@ Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData&
   if (!stays_with_data(tasks.eligible, data.reach)) return Tie::data;
   if (sealed(service) == model::Sealed::yes) return Tie::sealed;
   if (!tasks.unseen_labels.empty()) return Tie::label;
-  return service.restart_condition() == "none" ? Tie::no_restart : Tie::none;
+  if (service.restart_condition() == "none") return Tie::no_restart;
+  return tasks.used_up ? Tie::used_up : Tie::none;
 }
 
 std::vector<SpotIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
@@ -271,6 +272,7 @@ void PartFinder::add_service(const model::Service& declared) {
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
   add_conditions(hazards_[declared.name], part);
+  add_attempts_in_window(declared, part);
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;

@@ -67,4 +67,10 @@ void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
       part.conditions.push_back(hazard.condition);
 }
 
+void add_attempts_in_window(const model::Service& service, Part& part) {
+  const auto is_limited = [](const Group& group) { return group.restarts_on && group.attempts > 0; };
+  if (!part.held && std::ranges::any_of(part.groups, is_limited) && service.restart->window.is_given())
+    part.conditions.push_back({std::string(kAttemptsAreLeft), {part.id}});
+}
+
 }  // namespace planner::application

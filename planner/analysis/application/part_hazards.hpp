@@ -2,6 +2,7 @@
 // What the findings of the rules do to the parts of the application.
 #include <map>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
@@ -21,5 +22,12 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
 
 /// Adds those that are conditions to the part of their service.
 void add_conditions(const std::vector<model::Hazard>& hazards, Part& part);
+
+/// The condition of every promise that needs a restart of a service with max_attempts.
+inline constexpr std::string_view kAttemptsAreLeft = "earlier failures have not used up the restart attempts of {}";
+
+/// A limit with a window has no finding, and yet that condition: the attempts that were used just before a task started
+/// count when its node is lost, however much later.
+void add_attempts_in_window(const model::Service& service, Part& part);
 
 }  // namespace planner::application

@@ -208,6 +208,7 @@ Outcome Judge::with_any_leader() const {
   }
   if (!worst.stops() || own.stops()) return worst;
   worst.cause = Cause::partition;
+  worst.cut_off = own.left >= part.needs;
   if (const std::optional<SpotRuns>& apart = loss.partition->apart;
       apart && !without(united(loss.down, *apart), united(loss.without_tasks, *apart)).stops())
     worst.state = State::unknown;

@@ -55,6 +55,7 @@ struct Outcome {
   /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
   std::optional<double> seconds = {};
   const Part* through = nullptr;  // of the entry: the state and the cause are those of this part, which it includes
+  bool cut_off = false;  // it counts as stopped only because the managers do not reach it, and serves those who do
 
   bool stops() const { return state >= State::may_stop; }
   bool by_choice() const { return state == State::may_stop; }

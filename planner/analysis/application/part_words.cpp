@@ -53,6 +53,7 @@ std::string why_a_service_stops(const Hit& hit) {
       return part.tie == Tie::label ? "the input shows no other node with the label that it asks for"
                                     : "no other node meets its constraints";
     case Cause::too_few:
+      if (part.tie == Tie::used_up) return "it has used up its restart attempts, so Swarm does not replace its tasks";
       return part.tie == Tie::sealed ? "a new task stays sealed until somebody unseals it"
                                      : "its restart condition is none, so Swarm does not replace its tasks";
     default: return why_services_stop(hit.outcome.cause);
@@ -125,6 +126,7 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
   if (!part.checked()) return part.not_checked;
   if (part.hindered() && cause == Cause::already) return part.hazard->why;
+  if (is_cut_off(hit)) return "its nodes are cut off from the managers, and it serves only those who still reach it";
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);
   switch (part.kind) {
     case Kind::swarm:
@@ -136,6 +138,8 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
                                : left_and_needed(hit.outcome.left, part.members, part.needs, "regions");
   }
 }
+
+bool is_cut_off(const Hit& hit) { return hit.outcome.stops() && hit.outcome.cut_off; }
 
 std::string left_and_needed(int left, int members, int needs, std::string_view noun) {
   return fmt::format("{} of {} {} {} left, and {} {} needed", left, members, noun, is_or_are(left), needs,

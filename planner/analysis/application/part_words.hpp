@@ -24,6 +24,9 @@ std::string why_services_stop(Cause cause);
 /// is the lost place.
 std::string why_it_stops(const Hit& hit, std::string_view where = "there");
 
+/// True if the part counts as stopped only because the managers do not reach it. It still serves those who do.
+bool is_cut_off(const Hit& hit);
+
 /// "1 of 3 managers is left, and 2 are needed"
 std::string left_and_needed(int left, int members, int needs, std::string_view noun);
 

@@ -71,10 +71,14 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
     if (!needs_of(service).empty() && (service.is_global() || service.count() > 0))
       demands.push_back(demand_of(service));
   crowding_.emplace(cluster.topology, application, demands);
-  if (!as_seen || !cluster.live || cluster.live->tasks.empty()) return;
+  if (!as_seen || !cluster.live || !cluster.live->shows_tasks) return;
   seen_.resize(stack.services.size());  // no service of a running Swarm is split
-  for (const model::RunningTask& task : cluster.live->tasks)
-    if (!application.spots[spot_of(task.node)].down) seen_[task.service].push_back(spot_of(task.node));
+  for (const model::RunningTask& task : cluster.live->tasks) {
+    if (application.spots[spot_of(task.node)].down) continue;
+    seen_[task.service].push_back(spot_of(task.node));
+    int& fewest = restarts_.try_emplace(task.service, task.restarts).first->second;
+    fewest = std::min(fewest, task.restarts);
+  }
   for (std::vector<SpotIndex>& spots : seen_) std::ranges::sort(spots);
 }
 
@@ -93,7 +97,7 @@ const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) 
     if (!active || pool.down) usable.away += active || picked ? run.count : 0;
     const SpotIndex first = pool.scaling ? first_of_pool_.at(run.pool) : spot_of(run.first);
     for (const SpotIndex spot : IndexRange(first, active && !pool.down ? run.count : 0)) spots.push_back(spot);
-    if (cluster_.live && cluster_.live->tasks.empty() && pool.availability == model::Availability::pause && !pool.down)
+    if (cluster_.live && !cluster_.live->shows_tasks && pool.availability == model::Availability::pause && !pool.down)
       for (const SpotIndex spot : IndexRange(first, run.count)) paused.push_back(spot);
   }
   std::ranges::sort(spots);
@@ -251,6 +255,9 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     group.count = static_cast<int>(group.fixed.size());
     tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, group.count);
     if (group.room) group.room->at_deploy = false;
+    // A service needs a restart only if all its tasks are lost, and then one is enough.
+    tasks.used_up = group.attempts > 0 && restarts_[service] >= group.attempts;
+    if (group.attempts > 0 && !tasks.used_up) group.attempts -= restarts_[service];
   } else if (!tasks.unseen_labels.empty()) {
     if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, spec.count());
     const int nodes = size_of(tasks.eligible), limit = most_per_node(spec);

@@ -22,6 +22,7 @@ struct Tasks {
   bool may_grow = false;  // an autoscaled pool may run them once it has a machine
   std::set<std::string> unseen_labels =
       {};  // as Eligible::unseen: any nodes may have these, as many as there are tasks
+  bool used_up = false;  // none of those that run has a restart attempt left
 };
 
 class TaskGroups {
@@ -70,6 +71,7 @@ class TaskGroups {
   std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
   std::optional<Crowding> crowding_;
   std::vector<std::vector<SpotIndex>> seen_;  // by service: the nodes of its tasks that are up
+  std::map<std::size_t, int> restarts_;       // by service: the fewest restarts that one of those tasks has used
   std::optional<SetIndex> hosts_;             // of a decentralized plan
 };
 

@@ -112,8 +112,12 @@ void in_turn(std::vector<Event> events, placement::Random& random, const Act& ac
 
 void SeedRuns::deploy(placement::State& state) {
   if (!swarm_.running.empty()) {
-    for (const placement::ServiceIndex service : state.services.indices())
+    for (const placement::ServiceIndex service : state.services.indices()) {
       resume_service(state, service, swarm_.running[service]);
+      if (swarm_.layout.services[service].global) continue;
+      for (auto slot = state.services[service].slots.begin(); const int used : swarm_.restarts[service])
+        (slot++)->restarts = used;
+    }
     return;
   }
   std::vector<placement::ServiceIndex> services(state.services.size());

@@ -29,6 +29,7 @@ struct ServiceForecast {
   std::string name;
   int replicas = 0;      // desired tasks; for a global service the nodes on which it runs before the failure
   TaskRange lost;        // tasks on the failed and drained nodes
+  TaskRange cut_off;     // of `lost`, those that keep running on nodes which the leader does not reach
   int pending = 0;       // tasks without a node after the loss; the maximum over the seeds
   TaskRange empty;       // tasks that the restart policy does not replace
   bool updated = false;  // Forecast::mend contains it or a part of it

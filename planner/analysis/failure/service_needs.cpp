@@ -68,7 +68,7 @@ ServiceNeeds::ServiceNeeds(const model::Cluster& cluster, const stackfile::Stack
 }
 
 void ServiceNeeds::expect_moves() {
-  if (views_.size() == 1 && cluster_.live && !cluster_.live->tasks.empty()) add_view(application::Placed::anew);
+  if (views_.size() == 1 && cluster_.live && cluster_.live->shows_tasks) add_view(application::Placed::anew);
 }
 
 void ServiceNeeds::add_view(application::Placed placed) {

@@ -60,14 +60,12 @@ class Builder {
     number_kinds();
     for (const model::Service& service : stack.services)
       if (!cluster.quorums.empty()) result_.votes.push_back(quorum_of(cluster, service) != nullptr);
-    if (cluster.live && !cluster.live->tasks.empty()) result_.running.resize(stack.services.size());
-    if (cluster.live)  // all its nodes are in the layout, in their order, and no service is split
-      for (const model::RunningTask& task : cluster.live->tasks)
-        result_.running[placement::ServiceIndex(task.service)].emplace_back(task.node.value());
+    if (cluster.live && cluster.live->shows_tasks) add_running(*cluster.live, stack.services.size());
     return std::move(result_);
   }
 
  private:
+  void add_running(const model::Live& live, std::size_t services);
   void find_leaders_side(const Simulation& simulation);
   void add_pool(model::PoolIndex index);
   void add_node(model::PoolIndex index, std::optional<model::NodeIndex> node);
@@ -82,6 +80,17 @@ class Builder {
   IndexedVector<placement::NodeIndex, std::tuple<model::PoolIndex, bool, bool>> fates_;  // pool, down, drained
   SwarmLayout result_;
 };
+
+/// All nodes of a running Swarm are in the layout, in their order, and no service is split.
+void Builder::add_running(const model::Live& live, std::size_t services) {
+  result_.running.resize(services);
+  result_.restarts.resize(services);
+  for (const model::RunningTask& task : live.tasks) {
+    const placement::ServiceIndex service(task.service);
+    result_.running[service].emplace_back(task.node.value());
+    if (!topology_.pools[topology_.nodes[task.node].pool].down) result_.restarts[service].push_back(task.restarts);
+  }
+}
 
 /// If the Swarm is partitioned, the leader's side schedules, and the leader sees all other nodes as down.
 void Builder::find_leaders_side(const Simulation& simulation) {

@@ -17,6 +17,8 @@ struct SwarmLayout {
   std::vector<placement::NodeIndex> dead;     // the nodes of `down` that are dead; all of them if nothing is cut
   /// Of a running Swarm: a node for each task of the service. Empty: the stack is still to be deployed.
   IndexedVector<placement::ServiceIndex, std::vector<placement::NodeIndex>> running = {};
+  /// For each of those tasks whose node is up, the restarts that its slot has used.
+  IndexedVector<placement::ServiceIndex, std::vector<int>> restarts = {};
   /// Its tasks are members of a data quorum, so it is never updated to spread them. Empty: there is no such service.
   IndexedVector<placement::ServiceIndex, bool> votes = {};
 };

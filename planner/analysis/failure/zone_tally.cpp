@@ -44,7 +44,7 @@ ZoneTally::ZoneTally(const SwarmLayout& swarm, const stackfile::Stack& stack)
   for (std::size_t i = 0; i < stack.services.size(); ++i) {
     const model::Service& deployed = stack.services[i];
     if (services_.empty() || services_.back().name != deployed.declared_name())
-      services_.push_back({deployed.declared_name(), {}, 0, deployed.is_global(), {}, {}, 0, {}, {}});
+      services_.push_back({deployed.declared_name(), {}, 0, deployed.is_global(), {}, {}, {}, 0, {}, {}});
     services_.back().parts.emplace_back(i);
     services_.back().replicas += deployed.count();
   }
@@ -160,12 +160,17 @@ void ZoneTally::note_lost(const placement::State& state, bool rescheduled) {
   Nodes gone = marked(state.nodes.size(), rescheduled ? swarm_.down : swarm_.dead);
   if (rescheduled)
     for (const placement::NodeIndex node : swarm_.drained) gone[node] = true;
+  Nodes apart = marked(state.nodes.size(), swarm_.down);
+  for (const placement::NodeIndex node : swarm_.dead) apart[node] = false;
   for (ServiceTally& tally : services_) {
-    int lost = 0;
+    int lost = 0, cut_off = 0;
     for (const placement::ServiceIndex part : tally.parts)
-      state.services[part].on_node.for_each(
-          [&](placement::NodeIndex node, int tasks) { lost += gone[node] ? tasks : 0; });
+      state.services[part].on_node.for_each([&](placement::NodeIndex node, int tasks) {
+        lost += gone[node] ? tasks : 0;
+        cut_off += gone[node] && apart[node] ? tasks : 0;
+      });
     tally.lost.add(lost);
+    tally.cut_off.add(cut_off);
   }
 }
 
@@ -219,6 +224,7 @@ ServiceForecast ZoneTally::service_forecast(const ServiceTally& tally, int seeds
   service.mended = moment(Phase::mended);
   service.replicas = tally.global ? service.before.running.max : tally.replicas;
   service.lost = tally.lost.range();
+  service.cut_off = tally.cut_off.range();
   service.pending = tally.pending;
   service.empty = tally.empty.range();
   service.seeds = left_to_chance(tally) ? seeds : 1;

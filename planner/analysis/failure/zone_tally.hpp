@@ -54,7 +54,7 @@ class ZoneTally {
     int replicas = 0;
     bool global = false;
     std::array<Sums, 5> phases;
-    Sum lost;
+    Sum lost, cut_off;
     int pending = 0;
     Sum empty;
     std::set<std::string> why;

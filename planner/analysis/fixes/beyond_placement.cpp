@@ -139,9 +139,10 @@ std::string open_question(const Asked& asked) {
         "the list of nodes shows neither labels nor tasks, so it is not known where the members of {} are. "
         "They need {} nodes, spread over the zones. Ask again with `swarmplan snapshot`, which shows where they are",
         part.id, text::number_word(part.members));
+  const bool lacks_attempts = asked.cause == Cause::attempts || part.tie == application::Tie::used_up;
   if (asked.service && !keeps_running(asked) &&
       (part.tie == application::Tie::no_restart ||
-       (asked.cause == Cause::attempts && cluster.services[*asked.service].restart_condition() == "on-failure")))
+       (lacks_attempts && cluster.services[*asked.service].restart_condition() == "on-failure")))
     return fmt::format(
         "it is not known whether {0} runs once. If it does, a restart would repeat it: {1}. If it is meant to "
         "keep running, remove its restart policy",

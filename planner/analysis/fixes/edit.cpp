@@ -98,7 +98,7 @@ model::Cluster edited(model::Cluster cluster, const Edit& edit) {
   add_labels(cluster.topology, edit.labels, nodes);
   for (const auto& [index, change] : edit.services) {
     change_service(cluster, index, change);
-    if (!change.runs_on || !cluster.live || cluster.live->tasks.empty()) continue;
+    if (!change.runs_on || !cluster.live || !cluster.live->shows_tasks) continue;
     std::erase_if(cluster.live->tasks, [own = index](const model::RunningTask& task) { return task.service == own; });
     for (const std::string& name : *change.runs_on) cluster.live->tasks.push_back({index, nodes.at(name)});
   }

@@ -23,7 +23,7 @@ struct Asked {
     return cluster().has_layout() && (cluster().live || model::count_roles(topology()).worker > 0);
   }
   /// The input shows the tasks, so it is known where the data is.
-  bool tasks_seen() const { return now.cluster.live && !now.cluster.live->tasks.empty(); }
+  bool tasks_seen() const { return now.cluster.live && now.cluster.live->shows_tasks; }
 };
 
 /// Adds its change and its words to the fix. Returns false if it does not apply.

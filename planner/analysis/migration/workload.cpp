@@ -128,7 +128,7 @@ const application::Application& Workload::parts() const {
 }
 
 void Workload::add_tasks(const Side& from, const Hosts& hosts) {
-  if (!from.cluster.live || from.cluster.live->tasks.empty()) return;
+  if (!from.cluster.live || !from.cluster.live->shows_tasks) return;
   std::map<model::NodeIndex, std::size_t> host_of;
   for (std::size_t i = 0; i < hosts.hosts.size(); ++i)
     if (hosts.hosts[i].from) host_of.emplace(*hosts.hosts[i].from, i);
@@ -154,8 +154,9 @@ void Workload::add_part(const Running& running, const application::Loss& loss, E
   if (cause == Cause::server) return;  // add_others names it
   if (hit.outcome.state == application::State::stops && cause == Cause::data)
     return effect.others.push_back(running.name + " would stop: " + application::why_it_stops(hit));
+  const bool by_policy = part.tie == application::Tie::no_restart || part.tie == application::Tie::used_up;
   if (hit.outcome.state == application::State::stops && cause != Cause::room && cause != Cause::attempts &&
-      cause != Cause::no_managers && (cause != Cause::too_few || part.tie != application::Tie::no_restart))
+      cause != Cause::no_managers && (cause != Cause::too_few || !by_policy))
     return effect.stranded.push_back(running.name);
   if (hit.outcome.stops() && (cause == Cause::room || cause == Cause::too_few))
     effect.others.push_back(running.name + " may stop: " + application::why_it_stops(hit));

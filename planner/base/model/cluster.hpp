@@ -114,6 +114,7 @@ struct WrittenSections {
 struct RunningTask {
   std::size_t service = 0;  // index in Cluster::services
   NodeIndex node{};
+  int restarts = 0;  // that its slot has used of max_attempts, at least
 };
 
 /// What is known only of a running Swarm.
@@ -121,6 +122,7 @@ struct Live {
   std::vector<std::pair<std::string, std::string>> placed_by;  // level and the label that gives it, outermost first
   std::vector<NodeIndex> unplaced;                             // nodes without such a label
   std::vector<RunningTask> tasks;
+  bool shows_tasks = false;  // a service without an entry in `tasks` does not run; else it is not known where tasks are
 };
 
 inline constexpr std::string_view kUnknownStack = "STACK";

@@ -203,6 +203,7 @@ void compare_services(report::Suggestion& suggestion) {
   model::Cluster cluster = suggestion.facts.cluster;
   if (std::ranges::all_of(cluster.services, &model::Service::placeholder)) return;
   cluster.live->tasks.clear();
+  cluster.live->shows_tasks = false;
   const fixes::Trial before(cluster);
   const distribution::RoleChanges& roles = suggestion.roles;
   std::set<model::NodeIndex> changed(roles.promote.begin(), roles.promote.end());

@@ -134,6 +134,7 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
   }
   cluster.topology.labels_unknown = dump.nodes.front().source != live::NodeSource::inspect;
   cluster.live->tasks.clear();
+  cluster.live->shows_tasks = false;
   dump.services.clear();
   dump.tasks.clear();
   dump.counts.clear();

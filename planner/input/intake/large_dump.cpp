@@ -62,7 +62,7 @@ struct ObjectScan {
       in_spec = key == "\"Spec\"";
       copied = key != "\"NetworksAttachments\"" && key != "\"Labels\"" && key != "\"Volumes\"";
     } else if (in_spec) {
-      copied = copied && key == (depth == 2 ? "\"ContainerSpec\"" : "\"Image\"");
+      copied = copied && (depth == 2 ? key == "\"ContainerSpec\"" || key == "\"ForceUpdate\"" : key == "\"Image\"");
     }
     if (copied && copy.back() != '{') copy += ',';
     if (copied) copy += key;

@@ -73,6 +73,7 @@ struct DumpedService : model::Service {
   std::int64_t update_started = 0;        // seconds since 1970; 0: unknown
   bool limits_swap = false;               // has SwapBytes or MemorySwappiness
   std::int64_t version = 0, changed = 0;  // as those of a node
+  std::int64_t created = 0;               // as `changed`
 };
 
 struct DumpedTask {
@@ -87,6 +88,8 @@ struct DumpedTask {
   std::int64_t created = 0;               // seconds since 1970; 0: unknown
   std::int64_t age = -1;                  // in a table: for how many seconds it has had its state; -1: unknown
   std::int64_t version = 0, changed = 0;  // as those of a node
+  std::int64_t started = 0;               // when it got its state, as `created`
+  std::int64_t forced = 0;                // the updates with --force before it
 };
 
 /// A row of `docker service ls`, or what a list of tasks shows of a service with slots that Swarm has given up.

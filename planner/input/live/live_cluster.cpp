@@ -13,6 +13,7 @@
 #include "planner/base/text/visible_text.hpp"
 #include "planner/input/layout/engine_groups.hpp"
 #include "planner/input/layout/place_names.hpp"
+#include "planner/input/live/task_slots.hpp"
 
 namespace planner::live {
 namespace {
@@ -198,12 +199,16 @@ std::vector<model::RunningTask> running_tasks(const Dump& dump, const std::vecto
   std::map<std::string_view, model::NodeIndex> by_name, by_id;
   for (const model::NodeIndex node : topology.nodes.indices()) by_name.emplace(topology.nodes[node].id, node);
   for (std::size_t i = 0; i < dump.nodes.size(); ++i) by_id.emplace(dump.nodes[i].id, by_name.at(names[i]));
+  std::map<const DumpedTask*, int> restarts;
+  for (const auto& [id, slots] : slots_by_service(dump))
+    for (const Slot& slot : slots) restarts[slot.front()] = restarts_used(dump.services[services.at(id)], slot);
   std::vector<model::RunningTask> tasks;
   for (const DumpedTask& task : dump.tasks) {
     const auto service = services.find(task.service);
     const auto node = by_id.find(task.node);
+    const auto used = restarts.find(&task);
     if (task.desired == "running" && service != services.end() && node != by_id.end())
-      tasks.push_back({service->second, node->second});
+      tasks.push_back({service->second, node->second, used == restarts.end() ? 0 : used->second});
   }
   return tasks;
 }
@@ -238,10 +243,10 @@ std::string leader_of(const Dump& dump) {
 }
 
 bool nothing_runs(const Dump& dump) {
-  return !dump.tasks.empty() && std::ranges::none_of(dump.tasks, [&](const DumpedTask& task) {
-    const auto node = std::ranges::find(dump.nodes, task.node, &DumpedNode::id);
-    return task.desired == "running" && node != dump.nodes.end() && !is_down(*node);
-  });
+  return shows_tasks(dump) && std::ranges::none_of(dump.tasks, [&](const DumpedTask& task) {
+           const auto node = std::ranges::find(dump.nodes, task.node, &DumpedNode::id);
+           return task.desired == "running" && node != dump.nodes.end() && !is_down(*node);
+         });
 }
 
 model::Cluster make_cluster(const Dump& dump, const Places& places) {
@@ -264,6 +269,7 @@ model::Cluster make_cluster(const Dump& dump, const Places& places) {
   cluster.objects.volumes = dump.volumes;
   cluster.objects.networks = networks_of(dump);
   live.tasks = running_tasks(dump, names, cluster.topology);
+  live.shows_tasks = shows_tasks(dump);
   return cluster;
 }
 

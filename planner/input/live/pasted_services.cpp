@@ -46,23 +46,57 @@ int slots_in(const TaskRows& rows) {
 bool lacks_rows(const TaskRows& rows) {
   if (std::ranges::all_of(rows, &ListedTask::of_node)) return true;
   int last = 0;
+  std::set<int> slots;
   for (const ListedTask* row : rows) {
     if (row->task.node != rows.front()->task.node) return false;
     if (is_wanted(row)) last = std::max(last, row->task.slot);
+    if (is_wanted(row) || row->task.state != "shutdown") slots.insert(row->task.slot);
   }
-  return last > slots_in(rows);
+  return last > std::ssize(slots);
+}
+
+/// Whether the rows of a service without a task that is meant to run say anything of it: they are not those of a job
+/// that is complete, or those of one node.
+bool shows_its_end(const TaskRows& rows) {
+  return std::ranges::none_of(rows,
+                              [](const ListedTask* row) { return row->of_node || row->task.desired != "shutdown"; });
+}
+
+/// Without the ended tasks of slots that are not meant to be filled: a filter may hide the task that runs there, and
+/// the rows of a slot may stay when the service is scaled down.
+TaskRows without_false_gaps(TaskRows rows, const std::vector<ReplicaCount>& counts) {
+  const auto count =
+      std::ranges::find(counts.rbegin(), counts.rend(), rows.front()->task.service, &ReplicaCount::service);
+  const bool complete = count != counts.rend() && !rows.front()->global && count->wanted <= slots_in(rows);
+  const auto slot_of = [](const ListedTask* row) {
+    return row->global ? row->task.node : std::to_string(row->task.slot);
+  };
+  std::set<std::string> filled;
+  for (const ListedTask* row : rows)
+    if (is_wanted(row)) filled.insert(slot_of(row));
+  std::erase_if(rows,
+                [&](const ListedTask* row) { return (complete || row->filtered) && !filled.contains(slot_of(row)); });
+  return rows;
 }
 
 DumpedService listed_service(const std::string& name, const TaskRows& rows) {
   DumpedService service;
   read_settings({}, service);
   service.name = service.id = name;
-  service.image = (*std::ranges::find_if(rows, is_wanted))->task.image;
+  const auto wanted = std::ranges::find_if(rows, is_wanted);
+  service.image = (wanted == rows.end() ? rows.front() : *wanted)->task.image;
   service.mode = model::mode_of(rows.front()->global, false);
   // A forecast would place a task that has no node, because it does not know what holds it back.
   TaskRows placed = rows;
   std::erase_if(placed, [](const ListedTask* row) { return row->task.node.empty(); });
   if (!service.is_global()) service.replicas = slots_in(placed);
+  if (wanted == rows.end()) {
+    std::set<int> slots;
+    for (const ListedTask* row : rows) slots.insert(row->task.slot);
+    if (!service.is_global()) service.replicas = static_cast<int>(slots.size());
+    // It acts as one that is never restarted, and that is a sign of a job.
+    if (rows.front()->task.state == "complete") service.restart->condition = "none";
+  }
   service.where = rows.front()->where;
   service.listed = service.placement_unknown = true;
   return service;
@@ -70,9 +104,10 @@ DumpedService listed_service(const std::string& name, const TaskRows& rows) {
 
 /// Without a list of the nodes, those that run tasks are all that is known.
 void add_nodes_of_tasks(const std::vector<ListedTask>& rows, Dump& dump) {
+  const bool all_ended = std::ranges::none_of(rows, [](const ListedTask& row) { return is_wanted(&row); });
   std::set<std::string_view> names;
   for (const ListedTask& row : rows) {
-    if (row.task.node.empty() || !is_wanted(&row) || !names.insert(row.task.node).second) continue;
+    if (row.task.node.empty() || !(all_ended || is_wanted(&row)) || !names.insert(row.task.node).second) continue;
     DumpedNode& node = dump.nodes.emplace_back();
     node.id = node.hostname = row.task.node;
     node.where = row.where;
@@ -159,7 +194,8 @@ void apply_commands(Pasted& pasted, Dump& dump) {
     const TypedCommand command = pasted.command_between(-1, row.where.line, dump);
     row.list = std::max(row.list, command.line);
     row.of_node = command.tasks == Extent::one_node;
-    if (command.tasks == Extent::filtered) filtered = command.line;
+    row.filtered = command.tasks == Extent::filtered;
+    if (row.filtered) filtered = command.line;
   }
   if (filtered > 0)
     dump.remarks.push_back(fmt::format("The command in {} filters the list of tasks, so tasks may be missing.",
@@ -193,14 +229,15 @@ void merge_listed_services(Pasted& pasted, Dump& dump) {
   const bool only_listed = dump.tasks.empty();
   std::vector<std::string> partial, ended;
   std::vector<ReplicaCount> counts;
-  for (const auto& [name, rows] : rows_by_service(pasted.tasks)) {
+  for (const auto& [name, listed] : rows_by_service(pasted.tasks)) {
     if (services.contains(name) && with_tasks.contains(services[name])) continue;
-    if (std::optional<ReplicaCount> count = count_with_dead_slots(rows)) counts.push_back(std::move(*count));
-    if (slots_in(rows) == 0) {
+    if (std::optional<ReplicaCount> count = count_with_dead_slots(listed)) counts.push_back(std::move(*count));
+    const TaskRows rows = without_false_gaps(listed, pasted.counts);
+    if (slots_in(rows) == 0 && (rows.empty() || !shows_its_end(rows))) {
       ended.push_back(name);
       continue;
     }
-    if (lacks_rows(rows)) {
+    if (slots_in(rows) > 0 && lacks_rows(rows)) {
       partial.push_back(name);
       continue;
     }

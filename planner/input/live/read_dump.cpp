@@ -110,6 +110,7 @@ void add_service(const JsonValue& value, const text::TextIndex& index, Dump& dum
   service.limits_swap = number_of(task["Resources"]["SwapBytes"]) || number_of(task["Resources"]["MemorySwappiness"]);
   service.version = value["Version"]["Index"].number;
   service.changed = moment_of(value["UpdatedAt"].text);
+  service.created = moment_of(value["CreatedAt"].text);
   add_volumes(spec, dump.volumes);
 }
 
@@ -126,7 +127,9 @@ DumpedTask read_task(const JsonValue& value) {
           moment_of(value["CreatedAt"].text),
           -1,
           value["Version"]["Index"].number,
-          moment_of(value["UpdatedAt"].text)};
+          moment_of(value["UpdatedAt"].text),
+          moment_of(status["Timestamp"].text),
+          value["Spec"]["ForceUpdate"].number};
 }
 
 DumpedNetwork read_network(const JsonValue& value) {
@@ -198,7 +201,7 @@ bool keep_newest(std::vector<Object>& objects) {
   return differ;
 }
 
-/// A snapshot has no tasks that have ended, so of two snapshots only the older has the task that a slot had before.
+/// A snapshot lacks most tasks that have ended, so of two snapshots only the older may have the earlier task of a slot.
 void drop_replaced_tasks(std::vector<DumpedTask>& tasks) {
   const auto slot_of = [](const DumpedTask& task) {
     return fmt::format("{} {}", task.service, task.slot > 0 ? std::to_string(task.slot) : task.node);
@@ -228,7 +231,8 @@ void complete_managers(std::vector<DumpedNode>& nodes) {
 }
 
 constexpr std::string_view kSmallerDump =
-    "use swarmplan snapshot, which leaves out the tasks that have ended; or leave out the tasks, or some of the services";
+    "use swarmplan snapshot, which leaves out most tasks that have ended; or leave out the tasks, or some of the "
+    "services";
 
 DumpReading refused(std::string rule, std::string_view file, text::SourceRange where, std::string message,
                     std::string help = "a node dump is what this prints: docker node inspect $(docker node ls -q)") {

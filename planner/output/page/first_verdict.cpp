@@ -3,6 +3,8 @@
 
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/output/page/page_parts.hpp"
+#include "planner/rules/down_together.hpp"
+#include "planner/rules/given_up.hpp"
 
 namespace planner::page {
 namespace {
@@ -25,11 +27,13 @@ application::State first_verdict(const rules::Facts& facts) {
     return cluster.live ? State::unknown : State::stops;
   if (!facts.verdict.stopped.empty() || one_loss_stops_all(facts) || !report::missed_goals(facts).empty())
     return State::stops;
+  if (const auto down = facts.dump ? rules::down_together(*facts.dump) : std::nullopt; down && down->with_managers)
+    return State::stops;
   State worst = State::works;
   if (!facts.verdict.unchecked.empty() ||
       (facts.quorum && (!facts.quorum->parting_proved || quorum::find_doubt(cluster, *facts.quorum))))
     worst = State::unknown;
-  if (std::ranges::any_of(cluster.topology.pools, &model::Pool::down) ||
+  if (std::ranges::any_of(cluster.topology.pools, &model::Pool::down) || !rules::given_up_services(facts).empty() ||
       (facts.capacity && facts.capacity->now.fits == capacity::Fits::no))
     worst = State::may_stop;
   for (const auto& [level, state] : facts.verdict.states) worst = std::max(worst, state);

@@ -157,6 +157,7 @@ function withAnyLeader(after, part, loss) {
     best: Math.max(...views.map((view) => view.best)),
     state: worst.state === "stops" && views.some((view) => view.state !== "stops") ? "may_stop" : worst.state,
     cause: stops(worst) && !stops(own) ? "partition" : worst.cause,
+    cutOff: stops(worst) && !stops(own) && own.left >= part.needs,
   };
 }
 

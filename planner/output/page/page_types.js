@@ -127,6 +127,7 @@
  * @property {number} left
  * @property {number} best
  * @property {number} seconds
+ * @property {boolean} [cutOff] It counts as stopped only because the managers do not reach it.
  * @property {Part} [through] Of the entry: the state is that of this part, which it includes.
  *
  * @typedef {{kept: boolean, left: number, up: number, members: number, needs: number, doubt: boolean}} Managers

@@ -57,7 +57,9 @@ const CAUSES = {
   server: "the server of the network storage is lost",
   room: "the nodes that are left may have no room for a new task",
   attempts: "max_attempts may be used up on nodes that Swarm has not yet found dead",
-  partition: "the network is partitioned, and the managers may not reach what is left",
+  partition:
+    "the network is partitioned, and the managers may not reach what is left. Tasks that are cut off keep serving " +
+    "those who reach them, and Swarm replaces them when the link returns",
   unplaced: "no label says where some of its nodes are",
 };
 
@@ -90,14 +92,14 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
 /** @type {(facts: Facts, judged: Judged) => Row[]} The required parts and the optional ones. */
 function partRows(facts, judged) {
   return judged.outcomes.flatMap((outcome, number) => {
-    const { part, state } = outcome;
+    const { part, state, cutOff } = outcome;
     if (part.kind === "swarm" || part.member || !(part.required || part.optional)) return [];
     const certain = state !== "recovers" || outcome.best < part.needs;
     const words = {
       works: part.kind === "quorum" ? "quorum kept" : "works",
       recovers: certain ? "recovers" : "works or recovers",
-      may_stop: "may stop",
-      stops: "stops",
+      may_stop: cutOff ? "may be cut off" : "may stop",
+      stops: cutOff ? "cut off" : "stops",
     }[state];
     const row = {
       id: `${part.kind}:${part.id}`,

@@ -19,6 +19,9 @@ const fateWords = (fate, count) => FATE_WORDS[fate][count === 1 ? 0 : 1];
 /** @type {(part: Part) => string} */
 const partName = (part) => (part.kind === "service" || part.kind === "quorum" ? part.id : `the ${part.id}`);
 
+/** @type {(outcome: Outcome) => number} A part that stops for all comes before one that is only cut off. */
+const weightOf = (outcome) => gravityOf(outcome) + (stops(outcome) && !outcome.cutOff ? 2 : 0);
+
 /** @type {(judged: Judged, part: number) => string} */
 function fateOf({ outcomes, blockedBy }, part) {
   if (stops(outcomes[part]) || blockedBy[part].length === 0) return outcomes[part].state.replace("_", "-");
@@ -63,13 +66,17 @@ function applicationWords({ parts }, { outcomes, managers }) {
   const hit = [...parts.keys()]
                   .filter((part) => parts[part].required && parts[part].kind !== 'swarm' && !outcomes[part].through)
                   .sort(
-                      (a, b) => gravityOf(outcomes[b]) - gravityOf(outcomes[a]) ||
+                      (a, b) => weightOf(outcomes[b]) - weightOf(outcomes[a]) ||
                           parts[a].importance - parts[b].importance || users[b] - users[a],
                   );
   const state = hit.length > 0 ? outcomes[hit[0]].state : "works";
-  const same = hit.filter((part) => outcomes[part].state === state);
+  const same = hit.filter((part) => weightOf(outcomes[part]) === weightOf(outcomes[hit[0]]));
   const names = same.map((part) => partName(parts[part]));
   if (state === "stops" || state === "may_stop") {
+    if (outcomes[hit[0]].cutOff) {
+      const [is, fails] = state === "stops" ? ["is", "fails"] : ["may be", "may fail"];
+      return `The application ${is} split: it ${fails} for those who cannot reach ${listed(names)}.`;
+    }
     const verb = state === "stops" ? "stops" : "may stop";
     const sentences = [`The application ${verb}: ${names[0]} ${verb}${chainWords(parts, hit[0])}.`];
     const also = state === "stops" ? "also stops" : "may also stop";

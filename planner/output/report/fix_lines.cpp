@@ -102,7 +102,7 @@ class FixPrinter {
   }
 
   bool guesses_data_node() const {
-    return (!cluster_.live || cluster_.live->tasks.empty()) && !edit_.labels.empty() &&
+    return (!cluster_.live || !cluster_.live->shows_tasks) && !edit_.labels.empty() &&
            std::ranges::all_of(edit_.labels, &fixes::NodeLabel::for_data);
   }
 
@@ -154,7 +154,7 @@ class FixPrinter {
       if (!has_spec()) {
         for (const std::string& node : label.nodes)
           label_command(label.key, label.value,
-                        cluster_.live && !(label.for_data && cluster_.live->tasks.empty()) ? node : "NODE");
+                        cluster_.live && !(label.for_data && !cluster_.live->shows_tasks) ? node : "NODE");
         continue;
       }
       // The spec may have a line for this label already, so this one names every node that has it.

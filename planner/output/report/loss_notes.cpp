@@ -72,6 +72,20 @@ std::string restart_note(const Survey& survey) {
   return note;
 }
 
+/// For a loss that cuts nodes off, and for a service that is held to a region, whose link may fail while it is up.
+std::string cut_off_note(const Survey& survey) {
+  const auto is_parted = [](const Hit& hit) { return hit.outcome.cause == application::Cause::partition; };
+  bool applies = std::ranges::any_of(survey.verdict.any_node, is_parted);
+  for (const LevelLosses& level : survey.verdict.levels)
+    for (const auto& [domain, hits] : level.domains)
+      for (const Hit& hit : hits)
+        applies =
+            applies || is_parted(hit) || (level.level == "region" && hit.outcome.cause == application::Cause::pinned);
+  if (!applies) return "";
+  return "A place that is only cut off from the managers is not dead: its tasks keep serving those who reach them, and "
+         "Swarm replaces them when the link returns. `swarmplan simulate --cut` shows that.";
+}
+
 }  // namespace
 
 std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
@@ -109,6 +123,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   if (survey.managers && (!survey.managers->cases.empty() || !survey.managers->parting.empty()))
     notes.emplace_back(
         "When the managers stop, the containers keep serving, but Swarm restarts, moves and deploys nothing.");
+  notes.push_back(cut_off_note(survey));
   const std::string restarts = by_node ? "" : restart_note(survey);
   const bool interrupts = !interrupted_parts(survey.verdict).empty();
   notes.push_back(restarts);

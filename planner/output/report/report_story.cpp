@@ -7,6 +7,7 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/down_now.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/not_judged.hpp"
 #include "planner/output/report/report_formats.hpp"
@@ -37,13 +38,16 @@ void append(std::vector<Section>& sections, std::vector<Section> more) {
   std::ranges::move(more, std::back_inserter(sections));
 }
 
-std::vector<Section> no_managers_sections(const model::Cluster& cluster) {
-  if (cluster.live)
-    return {{"",
-             {Paragraph{"the input does not show which nodes are managers. Add the whole output of docker node ls. " +
-                            layout_sentence(cluster.topology),
-                        "THE QUORUM WAS NOT CHECKED:", "", 0}},
-             Purpose::verdict}};
+std::vector<Section> no_managers_sections(const rules::Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.live) {
+    Section section{"", given_up_lines(facts, rules::given_up_services(facts)), Purpose::verdict};
+    section.blocks.emplace_back(
+        Paragraph{"the input does not show which nodes are managers. Add the whole output of docker node ls. " +
+                      layout_sentence(cluster.topology),
+                  "THE QUORUM WAS NOT CHECKED:", "", 0});
+    return {std::move(section)};
+  }
   std::vector<std::string> zones;
   for (const model::Place& place : cluster.topology.places)
     if (place.level == model::Level::zone && !place.edge && zones.size() < 3) zones.push_back(place.id);
@@ -62,12 +66,13 @@ std::vector<Section> no_managers_sections(const model::Cluster& cluster) {
 std::vector<Section> main_sections(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
   if (facts.cluster.control == model::Control::centralized && !facts.quorum && facts.cluster.has_layout())
-    return no_managers_sections(facts.cluster);
+    return no_managers_sections(facts);
   const Survey survey(facts);
   std::vector<Section> sections = facts.now ? damaged_sections(report) : std::vector<Section>(1);
   sections.front() = verdict_section(survey, std::move(sections.front().blocks));
   if (facts.now && facts.now->up < facts.now->majority) return sections;
   sections.insert(facts.now ? sections.end() - 1 : sections.end(), losses_section(survey));
+  if (facts.dump && rules::down_together(*facts.dump)) return sections;  // other advice would count them as lost
   if (repair_section(report).blocks.empty()) sections.push_back(changes_section(survey, report.findings, details));
   return sections;
 }

@@ -113,6 +113,7 @@ Json json_service(const model::Topology& topology, const failure::Forecast& fore
                                                                     {"mended", &service.mended}};
   Json json = {{"name", service.name},       {"replicas", service.replicas}, {"lost", json_range(service.lost)},
                {"pending", service.pending}, {"empty", service.empty.max},   {"seeds", service.seeds}};
+  if (service.cut_off.max > 0) json["cut_off"] = json_range(service.cut_off);
   json["why"] = service.why;
   for (const auto& [name, moment] : moments) json[name] = json_moment(topology, forecast.zones, *moment);
   json["running"] = Json::object();

@@ -47,18 +47,21 @@ failure::Moment either(const failure::ServiceForecast& service) {
   return moment;
 }
 
-Table table_of(const failure::Forecast& forecast) {
-  Table table{
-      {"service", "replicas", "lost", "running after", "per zone, before", "per zone, after", "per zone, nodes back"},
-      {},
-      {}};
+Table table_of(const failure::Forecast& forecast, bool has_zones) {
+  const bool cut = std::ranges::any_of(forecast.services, [](const auto& each) { return each.cut_off.max > 0; });
+  Table table{{"service", "replicas", "lost", "running after"}, {}, {}};
+  if (cut) table.head = {"service", "replicas", "lost to Swarm", "cut off, still serving", "running with the managers"};
+  if (has_zones) table.head.insert(table.head.end(), {"per zone, before", "per zone, after", "per zone, nodes back"});
   for (const failure::ServiceForecast& service : forecast.services) {
     if (forecast.services.size() > kServicesShown && service.lost.max == 0 && service.pending == 0) continue;
     const failure::Moment after = either(service);
-    table.rows.push_back({service.name, std::to_string(service.replicas), range_text(service.lost),
-                          range_text(after.running), in_a_zone(service, service.before, {&service.before}),
-                          in_a_zone(service, after, {&after}),
-                          in_a_zone(service, service.returned, {&service.before, &after})});
+    std::vector<std::string> row{service.name, std::to_string(service.replicas), range_text(service.lost)};
+    if (cut) row.push_back(range_text(service.cut_off));
+    row.push_back(range_text(after.running));
+    if (has_zones)
+      row.insert(row.end(), {in_a_zone(service, service.before, {&service.before}), in_a_zone(service, after, {&after}),
+                             in_a_zone(service, service.returned, {&service.before, &after})});
+    table.rows.push_back(std::move(row));
   }
   return table;
 }
@@ -185,12 +188,7 @@ std::vector<Section> service_sections(const Simulated& simulated) {
   if (!simulated.forecast) return {};
   const failure::Forecast& forecast = *simulated.forecast;
   Section section{"Services", {}};
-  Table table = table_of(forecast);
-  if (simulated.cluster.topology.levels.size() == 1) {  // there are no zones
-    constexpr std::size_t kOwnColumns = 4;
-    table.head.resize(kOwnColumns);
-    for (std::vector<std::string>& row : table.rows) row.resize(kOwnColumns);
-  }
+  Table table = table_of(forecast, simulated.cluster.topology.levels.size() > 1);
   const auto untouched = static_cast<int>(forecast.services.size() - table.rows.size());
   if (!table.rows.empty()) section.blocks.emplace_back(std::move(table));
   if (untouched > 0)

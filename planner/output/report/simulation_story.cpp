@@ -146,7 +146,8 @@ Section goals_kept_section(const Simulated& simulated) {
 /// How soon Swarm replaces the lost tasks. It does not replace those of a global service.
 Section replacement_section(const Simulated& simulated) {
   const failure::Simulation& simulation = simulated.simulation;
-  if (!simulation.quorum || !simulation.quorum->kept || simulation.asked.fail.empty()) return {};
+  if (!simulation.quorum || !simulation.quorum->kept || (simulation.asked.fail.empty() && simulation.sides.size() < 2))
+    return {};
   std::vector<std::string> names, without_data;
   std::set<std::string_view> replaced;
   if (simulated.forecast)

@@ -108,7 +108,7 @@ std::string stop_lead(const std::vector<std::string>& names, bool certain) {
 void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   std::map<std::pair<bool, application::Cause>, Hits> groups;
   for (const Hit& hit : hits)
-    if (hit.part->kind == application::Kind::service && hit.outcome.stops())
+    if (hit.part->kind == application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
       groups[{hit.outcome.by_choice(), hit.outcome.cause}].push_back(hit);
   for (const auto& [key, group] : groups) {
     std::vector<std::string> names;
@@ -120,6 +120,43 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
     else
       for (const Hit& hit : group) tell(blocks, stop_lead({hit.part->id}, !key.first), why_it_stops(hit));
   }
+}
+
+void add_cut_off_parts(const Hits& hits, std::vector<Block>& blocks) {
+  for (const bool certain : {true, false}) {
+    std::vector<std::string> names;
+    for (const Hit& hit : hits)
+      if (is_cut_off(hit) && hit.outcome.by_choice() != certain) names.push_back(loud_name(*hit.part));
+    if (const bool one = names.size() == 1; !names.empty())
+      tell(blocks,
+           fmt::format("{} {} CUT OFF:", text::enumerate(names),
+                       !certain ? "MAY BE"
+                       : one    ? "IS"
+                                : "ARE"),
+           fmt::format("{} serving those who reach {}, but nothing takes {} place on the side of the managers",
+                       one ? "it keeps" : "they keep", one ? "it" : "them", one ? "its" : "their"));
+  }
+}
+
+/// What happens on the sides without the leader, and when the link returns: tests/swarm/cut_off_on_engines.
+void add_cut_off_tasks(const Simulated& simulated, std::vector<Block>& blocks) {
+  const failure::Simulation& simulation = simulated.simulation;
+  if (simulation.sides.size() < 2 || !simulation.quorum || !simulation.quorum->kept) return;
+  std::vector<std::string> names;
+  if (simulated.forecast) {
+    for (const failure::ServiceForecast& service : simulated.forecast->services)
+      if (service.cut_off.max > 0) names.push_back(service.name);
+    if (names.empty()) return;
+  }
+  tell(blocks, "",
+       fmt::format("The nodes that are cut off are not dead: {} keep serving the clients that reach them, although the "
+                   "managers count them as lost. When the link returns, Swarm stops these tasks and replaces them as "
+                   "their restart policy allows, so their clients are interrupted then",
+                   names.empty() ? "their tasks" : "their tasks of " + any_of_names(names, " and ")));
+  if (!simulation.asked.cut.empty())
+    tell(blocks, "",
+         "A cut that ends before the nodes are marked Down replaces nothing. A longer heartbeat (`docker swarm update "
+         "--dispatcher-heartbeat 30s`) rides out longer cuts, but delays every restart after a real loss");
 }
 
 void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
@@ -159,13 +196,24 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
 void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
   const auto weight = [&](const Hit& hit) {
-    return std::tuple(hit.outcome.state, -static_cast<int>(hit.part->importance),
+    return std::tuple(hit.outcome.stops() && !is_cut_off(hit), hit.outcome.state,
+                      -static_cast<int>(hit.part->importance),
                       users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
   };
   if (hits.empty() || !has_application(simulated.cluster)) return;
   const Hit& worst = *std::ranges::max_element(hits, {}, weight);
   if (!worst.outcome.stops()) return;
   const std::string matters = why_it_matters(simulated.application, *worst.part);
+  if (is_cut_off(worst)) {
+    const bool certain = !worst.outcome.by_choice();
+    blocks.insert(blocks.begin(),
+                  Paragraph{fmt::format("it {} for those who cannot reach {}, which {} only on nodes that are cut off "
+                                        "from the managers{}.",
+                                        certain ? "fails" : "may fail", part_name(*worst.part),
+                                        certain ? "runs" : "may run", matters.empty() ? "" : "; " + matters),
+                            certain ? "THE APPLICATION IS SPLIT:" : "THE APPLICATION MAY BE SPLIT:", "", 0});
+    return;
+  }
   const bool lost = simulated.simulation.quorum && !simulated.simulation.quorum->kept;
   blocks.insert(blocks.begin() + (lost ? 1 : 0),
                 Paragraph{matters.empty() ? fmt::format("it needs {}.", part_name(*worst.part))
@@ -189,8 +237,15 @@ void add_blocked(const Simulated& simulated, std::vector<Block>& blocks) {
     const bool certain = std::ranges::any_of(stopped, [&](const application::Part* part) {
       return simulation.parts[static_cast<std::size_t>(part - parts.data())].state == State::stops;
     });
+    const bool cut_off = std::ranges::all_of(stopped, [&](const application::Part* part) {
+      return application::is_cut_off({part, simulation.parts[static_cast<std::size_t>(part - parts.data())]});
+    });
     if (++told > kOwnSentencesAtMost)
       others.insert(others.end(), names.begin(), names.end());
+    else if (cut_off)
+      tell(blocks, "",
+           fmt::format("{} {} only on the side of {}", any_of_names(names, " and "),
+                       names.size() == 1 ? "works" : "work", any_of_names(part_names(stopped), " and ")));
     else
       tell(
           blocks, "",
@@ -206,7 +261,7 @@ void add_unneeded(const Simulated& simulated, std::vector<Block>& blocks) {
     const application::Part& part = simulated.application.parts[i];
     const application::Outcome& outcome = simulated.simulation.parts[i];
     if (part.optional != model::Optional::no && part.optional != model::Optional::job && !part.is_member() &&
-        outcome.stops())
+        outcome.stops() && !application::is_cut_off({&part, outcome}))
       (outcome.by_choice() ? possible : certain).push_back(part.id);
   }
   for (const std::vector<std::string>* names : {&certain, &possible})
@@ -252,9 +307,10 @@ std::vector<Block> stopped_parts(const Simulated& simulated) {
   if (managers && !managers->kept) tell(blocks, "THE QUORUM IS LOST:", managers_left(*managers));
   const Hits hits = hits_after(simulated);
   for (const Hit& hit : hits)
-    if (hit.part->kind != application::Kind::service && hit.outcome.stops())
+    if (hit.part->kind != application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
       tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
   add_stopped_services(hits, blocks);
+  add_cut_off_parts(hits, blocks);
   return blocks;
 }
 
@@ -291,6 +347,7 @@ Section simulation_verdict(const Simulated& simulated) {
     std::ranges::move(
         condition_blocks("This holds only if", condition_clauses(simulated.cluster, simulated.application)),
         std::back_inserter(blocks));
+  add_cut_off_tasks(simulated, blocks);
   add_unneeded(simulated, blocks);
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);

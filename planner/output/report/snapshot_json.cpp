@@ -90,7 +90,9 @@ struct Trimmer {
   /// A task repeats the service's template.
   void task(Json& task) {
     const Json* image = at_path(task, {"Spec", "ContainerSpec", "Image"});
-    const Json spec = image == nullptr ? Json::object() : Json{{"ContainerSpec", {{"Image", *image}}}};
+    Json spec = image == nullptr ? Json::object() : Json{{"ContainerSpec", {{"Image", *image}}}};
+    if (const Json* forced = at_path(task, {"Spec", "ForceUpdate"}); forced != nullptr && *forced != 0)
+      spec["ForceUpdate"] = *forced;
     task["Spec"] = spec;
     drop(task, {}, {"NetworksAttachments", "Volumes"});
   }
@@ -107,6 +109,23 @@ struct Trimmer {
 };
 
 }  // namespace
+
+std::vector<std::string> services_with_history(std::span<const std::string> answers) {
+  std::vector<std::string> ids;
+  for (const std::string& answer : answers) {
+    Json services = Json::parse(answer, nullptr, false);
+    if (!services.is_array()) continue;
+    for (Json& service : services) {
+      const Json* id = at_path(service, {"ID"});
+      const Json* limit = at_path(service, {"Spec", "TaskTemplate", "RestartPolicy", "MaxAttempts"});
+      const Json* condition = at_path(service, {"Spec", "TaskTemplate", "RestartPolicy", "Condition"});
+      const bool is_job = at_path(service, {"JobStatus"}) != nullptr;
+      const bool may_end = (limit != nullptr && *limit != 0) || (condition != nullptr && *condition == "none");
+      if (id != nullptr && id->is_string() && may_end && !is_job) ids.push_back(id->get<std::string>());
+    }
+  }
+  return ids;
+}
 
 Snapshot make_snapshot(std::span<const std::string> answers, bool environment, bool options) {
   Trimmer trimmer{environment, options};

@@ -2,6 +2,7 @@
 // Combines what `docker … inspect` prints into one file: without secrets, small, and the same for the same Swarm.
 #include <span>
 #include <string>
+#include <vector>
 
 #include "planner/output/languages/languages.hpp"
 
@@ -16,6 +17,10 @@ struct Snapshot {
   JsonText text;  // a JSON array, one object on a line; empty if an answer is no JSON
   LeftOut left_out;
 };
+
+/// The ids of the services in `answers` whose ended tasks a report needs: they show the restart attempts that are used,
+/// and how a task ended that is never restarted.
+std::vector<std::string> services_with_history(std::span<const std::string> answers);
 
 /// `answers`: what `docker … inspect` printed, each an array, or one object. `environment`: keep the values of
 /// environment variables. `options`: those of log and volume drivers too.

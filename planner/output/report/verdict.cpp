@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/down_now.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
 namespace planner::report {
@@ -37,10 +39,14 @@ void add_hindered(const std::map<std::pair<model::Harm, std::string>, std::vecto
 }
 
 /// Parts that do not work even before a loss.
-void add_stopped(const rules::Facts& facts, Section& section) {
+void add_stopped(const rules::Facts& facts, const std::vector<rules::GivenUp>& given_up, Section& section) {
+  std::set<std::string_view> told;
+  for (const rules::GivenUp& each : given_up)
+    if (each.filled == 0) told.insert(each.service->name);
   std::vector<const application::Part*> idle;
   std::map<std::pair<model::Harm, std::string>, std::vector<std::string>> hindered;  // by the reason
   for (const application::Part* part : facts.verdict.stopped) {
+    if (part->kind == application::Kind::service && told.contains(part->id)) continue;
     if (part->hindered())
       hindered[{part->hazard->harm, part->hazard->why}].push_back(part->id);
     else if (!part->checked())
@@ -268,10 +274,16 @@ Survived managers_survive(const Outlook& outlook) {
 Section verdict_section(const Survey& survey, std::vector<Block> down) {
   const rules::Facts& facts = survey.facts;
   const bool leaderless = facts.now && facts.now->up < facts.now->majority;
-  Section section{"", std::move(down), Purpose::verdict};
-  add_stopped(facts, section);
-  add_nodes_down(facts, section);
-  add_down_voters(facts, section);
+  const std::optional<rules::DownTogether> together = facts.dump ? rules::down_together(*facts.dump) : std::nullopt;
+  const bool all_down = together && together->with_managers;
+  const std::vector<rules::GivenUp> given_up = rules::given_up_services(facts);
+  Section section{"", together ? down_together_lines(*together) : std::vector<Block>(), Purpose::verdict};
+  const std::vector<Block> lines = given_up_lines(facts, given_up);
+  down.insert(leaderless ? down.end() : down.begin(), lines.begin(), lines.end());  // the commands need a leader
+  std::ranges::move(down, std::back_inserter(section.blocks));
+  add_stopped(facts, given_up, section);
+  if (!together) add_nodes_down(facts, section);
+  if (!all_down) add_down_voters(facts, section);
   if (!leaderless) add_losses(survey, section);
   for (Paragraph& goal : missed_goals(facts)) section.blocks.emplace_back(std::move(goal));
   return section;

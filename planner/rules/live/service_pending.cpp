@@ -8,6 +8,8 @@
 
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/rules/down_together.hpp"
+#include "planner/rules/given_up.hpp"
 #include "planner/rules/may_run.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -74,14 +76,15 @@ text::Finding new_finding(const live::DumpedService& service, const Tasks& tasks
 text::Finding waiting_finding(const live::Dump& dump, const live::DumpedService& service, const Tasks& tasks) {
   const char* silent = service.listed ? "the table shows no reason" : "the engine gives no reason";
   const std::string why = tasks.why.empty() ? silent : text::shortened(tasks.why);
+  const std::string help = (service.placement_unknown ? "" : bring_back(dump, service)) +
+                           (*service.max_per_node > 0 ? "run fewer replicas, allow more on each node, " : "") +
+                           "change the placement or the reservations of the service, or add a node that meets them";
   return {.severity = text::Severity::error,
           .message = fmt::format("{}: {} {} no node: {}", service.name, text::counted(tasks.waiting, "task"),
                                  tasks.waiting == 1 ? "has" : "have", why),
           .where = service.where,
           .place = service.name,
-          .help = (service.placement_unknown ? "" : bring_back(dump, service)) +
-                  (*service.max_per_node > 0 ? "run fewer replicas, allow more on each node, " : "") +
-                  "change the placement or the reservations of the service, or add a node that meets them"};
+          .help = down_together(dump) ? std::string(kNodesFirst) : help};
 }
 
 /// Swarm does not start a task again that ended well.
@@ -89,7 +92,7 @@ bool ends(const live::DumpedService& service) {
   return service.listed || service.restart_condition() == "none" || service.restart_condition() == "on-failure";
 }
 
-/// A snapshot has no failed tasks, so a service with fewer running tasks than replicas is the only sign of them.
+/// A snapshot may have no failed tasks, so a service with fewer running tasks than replicas is the only sign of them.
 text::Finding short_finding(const live::DumpedService& service, const Tasks& tasks) {
   return {.severity = text::Severity::warning,
           .message =
@@ -116,9 +119,11 @@ std::vector<text::Finding> missing_findings(const live::Dump& dump, const live::
 }
 
 std::vector<text::Finding> check(const live::Dump& dump) {
+  std::map<std::string_view, int> given_up;  // slots, by name: service-given-up reports these
+  for (const GivenUp& each : given_up_in(dump)) given_up[each.service->name] = each.empty;
   std::vector<text::Finding> findings;
   for (const live::ReplicaCount& count : dump.counts)
-    if (count.running < count.wanted)
+    if (count.running + given_up[count.service] < count.wanted)
       findings.push_back({.severity = text::Severity::warning,
                           .message = fmt::format("{}: {} of {} run; the others have no node, have ended, are starting, "
                                                  "or keep failing",
@@ -132,15 +137,17 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   for (const live::ReplicaCount& count : dump.counts) counted.insert(count.service);
   for (const live::DumpedService& service : dump.services) {
     const Tasks& tasks = by_service[service.id];
+    const int ended = std::max(given_up[service.name], ends(service) ? tasks.complete : 0);
     if (tasks.waiting > 0)
       findings.push_back(waiting_finding(dump, service, tasks));
     else if (tasks.unallocated > 0)
       findings.push_back(new_finding(service, tasks));
-    else if (counted.contains(service.name) || (service.is_global() && service.placement_unknown))
+    else if (counted.contains(service.name) ||
+             (service.is_global() && (service.placement_unknown || given_up[service.name] > 0)))
       continue;  // it has its finding, or nothing tells on which nodes it should run
     else if (service.is_global() && !service.is_job())
       std::ranges::move(missing_findings(dump, service, tasks), std::back_inserter(findings));
-    else if (!service.is_job() && tasks.running + (ends(service) ? tasks.complete : 0) < service.count())
+    else if (!service.is_job() && tasks.running + ended < service.count())
       findings.push_back(short_finding(service, tasks));
   }
   for (text::Finding& finding : findings) finding.bearing.kind = text::Bearing::Kind::condition;

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/rules/down_together.hpp"
 #include "planner/rules/return_words.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -35,6 +36,8 @@ std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
 }
 
 std::vector<text::Finding> check(const live::Dump& dump) {
+  const std::optional<DownTogether> together = down_together(dump);  // all-nodes-down reports these
+  if (together) return together->with_managers ? std::vector<text::Finding>() : managers_without_tasks(dump);
   std::vector<std::string> names;
   text::SourceRange where;
   int workers = 0, running = 0;
@@ -48,6 +51,10 @@ std::vector<text::Finding> check(const live::Dump& dump) {
   }
   std::vector<text::Finding> findings = managers_without_tasks(dump);
   if (names.empty()) return findings;
+  const std::string if_up = std::ssize(names) < workers
+                                ? ""
+                                : ". If it is up, it does not reach a manager, whose address may have changed: "
+                                  "swarmplan explain all-nodes-down";
   findings.push_back(
       {.severity = text::Severity::warning,
        .message = fmt::format("{} {} down: {} of {} run tasks", text::enumerate(names),
@@ -56,7 +63,7 @@ std::vector<text::Finding> check(const live::Dump& dump) {
        .place = names.front(),
        .help =
            "start it; if it is lost permanently: docker node rm --force ID, since a spread still counts its labels" +
-           certificate_words(dump)});
+           certificate_words(dump) + if_up});
   return findings;
 }
 

@@ -26,6 +26,7 @@ std::span<const std::string_view> same_rules(const application::Hit& hit) {
   if (hit.part->kind == Kind::entry) return kEntry;
   if (hit.part->kind == Kind::database) return kDatabase;
   if (hit.part->kind == Kind::storage) return kStorage;
+  if (hit.part->tie == application::Tie::used_up) return {};  // no other rule says that none is left
   switch (hit.outcome.cause) {
     case Cause::data: return kData;
     case Cause::pinned: return kPinned;

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/analysis/application/part_hazards.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -54,10 +55,8 @@ std::optional<text::Finding> given_up(const model::Service& service) {
           *service.restart->max_attempts == 1 ? std::string("once")
                                               : fmt::format("{} times", *service.restart->max_attempts)),
       .where = service.restart->max_attempts.where,
-      .help =
-          "add a window to deploy.restart_policy, such as window: 10m, so that only attempts within it count; or "
-          "remove the limit",
-      .bearing = {text::Bearing::Kind::condition, "earlier failures have not used up the restart attempts of {}"}};
+      .help = "set max_attempts to 0, which is no limit",
+      .bearing = {text::Bearing::Kind::condition, std::string(application::kAttemptsAreLeft)}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -1,0 +1,103 @@
+// Question: how many restart attempts has a running task left?
+// Model: Swarm counts, for each slot, the tasks that it has made to replace another one, until an update makes one.
+// With a window it counts those within the window before the last change in the state of the task that has to be
+// replaced. The loss of a node is no such change, so what counted when the task started still counts days later.
+// Idea: for a service with max_attempts N, Swarm keeps the last N + 1 tasks of each slot, whatever the limit of the
+// task history is, and a new leader counts them again. So does this file.
+//
+// Example: max_attempts 2, and a slot with two failed tasks and one that runs. No attempt is left.
+//
+// Cost: sorts the tasks of each slot. Source: swarmkit, manager/orchestrator/restart/restart.go and
+// taskreaper/task_reaper.go; tests/swarm/restart_attempts_on_engine.
+#include "planner/input/live/task_slots.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "planner/base/docker/docker_values.hpp"
+
+namespace planner::live {
+namespace {
+
+constexpr std::int64_t kSameMoment = 2;  // seconds between two changes that Swarm makes together
+
+/// Swarm itself changes a new service once, when it gives it its addresses.
+bool was_updated(const DumpedService& service) {
+  return !service.update_state.empty() || service.changed > service.created + kSameMoment;
+}
+
+/// True if the restart policy has made `next` in place of `old`, and no update.
+bool is_restart(const DumpedService& service, const DumpedTask& old, const DumpedTask& next) {
+  if (old.image != next.image || old.forced != next.forced) return false;
+  if (!was_updated(service)) return true;
+  if (next.created == 0) return false;  // a table has no exact times
+  const bool updating = service.update_state == "updating" || service.update_state == "rollback_started";
+  if (next.created > service.changed + kSameMoment && !updating) return true;
+  if (old.created < service.update_started && service.update_started <= next.created) return false;
+  // An update shuts the old task down, unless that has ended long before.
+  return old.state != "shutdown" && old.state != "running" && next.created <= old.changed + kSameMoment;
+}
+
+}  // namespace
+
+bool is_meant_to_run(const DumpedTask& task) {
+  return task.desired != "shutdown" && task.desired != "remove" && task.desired != "complete";
+}
+
+bool may_be_given_up(const DumpedService& service) {
+  if (service.is_job() || (!service.listed && !service.is_global() && service.count() == 0)) return false;
+  return service.listed || service.restart_condition() == "none" || service.restart_condition() == "on-failure" ||
+         (service.restart && service.restart->max_attempts.value_or(0) > 0);
+}
+
+std::map<std::string_view, std::vector<Slot>> slots_by_service(const Dump& dump) {
+  std::map<std::string_view, const DumpedService*> services;
+  for (const DumpedService& service : dump.services)
+    if (may_be_given_up(service)) services.emplace(service.id, &service);
+  std::map<std::tuple<std::string_view, int, std::string_view>, Slot> slots;
+  for (const DumpedTask& task : dump.tasks) {
+    const auto service = services.find(task.service);
+    if (service == services.end()) continue;
+    const std::string& without_number = service->second->is_global() ? task.node : task.id;
+    slots[{task.service, task.slot, task.slot > 0 ? std::string_view() : without_number}].push_back(&task);
+  }
+  std::map<std::string_view, std::vector<Slot>> by_service;
+  for (const auto& [id, service] : services) by_service.try_emplace(id);
+  for (auto& [key, slot] : slots) {
+    // A table lists the newest first.
+    std::ranges::stable_sort(slot, std::greater<>(), [](const DumpedTask* task) {
+      return std::tuple(is_meant_to_run(*task), task->created, task->version);
+    });
+    by_service[std::get<0>(key)].push_back(std::move(slot));
+  }
+  return by_service;
+}
+
+int restarts_used(const DumpedService& service, const Slot& slot) {
+  const double window = service.restart ? docker::parse_docker_duration(*service.restart->window).value_or(0) : 0;
+  const std::int64_t started = std::max(slot.front()->started, slot.front()->created);
+  int used = 0;
+  for (std::size_t i = 1; i < slot.size(); ++i) {
+    const DumpedTask& next = *slot[i - 1];
+    const DumpedTask& old = *slot[i];
+    const bool in_window = window == 0 || (next.created > 0 && static_cast<double>(started - next.created) < window);
+    if (!in_window || !is_restart(service, old, next)) break;
+    ++used;
+    // The first restart after any change of the service starts the count anew.
+    if (was_updated(service) && old.created <= service.changed && service.changed + kSameMoment < next.created) break;
+  }
+  return used;
+}
+
+bool is_snapshot(const Dump& dump) {
+  return std::ranges::all_of(dump.files, [](const DumpFile& file) { return file.moment > 0; }) && !dump.files.empty();
+}
+
+bool shows_tasks(const Dump& dump) {
+  return !dump.tasks.empty() || (is_snapshot(dump) && std::ranges::any_of(dump.services, may_be_given_up));
+}
+
+}  // namespace planner::live

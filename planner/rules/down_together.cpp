@@ -1,0 +1,78 @@
+// Nodes call the managers at the addresses that these had when they joined. On engines 20.10 and 28 a single manager
+// with a new address stays Ready, and all its workers go Down: tests/swarm/cut_off_on_engines. On 1.12 the manager went
+// Down too: https://github.com/moby/moby/issues/31135
+#include "planner/rules/down_together.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <vector>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/rules/return_words.hpp"
+
+namespace planner::rules {
+namespace {
+
+using DumpedNodes = std::vector<const live::DumpedNode*>;
+
+constexpr std::int64_t kTogether = 600;  // seconds; a long heartbeat lets nodes go down minutes apart
+
+bool is_marked_down(const live::DumpedNode* node) { return node->state == "down" || node->state == "disconnected"; }
+
+/// True if two or more have gone down lately, as far as the dump has times. Others may have been down for long.
+bool went_down_together(const DumpedNodes& nodes) {
+  std::int64_t last = 0;
+  for (const live::DumpedNode* node : nodes) last = std::max(last, node->changed);
+  const auto is_recent = [&](const live::DumpedNode* node) {
+    return node->changed == 0 || node->changed + kTogether >= last;
+  };
+  return std::ranges::count_if(nodes, is_recent) > 1;
+}
+
+std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers, bool with_managers) {
+  std::vector<std::string> names;
+  for (const live::DumpedNode* node : down) names.push_back(live::name_of(*node));
+  std::ranges::sort(names);
+  const std::string& endpoint = managers.front()->manager->endpoint;
+  const std::string way = managers.size() > 1
+                              ? "the managers on port 2377"
+                              : fmt::format("{} at the address that it advertises{}", live::name_of(*managers.front()),
+                                            endpoint.empty() ? "" : ", " + endpoint);
+  return fmt::format(
+      "Swarm can place no task on {}. Nodes that go down together usually have one cause: if their machines are up, "
+      "they do not reach {}, and the containers on {} may still run",
+      text::enumerate(names), way, with_managers ? "them" : "the workers");
+}
+
+std::string fix_in_words(const DumpedNodes& managers) {
+  return fmt::format(
+      "check whether the address of {0} has changed: on it, compare ManagerStatus.Addr of `docker node inspect self` "
+      "with `ip address`. If it has, give it its old address back, if need be as a second one, and the nodes return by "
+      "themselves; or else create the Swarm anew. If it has not, check the route, the VPN and the firewall for port "
+      "2377/tcp. Restarts and new nodes do not help, and --force-new-cluster keeps the old address",
+      managers.size() > 1 ? "a manager" : live::name_of(*managers.front()));
+}
+
+}  // namespace
+
+std::optional<DownTogether> down_together(const live::Dump& dump) {
+  DumpedNodes managers;
+  DumpedNodes workers;
+  for (const live::DumpedNode& node : dump.nodes) {
+    if (node.manager && !live::is_replaced(node)) managers.push_back(&node);
+    if (!node.manager && !live::awaits_promotion(node)) workers.push_back(&node);
+  }
+  // Without a quorum, that is what to fix first.
+  const auto votes =
+      std::ranges::count_if(managers, [](const live::DumpedNode* node) { return !live::is_down(*node); });
+  if (2 * votes <= std::ssize(managers) || !std::ranges::all_of(workers, is_marked_down)) return std::nullopt;
+  const bool with_managers = std::ranges::all_of(managers, is_marked_down);
+  if (!with_managers && !went_down_together(workers)) return std::nullopt;
+  DumpedNodes down = workers;
+  if (with_managers) down.insert(down.end(), managers.begin(), managers.end());
+  return DownTogether{with_managers, cause_in_words(down, managers, with_managers),
+                      fix_in_words(managers) + certificate_words(dump)};
+}
+
+}  // namespace planner::rules
