@@ -45,13 +45,17 @@ std::string cause_in_words(const DumpedNodes& down, const DumpedNodes& managers,
       text::enumerate(names), way, with_managers ? "them" : "the workers");
 }
 
+/// Several managers that have a quorum reach each other at their addresses, so these have hardly changed.
 std::string fix_in_words(const DumpedNodes& managers) {
-  return fmt::format(
-      "check whether the address of {0} has changed: on it, compare ManagerStatus.Addr of `docker node inspect self` "
+  constexpr std::string_view kWay = "check the route, the VPN and the firewall for port 2377/tcp";
+  const std::string address = fmt::format(
+      "check whether the address of {} has changed: on it, compare ManagerStatus.Addr of `docker node inspect self` "
       "with `ip address`. If it has, give it its old address back, if need be as a second one, and the nodes return by "
-      "themselves; or else create the Swarm anew. If it has not, check the route, the VPN and the firewall for port "
-      "2377/tcp. Restarts and new nodes do not help, and --force-new-cluster keeps the old address",
+      "themselves; or else create the Swarm anew",
       managers.size() > 1 ? "a manager" : live::name_of(*managers.front()));
+  const std::string steps = managers.size() > 1 ? fmt::format("{}. Then {}", kWay, address)
+                                                : fmt::format("{}. If it has not, {}", address, kWay);
+  return steps + ". Restarts and new nodes do not help, and --force-new-cluster keeps the old address";
 }
 
 }  // namespace

@@ -271,7 +271,8 @@ void PartFinder::add_service(const model::Service& declared) {
     part.if_lost = doubt_of(cluster_.quorums[found->second]);
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
-  add_conditions(hazards_[declared.name], part);
+  // Nothing is promised of a service that is seen not to run.
+  if (part.up > 0 || !tasks_.seen() || part.is_member()) add_conditions(hazards_[declared.name], part);
   add_attempts_in_window(declared, part);
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };

@@ -149,10 +149,11 @@ void add_cut_off_tasks(const Simulated& simulated, std::vector<Block>& blocks) {
     if (names.empty()) return;
   }
   tell(blocks, "",
-       fmt::format("The nodes that are cut off are not dead: {} keep serving the clients that reach them, although the "
-                   "managers count them as lost. When the link returns, Swarm stops these tasks and replaces them as "
-                   "their restart policy allows, so their clients are interrupted then",
-                   names.empty() ? "their tasks" : "their tasks of " + any_of_names(names, " and ")));
+       fmt::format(
+           "The nodes that are cut off are not dead: {} keep serving the clients that reach them, although the "
+           "managers count them as lost. When the link returns, Swarm stops these tasks and replaces them as "
+           "their restart policy allows, so their clients are interrupted then",
+           names.empty() ? "their tasks" : fmt::format("the tasks of {} on them", any_of_names(names, " and "))));
   if (!simulation.asked.cut.empty())
     tell(blocks, "",
          "A cut that ends before the nodes are marked Down replaces nothing. A longer heartbeat (`docker swarm update "
@@ -192,6 +193,14 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
                      matters.empty() ? "" : "; " + matters));
 }
 
+Paragraph split_headline(const Hit& hit) {
+  const bool certain = !hit.outcome.by_choice();
+  return {fmt::format("{} keeps serving, but {} on nodes that are cut off from the managers. The application {} for "
+                      "those who cannot reach these nodes.",
+                      part_name(*hit.part), certain ? "only" : "perhaps only", certain ? "fails" : "may fail"),
+          certain ? "THE APPLICATION IS SPLIT:" : "THE APPLICATION MAY BE SPLIT:", "", 0};
+}
+
 /// The first sentence: the stopped part that matters most.
 void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
@@ -205,13 +214,7 @@ void add_application_stops(const Simulated& simulated, const Hits& hits, std::ve
   if (!worst.outcome.stops()) return;
   const std::string matters = why_it_matters(simulated.application, *worst.part);
   if (is_cut_off(worst)) {
-    const bool certain = !worst.outcome.by_choice();
-    blocks.insert(blocks.begin(),
-                  Paragraph{fmt::format("it {} for those who cannot reach {}, which {} only on nodes that are cut off "
-                                        "from the managers{}.",
-                                        certain ? "fails" : "may fail", part_name(*worst.part),
-                                        certain ? "runs" : "may run", matters.empty() ? "" : "; " + matters),
-                            certain ? "THE APPLICATION IS SPLIT:" : "THE APPLICATION MAY BE SPLIT:", "", 0});
+    blocks.insert(blocks.begin(), split_headline(worst));
     return;
   }
   const bool lost = simulated.simulation.quorum && !simulated.simulation.quorum->kept;
