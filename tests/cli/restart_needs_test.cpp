@@ -42,7 +42,7 @@ TEST_CASE("a registry in the Swarm is a condition of each restart, and is not th
            {"images.example", "'traefik.http.routers.r.rule=Host(`images.example`)'"}}) {
     INFO(host);
     const GivenStack given(stack(host, label));
-    CHECK(has(conditions({"nodes.txt", "stack.yml"}), "image of web, or can still pull it from registry"));
+    CHECK(has(conditions({"nodes.txt", "stack.yml"}), "registry in this Swarm"));
     const std::string report = GivenStack::words({"report", "nodes.txt", "stack.yml"});
     CHECK(has(report, "Requests go to web."));
     CHECK_FALSE(has(report, "does not need registry"));

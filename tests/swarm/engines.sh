@@ -174,7 +174,7 @@ engine_power_on() {
     engine_start_again "$name"
     disown # or bash would tell of its end
   done
-  engines_wait
+  for name; do wait_for 300 engine_comes_up "$name"; done
 }
 
 # Docker's command gives up after 20 s, but the engine keeps trying.

@@ -70,6 +70,9 @@ class PartLinker {
   bool moves_with_host_port(std::size_t part) const;
   void choose_optional();
   void add_entry();
+  const model::Service& service_of(std::size_t part) const {
+    return cluster_.services[static_cast<std::size_t>(roles_[part] - cluster_.roles.data())];
+  }
   std::size_t standing_for(std::size_t part) const {
     return parts_[part].is_member() ? of_quorum_.at(*parts_[part].quorum) : part;
   }
@@ -127,7 +130,7 @@ void PartLinker::add_registries() {
   const stackfile::OwnRegistries registries(cluster_.services);
   for (const model::Service& service : cluster_.services) {
     const std::optional<stackfile::OwnRegistry> registry = registries.of(service);
-    if (!registry || registry->service == nullptr || registry->service == &service) continue;
+    if (!registry || registry->service == nullptr || registry->guessed) continue;
     if (const auto part = services_.find(registry->service->name); part != services_.end())
       add_named({service.name}, parts_[part->second].supplies);
   }
@@ -172,7 +175,7 @@ void PartLinker::choose_optional() {
 
 /// Such a port is open only on the nodes that run a task.
 bool PartLinker::moves_with_host_port(std::size_t part) const {
-  const model::Service& service = cluster_.services[static_cast<std::size_t>(roles_[part] - cluster_.roles.data())];
+  const model::Service& service = service_of(part);
   return !service.is_global() && !parts_[part].held && std::ranges::any_of(service.ports, &model::PortMapping::is_host);
 }
 
@@ -181,9 +184,9 @@ void PartLinker::add_entry() {
   std::vector<std::size_t> proxies, servers, stores;
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (roles_[i] != nullptr && (roles_[i]->published || roles_[i]->routed) && parts_[standing_for(i)].required)
-      (roles_[i]->proxy && roles_[i]->published          ? proxies
-       : roles_[i]->store || !parts_[i].supplies.empty() ? stores
-                                                         : servers)
+      (roles_[i]->proxy && roles_[i]->published                    ? proxies
+       : roles_[i]->store || stackfile::is_registry(service_of(i)) ? stores
+                                                                   : servers)
           .push_back(standing_for(i));
   const std::size_t index = others_.at("entry");
   Part& entry = parts_[index];

@@ -21,7 +21,7 @@ struct Tasks {
   std::string unknown;    // a constraint because of which nothing is known about their nodes
   bool may_grow = false;  // an autoscaled pool may run them once it has a machine
   std::set<std::string> unseen_labels =
-      {};  // as Eligible::unseen: any nodes may have these, as many as there are tasks
+      {};                // as Eligible::unseen: any nodes may have these, as many as there are tasks
   bool used_up = false;  // none of those that run has a restart attempt left
 };
 

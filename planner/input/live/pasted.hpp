@@ -28,7 +28,7 @@ struct ListedTask {
   bool global = false;
   bool of_node = false;  // its list leaves out the tasks of other nodes
   text::SourceRange where{};
-  int list = 0;  // the line of the heading or the command above it
+  int list = 0;           // the line of the heading or the command above it
   bool filtered = false;  // that command may leave out any task
 };
 

@@ -60,7 +60,8 @@ std::optional<OwnRegistry> OwnRegistries::of(const model::Service& service) cons
   if (colon == std::string::npos) return std::nullopt;
   const auto found = by_port_.find(address.substr(colon + 1));
   const model::Service* publisher = found == by_port_.end() ? nullptr : found->second;
-  if (is_loopback(host) || (publisher != nullptr && is_registry(*publisher))) return OwnRegistry{address, publisher};
+  if (is_loopback(host)) return OwnRegistry{address, publisher};
+  if (publisher != nullptr && is_registry(*publisher)) return OwnRegistry{address, publisher, true};
   return std::nullopt;
 }
 

@@ -14,6 +14,7 @@ namespace planner::stackfile {
 struct OwnRegistry {
   std::string address;                      // as in the name of the image: "127.0.0.1:5000"
   const model::Service* service = nullptr;  // null: the address is that of each node, and the input lacks the service
+  bool guessed = false;                     // only the port is the same: the host may be a node, or another machine
 };
 
 class OwnRegistries {

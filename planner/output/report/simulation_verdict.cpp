@@ -7,8 +7,10 @@
 #include <set>
 
 #include "planner/analysis/application/conditions.hpp"
+#include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/simulation_cut_off.hpp"
 #include "planner/output/report/simulation_report.hpp"
 
 namespace planner::report {
@@ -124,48 +126,17 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   }
 }
 
-void add_cut_off_parts(const Hits& hits, std::vector<Block>& blocks) {
-  for (const bool certain : {true, false}) {
-    std::vector<std::string> names;
-    for (const Hit& hit : hits)
-      if (is_cut_off(hit) && hit.outcome.by_choice() != certain) names.push_back(loud_name(*hit.part));
-    if (const bool one = names.size() == 1; !names.empty())
-      tell(blocks,
-           fmt::format("{} {} CUT OFF:", text::enumerate(names),
-                       !certain ? "MAY BE"
-                       : one    ? "IS"
-                                : "ARE"),
-           fmt::format("{} serving those who reach {}, but nothing takes {} place on the side of the managers",
-                       one ? "it keeps" : "they keep", one ? "it" : "them", one ? "its" : "their"));
-  }
-}
-
-/// What happens on the sides without the leader, and when the link returns: tests/swarm/cut_off_on_engines.
-void add_cut_off_tasks(const Simulated& simulated, std::vector<Block>& blocks) {
-  const failure::Simulation& simulation = simulated.simulation;
-  if (simulation.sides.size() < 2 || !simulation.quorum || !simulation.quorum->kept) return;
-  std::vector<std::string> names;
-  if (simulated.forecast) {
-    for (const failure::ServiceForecast& service : simulated.forecast->services)
-      if (service.cut_off.max > 0) names.push_back(service.name);
-    if (names.empty()) return;
-  }
-  tell(blocks, "",
-       fmt::format(
-           "The nodes that are cut off are not dead: {} keep serving the clients that reach them, although the "
-           "managers count them as lost. When the link returns, Swarm stops these tasks and replaces them as "
-           "their restart policy allows, so their clients are interrupted then",
-           names.empty() ? "their tasks" : fmt::format("the tasks of {} on them", any_of_names(names, " and "))));
-  if (!simulation.asked.cut.empty())
-    tell(blocks, "",
-         "A cut that ends before the nodes are marked Down replaces nothing. A longer heartbeat (`docker swarm update "
-         "--dispatcher-heartbeat 30s`) rides out longer cuts, but delays every restart after a real loss");
+std::string why_unknown(const Hit& hit) {
+  if (hit.outcome.cause != application::Cause::settings || !application::has_doubted_rule(*hit.part))
+    return why_it_stops(hit);
+  return why_it_stops(hit) +
+         ". Declare how many members must stay up with these settings; `swarmplan report` prints the lines";
 }
 
 void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const Hit& hit : hits)
-    if (hit.outcome.state == State::unknown) by_reason[why_it_stops(hit)].push_back(loud_name(*hit.part));
+    if (hit.outcome.state == State::unknown) by_reason[why_unknown(hit)].push_back(loud_name(*hit.part));
   for (const auto& [why, names] : by_reason)
     tell(blocks,
          fmt::format("IT IS NOT KNOWN WHETHER {} {} WORKING:", any_of_names(names, " and "),
@@ -208,14 +179,6 @@ void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Bl
   std::ranges::move(
       condition_blocks(promised ? "This holds only if" : "The restart works only if", clauses_of(conditions)),
       std::back_inserter(blocks));
-}
-
-Paragraph split_headline(const Hit& hit) {
-  const bool certain = !hit.outcome.by_choice();
-  return {fmt::format("{} keeps serving, but {} on nodes that are cut off from the managers. The application {} for "
-                      "those who cannot reach these nodes.",
-                      part_name(*hit.part), certain ? "only" : "perhaps only", certain ? "fails" : "may fail"),
-          certain ? "THE APPLICATION IS SPLIT:" : "THE APPLICATION MAY BE SPLIT:", "", 0};
 }
 
 /// The first sentence: the stopped part that matters most.

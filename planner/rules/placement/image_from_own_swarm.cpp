@@ -27,15 +27,20 @@ bool outlives_a_node(const model::Service& registry, const stackfile::DataPlaces
   return keeps_images_in_bucket(registry) || places.of(registry).reach == stackfile::Reach::all;
 }
 
+std::string source_words(const stackfile::OwnRegistry& registry) {
+  if (registry.service == nullptr) return fmt::format("a registry on the nodes themselves ({})", registry.address);
+  const std::string& name = registry.service->declared_name();
+  if (registry.guessed) return fmt::format("{}, which may be {} in this Swarm", registry.address, name);
+  return name + " in this Swarm";
+}
+
 text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vector<const model::Service*>& users) {
   std::vector<std::string> names;
   names.reserve(users.size());
   for (const model::Service* user : users) names.push_back(user->declared_name());
   names.erase(std::unique(names.begin(), names.end()), names.end());  // the parts of one service
-  const std::string source = registry.service == nullptr
-                                 ? fmt::format("a registry on the nodes themselves ({})", registry.address)
-                                 : fmt::format("{} in this Swarm", registry.service->declared_name());
-  return {.severity = registry.service == nullptr ? text::Severity::info : text::Severity::warning,
+  const std::string source = source_words(registry);
+  return {.severity = registry.service == nullptr || registry.guessed ? text::Severity::info : text::Severity::warning,
           .message = fmt::format("the image of {} comes from {}: if that is lost too, a task that moves is rejected "
                                  "on each node that does not have the image yet",
                                  text::enumerate(names), source),
