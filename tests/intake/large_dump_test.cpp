@@ -34,7 +34,7 @@ TEST_CASE("a large dump keeps what is read of its tasks, and the positions of al
     for (const std::string& bytes : {dump, cli::test::marked_forms(dump)["UTF-16LE and CRLF"]})
       for (const std::size_t piece : {1U, 7U, 4096U}) {
         const std::string text = in_pieces(bytes, piece);
-        CHECK(text.find(R"("Spec":{"ContainerSpec":{"Image":"a"}},)") != std::string::npos);
+        CHECK(text.find(R"("Spec":{"ContainerSpec":{"Image":"a"},"ForceUpdate":-1.5e3},)") != std::string::npos);
         const live::DumpReading reading = live::read_dump(text, "d.json");
         REQUIRE_MESSAGE(reading.dump, text);
         CHECK(reading.dump->nodes.at(0).where == whole.nodes.at(0).where);
