@@ -63,7 +63,7 @@ function(add_oracle_test)
   if(ORACLE_ENGINE OR ORACLE_NEWER OR ORACLE_CLIENT)
     set_tests_properties(${ORACLE_NAME} PROPERTIES LABELS engine TIMEOUT 7200)
   endif()
-  if(ORACLE_SLOW MATCHES "^(tools|deploy|recovery|drills|applications)$")
+  if(ORACLE_SLOW MATCHES "^(tools|deploy|recovery|drills|applications|stores)$")
     set_property(TEST ${ORACLE_NAME} APPEND PROPERTY LABELS slow ${ORACLE_SLOW})
   elseif(ORACLE_SLOW OR ORACLE_KEYWORDS_MISSING_VALUES)
     message(FATAL_ERROR "No part of ./dev test full would run ${ORACLE_NAME}.")
@@ -162,8 +162,15 @@ add_oracle_test(NAME firewall_in_namespaces ENGINE
   COMMAND ${CMAKE_SOURCE_DIR}/tests/network/firewall_in_namespaces $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME haproxy_in_namespaces ENGINE COMMAND ${CMAKE_SOURCE_DIR}/tests/network/haproxy_in_namespaces
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples/balanced.toml)
-add_oracle_test(NAME quorums_on_servers ENGINE COST 1000
-  COMMAND ${CMAKE_SOURCE_DIR}/tests/systems/quorums_on_servers $<TARGET_FILE:swarmplan>)
+# Replicated stores. Servers from conda-forge, and cases that take long, are in the part stores.
+set(SYSTEMS ${CMAKE_SOURCE_DIR}/tests/systems)
+add_oracle_test(NAME fetch_stores ENGINE SLOW stores COMMAND ${SYSTEMS}/fetch_stores)
+set_tests_properties(fetch_stores PROPERTIES FIXTURES_SETUP stores)
+foreach(name quorums_on_servers checks_on_lone_members)
+  add_oracle_test(NAME ${name} ENGINE COST 1000 COMMAND ${SYSTEMS}/${name} $<TARGET_FILE:swarmplan> engines)
+  add_oracle_test(NAME more_${name} ENGINE SLOW stores COMMAND ${SYSTEMS}/${name} $<TARGET_FILE:swarmplan> stores)
+  set_tests_properties(more_${name} PROPERTIES FIXTURES_REQUIRED stores)
+endforeach()
 add_oracle_test(NAME dns_on_servers ENGINE COST 2000 COMMAND ${CMAKE_SOURCE_DIR}/tests/geodns/dns_on_servers
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/world.toml)
 

@@ -1,7 +1,11 @@
-"""Clusters of real servers on loopback addresses. Each server starts from the settings that its stack file has.
+"""Clusters of real servers. Each server starts from the settings that its stack file has.
 
 A cluster's `works` tries a write, or looks for a failover. Its `gave_up` is the servers' own sign that they have tried
 and have no quorum, so that no result depends on a fixed time."""
+import contextlib
+import json
+import os
+import pathlib
 import signal
 import subprocess
 import time
@@ -9,6 +13,7 @@ import time
 DEADLINE = 300  # seconds for any condition: only a failure lasts that long
 # Before a server of several processes, so that all of them die with the first, as in a container.
 CONTAINED = ["unshare", "--pid", "--ipc", "--mount-proc", "--fork", "--kill-child"]
+CONDA = pathlib.Path(__file__).resolve().parents[3] / "build/stores"  # as fetch_stores makes it
 
 
 def wait_for(what, condition):
@@ -29,9 +34,15 @@ def ask(*command):
     return done.stdout if done.returncode == 0 else ""
 
 
+def ask_json(url, *options):
+    """The body of a successful answer, or {}."""
+    return json.loads(ask("curl", "-sf", "--max-time", "10", *options, url) or "{}")
+
+
 class Cluster:
-    """A server in each of `zones`; those in `silent` have no vote."""
+    """A server in each of `zones`, on loopback addresses; those in `silent` have no vote."""
     NAME = "m"  # of the services, before their number
+    NEEDS = ()  # programs and files
 
     def __init__(self, folder, zones, silent=()):
         self.folder, self.zones, self.silent = folder, zones, silent
@@ -42,14 +53,26 @@ class Cluster:
 
     def services(self):
         """The services of the stack file."""
-        return {name: {**self.service(i), "deploy": {"placement": {"constraints": [f"node.labels.zone == dc.{zone}"]}}}
-                for i, (name, zone) in enumerate(zip(self.names, self.zones))}
+        return {name: {**self.service(i), "hostname": name, "deploy": {
+            "endpoint_mode": "dnsrr", "placement": {"constraints": [f"node.labels.zone == dc.{zone}"]}}}
+            for i, (name, zone) in enumerate(zip(self.names, self.zones))}
+
+    def write_stack(self, services):
+        volumes = {mount.partition(":")[0]: {} for each in services.values() for mount in each.get("volumes", [])}
+        (self.folder / "stack.yml").write_text(json.dumps({"version": "3.8", "services": services, "volumes": volumes}))
 
     def addresses(self):
         return dict(zip(self.names, self.hosts))
 
     def members_in(self, zone):
         return [i for i, own in enumerate(self.zones) if own == zone]
+
+    def survivors(self):
+        return [i for i in range(len(self.zones)) if i in self.processes]
+
+    def inside(self, i):
+        """Before a command that runs beside server i, as its health check does."""
+        return []
 
     def run(self, name, command, environment=None):
         with open(self.folder / f"{name}.log", "w") as log:
@@ -63,6 +86,25 @@ class Cluster:
             self.start_one(i, self.service(i))
         for i in range(len(self.hosts)):
             wait_for(f"server {i}", lambda: self.ready(i))
+
+    def start_alone(self):
+        """Starts only the first server, with the settings of the whole cluster."""
+        self.start_one(0, self.service(0))
+
+    def move_to_localhost(self):
+        """Lets a health check find the first server."""
+        self.hosts[0] = "127.0.0.1"
+
+    def passes(self, check):
+        """Runs a health check beside the first server."""
+        command = [*self.inside(0), "timeout", "60", "sh", "-c", check]
+        done = subprocess.run(command, env=self.check_variables(), capture_output=True, text=True, check=False)
+        if done.returncode in (126, 127):
+            raise FileNotFoundError(f"{check}: {done.stderr}")
+        return done.returncode == 0
+
+    def check_variables(self):
+        return {"PATH": f"{os.defpath}:{CONDA}/bin", "HOME": str(self.folder)}
 
     def ready(self, i):
         return self.works(i)
@@ -81,3 +123,15 @@ class Cluster:
 
     def stop(self):
         self.kill(list(self.processes))
+
+    @contextlib.contextmanager
+    def running(self):
+        """Stops all servers at the end, and shows their logs after a wait in vain."""
+        try:
+            yield
+        except TimeoutError:
+            for name in self.processes:
+                print(f"--- the log of {name} ends:\n{self.log(name)[-2000:]}")
+            raise
+        finally:
+            self.stop()

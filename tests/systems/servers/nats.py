@@ -8,12 +8,13 @@ from .cluster import Cluster, wait_for
 
 class Nats(Cluster):
     NAME = "nats"
+    NEEDS = ("nats-server",)
 
     def service(self, i):
         name, routes = self.names[i], ",".join(f"nats://{other}:6222" for other in self.names)
         return {"image": "nats:2.9", "volumes": [f"{name}:/data"], "command": [
             "--name", name, "--jetstream", "--cluster_name", "shop", "--cluster", f"nats://{name}:6222",
-            "--routes", routes]}
+            "--routes", routes, "--http_port", "8222"]}
 
     def start_one(self, i, service):
         self.run(i, ["nats-server", *service["command"], "--addr", self.hosts[i], "--store_dir", str(i), "--debug"])

@@ -1,12 +1,11 @@
 """PostgreSQL under Patroni, which keeps its leader's lock in etcd. The first member is the primary."""
-import glob
 import json
-import os
 import shutil
 import time
 
-from .cluster import CONTAINED, Cluster, ask, wait_for
+from .cluster import CONTAINED, Cluster, wait_for
 from .etcd import Etcd
+from .postgres import AS_POSTGRES, PATH, Postgres
 
 TTL, RETRY_TIMEOUT = 30, 10  # seconds, the defaults: of the leader's lock, and of its renewal
 # What an image of Patroni brings in its configuration file.
@@ -15,15 +14,15 @@ CONFIGURATION = {
     "postgresql": {"pg_hba": ["host all all 127.0.0.0/8 trust", "host replication all 127.0.0.0/8 trust"],
                    "basebackup": [{"checkpoint": "fast"}, "no-sync"],
                    "parameters": {"unix_socket_directories": ".", "dynamic_shared_memory_type": "mmap"}}}
-AS_POSTGRES = ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups", "--pdeathsig=keep"]
 
 
 class Store(Etcd):
     NAME = "etcd"
 
 
-class Patroni(Cluster):
+class Patroni(Postgres, Cluster):
     NAME = "patroni"
+    NEEDS = (*Etcd.NEEDS, "patroni", "psql")
 
     def __init__(self, folder, zones, etcd):
         """`etcd` has the zone of each member of etcd."""
@@ -50,26 +49,22 @@ class Patroni(Cluster):
         self.etcd.start()
         super().start()
 
+    def configuration(self, _):
+        return CONFIGURATION
+
     def start_one(self, i, service):
         home = self.folder / str(i)
         home.mkdir()
         shutil.chown(home, "postgres")
-        (home / "patroni.yml").write_text(json.dumps(CONFIGURATION))
+        (home / "patroni.yml").write_text(json.dumps(self.configuration(service)))
         self.run(i, [*CONTAINED, *AS_POSTGRES, "patroni", home / "patroni.yml"], {
             **service["environment"], "HOME": str(home), "PATRONI_POSTGRESQL_DATA_DIR": str(home / "data"),
-            "PATH": os.pathsep.join([*glob.glob("/usr/lib/postgresql/*/bin"), os.defpath])})
+            "PATH": PATH})
         if i == 0:
-            wait_for("the primary", lambda: self.takes_writes(0))
-
-    def sql(self, i, statement):
-        return ask("psql", "-XAt", "-h", self.hosts[i], "-p", "5432", "-U", "postgres", "-c", statement).strip()
-
-    def takes_writes(self, i):
-        return "INSERT" in self.sql(i, "create table if not exists t (a int); insert into t values (1)")
+            wait_for("the primary", lambda: "the leader with the lock" in self.log(0))
 
     def ready(self, i):
-        return i == 0 or ("a secondary, and following a leader" in self.log(i)
-                          and self.sql(i, "select status from pg_stat_wal_receiver") == "streaming")
+        return i == 0 or ("a secondary, and following a leader" in self.log(i) and self.is_streaming(i))
 
     def renewals(self):
         return sum(self.log(i).count("the leader with the lock") for i in self.processes)
@@ -80,9 +75,6 @@ class Patroni(Cluster):
         self.etcd.lose(zone)
         self.lost_at, before = time.monotonic(), self.renewals()
         wait_for("Patroni to notice", lambda: self.renewals() >= before + 2 or self.gave_up(None))
-
-    def works(self, _):
-        return any(self.takes_writes(i) for i in self.processes)
 
     def gave_up(self, _):
         """A failover is overdue, etcd elects nobody, and every member is a standby that has tried all of etcd."""

@@ -9,6 +9,7 @@ from .cluster import CONTAINED, Cluster, ask, wait_for
 class RabbitMQ(Cluster):
     NAME = "rabbit"
     SERVER = "/usr/lib/rabbitmq/bin/rabbitmq-server"  # the one in PATH changes the user and the log
+    NEEDS = (SERVER, "epmd", "curl")
 
     def __init__(self, folder, zones):
         super().__init__(folder, zones)
@@ -17,13 +18,24 @@ class RabbitMQ(Cluster):
 
     def service(self, i):
         name, nodes = self.names[i], ",".join(f"'{node}'" for node in self.nodes)
-        return {"image": "rabbitmq:3.10-management", "hostname": name, "volumes": [f"{name}:/var/lib/rabbitmq"],
+        return {"image": "rabbitmq:3.10-management", "volumes": [f"{name}:/var/lib/rabbitmq"],
                 "environment": {"RABBITMQ_NODENAME": self.nodes[i], "RABBITMQ_ERLANG_COOKIE": "shared",
                                 "RABBITMQ_SERVER_ADDITIONAL_ERL_ARGS": f"-rabbit cluster_nodes {{[{nodes}],disc}}"}}
 
-    def start(self):
+    def check_variables(self):
+        return {**self.service(0)["environment"], "PATH": f"{os.path.dirname(self.SERVER)}:{os.defpath}",
+                "LANG": "C.UTF-8", "HOME": str(self.folder / "0"), "RABBITMQ_CONF_ENV_FILE": os.devnull}
+
+    def start_epmd(self):
         self.run("epmd", ["epmd"])
         wait_for("epmd", lambda: ask("epmd", "-names"))
+
+    def start_alone(self):
+        self.start_epmd()
+        super().start_alone()
+
+    def start(self):
+        self.start_epmd()
         super().start()
         wait_for("a queue on any two nodes", self.add_queue)
         wait_for("the queues", lambda: self.works(0))

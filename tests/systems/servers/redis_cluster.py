@@ -8,9 +8,11 @@ KEYS = "bca"  # one in each third of the slots
 
 class RedisCluster(Cluster):
     NAME = "redis"
+    NEEDS = ("redis-server", "redis-cli")
 
-    def __init__(self, folder, zones, replicas):
+    def __init__(self, folder, zones, replicas, failover=True):
         super().__init__(folder, zones)
+        self.options = [] if failover else ["--cluster-replica-no-failover", "yes"]
         self.create = ["redis-cli", "--cluster", "create", *(f"{name}:6379" for name in self.names),
                        "--cluster-replicas", str(replicas), "--cluster-yes"]
 
@@ -20,7 +22,8 @@ class RedisCluster(Cluster):
 
     def service(self, i):
         return {"image": "redis:7.0", "volumes": [f"{self.names[i]}:/data"], "command": [
-            "redis-server", "--cluster-enabled", "yes", "--cluster-node-timeout", "5000", "--appendonly", "yes"]}
+            "redis-server", "--cluster-enabled", "yes", "--cluster-node-timeout", "5000", "--appendonly", "yes",
+            *self.options]}
 
     def start(self):
         for i in range(len(self.hosts)):
@@ -39,13 +42,18 @@ class RedisCluster(Cluster):
                         "--protected-mode", "no", "--repl-diskless-sync-delay", "0"])
         wait_for(f"server {i} to listen", lambda: self.info(i, "info"))
 
+    def log(self, name):
+        """The processes are known by their addresses, because the replicas get their numbers later."""
+        return super().log(self.hosts[name] if isinstance(name, int) else name)
+
     def info(self, i, *words):
         return dict(line.split(":", 1) for line in ask("redis-cli", "-h", self.hosts[i], *words).split() if ":" in line)
 
     def nodes(self, i):
         """What server i knows of each server, by its address."""
         rows = [line.split() for line in ask("redis-cli", "-h", self.hosts[i], "cluster", "nodes").splitlines()]
-        return {row[1].partition(":")[0]: {"id": row[0], "failed": "fail" in row[2], "primary": row[3],
+        return {row[1].partition(":")[0]: {"id": row[0], "failed": bool({"fail", "fail?"} & set(row[2].split(","))),
+                                           "promotable": "nofailover" not in row[2], "primary": row[3],
                                            "slots": row[8:]} for row in rows if row}
 
     def ready(self, i):
@@ -68,6 +76,6 @@ class RedisCluster(Cluster):
         """It calls the cluster down, and sees no replica to promote, or too few primaries to elect one."""
         nodes = self.nodes(i).values()
         failed = {node["id"] for node in nodes if node["failed"] and node["slots"]}
-        replicated = {node["primary"] for node in nodes if not node["failed"]}
+        replicated = {node["primary"] for node in nodes if node["promotable"] and not node["failed"]}
         down = self.info(i, "cluster", "info").get("cluster_state") == "fail"
         return down and (len(failed) > 1 or not failed <= replicated)

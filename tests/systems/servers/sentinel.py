@@ -7,6 +7,7 @@ from .cluster import Cluster, ask, wait_for
 class Sentinel(Cluster):
     """The primary is in the zone that is lost, and its replica is not."""
     PRIMARY, REPLICA = "127.0.0.2", "127.0.0.3"
+    NEEDS = ("redis-sentinel", "redis-server", "redis-cli")
 
     def __init__(self, folder, zones, quorum=2):
         super().__init__(folder, zones)
@@ -26,9 +27,12 @@ class Sentinel(Cluster):
 
     def start_one(self, i, service):
         variables, file = service["environment"], self.folder / f"{i}.conf"
+        by_name = variables.get("REDIS_SENTINEL_ANNOUNCE_HOSTNAMES", "no")
         file.write_text(f"""bind {self.hosts[i]}
 protected-mode no
-sentinel announce-ip {self.hosts[i]}
+sentinel resolve-hostnames yes
+sentinel announce-hostnames {by_name}
+sentinel announce-ip {self.names[i] if by_name == "yes" else self.hosts[i]}
 sentinel monitor m {variables["REDIS_MASTER_HOST"]} 6379 {variables["REDIS_SENTINEL_QUORUM"]}
 sentinel down-after-milliseconds m 3000
 sentinel failover-timeout m 5000
@@ -42,8 +46,11 @@ sentinel failover-timeout m 5000
         return json.loads(self.sentinel(i, "--json", "sentinel", "master", "m") or "{}")
 
     def ready(self, i):
+        return self.knows_all(i, replicas=1)
+
+    def knows_all(self, i, replicas):
         state = self.state(i)
-        return state.get("num-other-sentinels") == str(len(self.hosts) - 1) and state.get("num-slaves") == "1"
+        return (state.get("num-other-sentinels"), state.get("num-slaves")) == (str(len(self.hosts) - 1), str(replicas))
 
     def lose(self, zone):
         self.kill([*self.members_in(zone), "primary"])

@@ -6,9 +6,11 @@ from .cluster import Cluster
 
 
 class ZooKeeper(Cluster):
+    NEEDS = ("java", "/usr/share/java/zookeeper.jar")
+
     def service(self, i):
-        servers = [f"server.{k + 1}={host}:2888:3888{':observer' if k in self.silent else ''};{host}:2181"
-                   for k, host in enumerate(self.hosts)]
+        servers = [f"server.{k + 1}={name}:2888:3888{':observer' if k in self.silent else ''};{name}:2181"
+                   for k, name in enumerate(self.names)]
         return {"image": "zookeeper:3.8", "environment": {"ZOO_MY_ID": str(i + 1), "ZOO_SERVERS": " ".join(servers)}}
 
     def start_one(self, i, service):
