@@ -16,8 +16,12 @@ namespace planner::rules {
 std::vector<systems::NamedService> named_services(const stackfile::StackFile& stack) {
   const std::span<const yaml::YamlField> written = stackfile::written_services(stack);
   std::vector<systems::NamedService> services;
-  for (std::size_t i = 0; i < stack.services.size(); ++i)
+  const yaml::YamlValue* networks = stack.root.get("networks");
+  for (std::size_t i = 0; i < stack.services.size(); ++i) {
     services.push_back(systems::with_hostname(stack.services[i], written[i].value));
+    services.back().on_host_network =
+        networks != nullptr && systems::joins_host_network(stack.services[i], networks->entries);
+  }
   return services;
 }
 

@@ -2,68 +2,11 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
-#include "tests/cli/given_stack.hpp"
+#include "tests/cli/store_members.hpp"
 
 namespace cli::test::replicated_stores_test {
-namespace {
 
-/// A service with a volume on each host. In `keys`, # is its number.
-std::string members(const std::string& name, const Names& hosts, const std::string& keys, char first = '1') {
-  std::string text;
-  for (const std::string& host : hosts) {
-    const std::string body = fmt::format(
-        "  {0}#: {{{1}, volumes: ['data-{0}#:/data'], deploy: {{endpoint_mode: dnsrr, placement: {{constraints: "
-        "[node.hostname == {2}]}}}}}}\n",
-        name, keys, host);
-    for (const char c : body) text += c == '#' ? first : c;
-    ++first;
-  }
-  return text;
-}
-
-const Names kTwo{"a1", "b1"}, kThree{"a1", "b1", "c1"};
-const Names kFive{"a1", "a2", "b1", "b2", "c1"}, kSix{"a1", "a2", "b1", "b2", "c1", "c2"};
-const std::string kEtcdKeys =
-    "image: etcd, environment: {ETCD_INITIAL_CLUSTER: 'a=http://etcd1:2380,b=http://etcd2:2380,c=http://etcd3:2380'}";
-const std::string kEtcd = members("etcd", kThree, kEtcdKeys);
-const std::string kSentinels =
-    members("sentinel", kThree, "image: bitnami/redis-sentinel, environment: {REDIS_MASTER_HOST: redis1}");
-const std::string kRedis =
-    members("redis", {"a2"}, "image: redis") +
-    members("redis", {"b2"}, "image: redis, command: 'redis-server --replicaof redis1 6379'", '2');
-const std::string kSearch = "image: opensearchproject/opensearch, environment: {discovery.seed_hosts: 'os1,os2'";
-
-std::string kafka(const std::string& more) {
-  return "image: apache/kafka, environment: {KAFKA_NODE_ID: '#', KAFKA_PROCESS_ROLES: 'broker,controller', "
-         "KAFKA_CONTROLLER_QUORUM_VOTERS: '1@kafka1:9093,2@kafka2:9093,3@kafka3:9093'" +
-         more + "}";
-}
-
-std::string mongo(const char* mode) {
-  return fmt::format(
-      "image: bitnami/mongodb, environment: {{MONGODB_REPLICA_SET_MODE: {}, "
-      "MONGODB_INITIAL_PRIMARY_HOST: mongo1}}",
-      mode);
-}
-
-std::string minio(const char* drives, const char* more = "") {
-  return fmt::format("image: minio/minio, command: 'server {}', environment: {{{}}}", drives, more);
-}
-
-struct Store {
-  std::string services;
-  const char *node, *zone;
-};
-
-void check_all(const std::vector<Store>& stores) {
-  for (const Store& store : stores) {
-    const GivenStack given(store.services);
-    const nlohmann::json verdict = GivenStack::application({"cluster.toml"})["verdict"];
-    CHECK_MESSAGE(verdict == nlohmann::json({{"node", store.node}, {"zone", store.zone}}), store.services);
-  }
-}
-
-}  // namespace
+using namespace stores;
 
 TEST_CASE("a primary with standbys needs one member, and whatever elects it") {
   const std::string spilo = "image: ghcr.io/zalando/spilo-16, environment: {SCOPE: shop, ETCD3_HOSTS: 'etcd1:2379'}";
@@ -112,10 +55,10 @@ TEST_CASE("members that cannot take over, and clusters that only look like one, 
   check_all({{kEtcd + members("pg", kThree, citus), "unknown", "unknown"},
              {kEtcd + members("pg", {"c1"}, "image: patroni, environment: {PATRONI_SCOPE: shop}") +
                   members("pg", kTwo, never, '2'),
-              "unknown", "unknown"},
+              "stops", "stops"},
              {members("os", {"c1"}, kSearch + "}") +
                   members("os", kTwo, kSearch + ", node.roles: 'master,data,voting_only'}", '2'),
-              "unknown", "unknown"},
+              "stops", "stops"},
              {members("kafka", kThree, kafka(", KAFKA_MIN_INSYNC_REPLICAS: '${N}'")), "unknown", "unknown"},
              {members("redis", kSix, shard) + "  init: {image: redis, command: 'redis-cli --cluster create a:1 b:1'}\n",
               "stops", "stops"}});
@@ -156,7 +99,7 @@ TEST_CASE("a store with some copies of each piece tolerates as many losses as on
   CHECK(has(GivenStack::words({"report", "stack.yml"}), "This holds only if each topic has 3 copies"));
 }
 
-TEST_CASE("MinIO tolerates as many servers as real ones did") {
+TEST_CASE("MinIO tolerates as many servers as its weakest erasure set") {
   const std::vector<std::tuple<int, std::string, int>> pools{
       {2, minio("http://minio{1...2}/data"), 2},
       {3, minio("http://minio{1...3}/data"), 2},
@@ -167,7 +110,14 @@ TEST_CASE("MinIO tolerates as many servers as real ones did") {
       {2, minio("http://minio{1...2}/data{1...2}"), 2},
       {3, minio("http://minio1/d http://minio2/d http://minio3/d"), 2},
       {6, minio("http://minio{1...6}/data", "MINIO_STORAGE_CLASS_STANDARD: 'EC:1'"), 5},
-      {4, minio("http://minio{1...4}/data{1...2}", "MINIO_STORAGE_CLASS_STANDARD: 'EC:1'"), 4}};
+      {4, minio("http://minio{1...4}/data{1...2}", "MINIO_STORAGE_CLASS_STANDARD: 'EC:1'"), 4},
+      {6, minio("http://minio{1...6}/data{1...2}"), 4},
+      {6, minio("http://minio{1...6}/data{1...2}", "MINIO_ERASURE_SET_DRIVE_COUNT: 4"), 5},
+      {4,
+       minio("http://minio1/a http://minio1/b http://minio2/a http://minio2/b http://minio3/a http://minio3/b "
+             "http://minio4/a http://minio4/b",
+             "MINIO_ERASURE_SET_DRIVE_COUNT: 4"),
+       4}};
   for (const auto& pool : pools) {
     const GivenStack given(members("minio", {kSix.begin(), kSix.begin() + std::get<0>(pool)}, std::get<1>(pool)));
     CHECK_MESSAGE(GivenStack::part(GivenStack::application(), "minio")["needs"] == std::get<2>(pool),
@@ -209,12 +159,29 @@ TEST_CASE("arbiters, weights, defaults and releases decide who counts") {
 
 TEST_CASE("the settings that keep a cluster from forming are found, and their harmless neighbours are not") {
   const auto checked = [](const char* test) { return kEtcdKeys + fmt::format(", healthcheck: {{test: '{}'}}", test); };
+  const std::string redpanda =
+      "image: redpanda, healthcheck: {test: 'curl -f localhost:9644/v1/status/ready'}, command: 'start --seeds ";
+  const std::string sentinel =
+      "image: redis-sentinel, environment: [REDIS_MASTER_NAME=m], healthcheck: {test: 'redis-cli sentinel ckquorum m'}";
   const std::string mesh = ", ports: ['920#:9200']";
   const std::vector<std::tuple<const char*, std::string, bool>> cases{
       {"health-check-needs-peers", members("etcd", kThree, checked("etcdctl endpoint health")), true},
       {"health-check-needs-peers", members("etcd", kThree, checked("curl -f localhost:2379/health")), true},
-      {"health-check-needs-peers", members("etcd", kThree, checked("curl -f x/health?serializable=true")), false},
+      {"health-check-needs-peers", members("etcd", kThree, checked("curl -f x/health?serializable=true")), true},
+      {"health-check-needs-peers", members("etcd", kThree, checked("etcdctl endpoint status")), true},
+      {"health-check-needs-peers", members("etcd", kThree, checked("wget -qO- localhost:2379/version")), true},
+      {"health-check-needs-peers", members("etcd", kThree, checked("curl -f localhost:2380/version")), false},
+      {"health-check-needs-peers", members("etcd", kThree, checked("nc -z localhost 2379")), false},
+      {"health-check-needs-peers", members("db", kThree, redpanda + "db1:33145,db2:33145,db3:33145'"), true},
+      {"health-check-needs-peers", members("db", kThree, redpanda + "db1:33145'"), false},
+      {"health-check-needs-peers", members("os", kThree, kSearch + "}, healthcheck: {test: 'curl -sSf x/_cat/health'}"),
+       true},
+      {"health-check-needs-peers", members("os", kThree, kSearch + "}, healthcheck: {test: 'curl -s x/_cat/health'}"),
+       false},
       {"health-check-needs-peers", "  etcd: {image: etcd, healthcheck: {test: 'etcdctl endpoint health'}}\n", false},
+      {"health-check-needs-peers", members("s", kThree, sentinel), false},
+      {"health-check-needs-peers", members("s", kThree, sentinel + ", command: '--sentinel announce-hostnames yes'"),
+       true},
       {"member-announces-ingress", members("os", kThree, kSearch + ", network.host: 0.0.0.0}" + mesh), true},
       {"member-announces-ingress", members("os", kThree, kSearch + ", network.publish_host: 'os#'}" + mesh), false},
       {"member-announces-ingress", members("db", kThree, "image: cassandra, environment: [CASSANDRA_SEEDS=db1]" + mesh),

@@ -23,8 +23,8 @@ std::string label_command(const std::string& service, const std::vector<std::str
 }
 
 std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part& part) {
-  const model::DataQuorum& suspected = cluster.quorums[*part.suspected];
-  const int needs = quorum::majority_of(part.members);
+  const model::DataQuorum& suspected = cluster.quorums[part.suspected ? *part.suspected : *part.quorum];
+  const int needs = std::max(quorum::majority_of(part.members), part.needs);
   if (cluster.as_written)
     return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id),
             fmt::format("- {}={}", model::kNeedsLabel, needs)};
@@ -58,6 +58,10 @@ std::string outside_words(const Part& part) {
 
 }  // namespace
 
+bool has_doubted_rule(const Part& part) {
+  return part.kind == Kind::quorum && part.if_lost && part.if_lost->cause == Cause::settings && !part.always && !part.hazard;
+}
+
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
   if (cause == Cause::settings && part.hazard && !part.hazard->fix.empty()) return part.hazard->fix;
@@ -75,6 +79,11 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
     case Cause::storage:
       return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
     case Cause::settings:
+      if (has_doubted_rule(part))
+        return fmt::format(
+            "find out how many members of {} must stay up with these settings. Once you declare that, swarmplan "
+            "counts with your number",
+            part.id);
       return fmt::format("correct the settings of {}; swarmplan lint names those that it can see", part.id);
     case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
     case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
@@ -95,7 +104,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
 }
 
 std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
-  if (cause == Cause::cluster) return quorum_lines(cluster, part);
+  if (cause == Cause::cluster || (cause == Cause::settings && has_doubted_rule(part))) return quorum_lines(cluster, part);
   if (cause != Cause::storage || part.kind != Kind::service) return {};
   if (cluster.as_written) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};

@@ -8,6 +8,9 @@
 
 namespace planner::application {
 
+/// True for a recognised cluster whose settings may change the rule of its system.
+bool has_doubted_rule(const Part& part);
+
 /// What the input must say so that the state of the part is known, as a clause that starts in lower case.
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause);
 

@@ -67,6 +67,10 @@ std::string on_data(const Asked& asked, Fix& fix) {
 
 std::string on_members(const Asked& asked) {
   const application::Part& part = asked.part;
+  const model::DataQuorum& quorum = asked.cluster().quorums[*part.quorum];
+  if (!part.needs_all.empty() && part.members == 1 && (quorum.has_primary || quorum.tolerates))
+    return fmt::format("{}. Run a second member with the same role and a copy of the data on another node",
+                       part.needs_all);
   if (!part.needs_all.empty())
     return fmt::format(
         "it needs all its members, because {}. Give each of at least three members the same vote, and keep three "
@@ -85,6 +89,9 @@ std::string on_members(const Asked& asked) {
   if (found->advice.obstacle->kind == distribution::Obstacle::Kind::everything &&
       std::ranges::includes(asked.now.verdict.whole, found->advice.best.fatal))
     return "";
+  if (quorum.has_primary && quorum.may_be_spared)
+    return "one loss may take its primary and all synchronous standbys. Run fewer members in one place, or raise "
+           "synchronous_node_count";
   const bool even = part.members % 2 == 0 && part.needs == part.members / 2 + 1;
   return then(distribution::obstacle_words(advised),
               even ? fmt::format("its {} members tolerate no more failures than {} would, so run an odd number",

@@ -1,9 +1,9 @@
 // Question: how many servers of a cluster are enough, whichever they are?
-// Model: the voters need what the system's rule says. A piece of data is on `copies` of the servers that hold data, and
-// on any of them: so the cluster tolerates only as many losses as one piece does.
+// Model: the voters need what the system's rule says. Beside them the cluster needs its data, and a server that may
+// lead. Where enough voters do not imply these, they are quorums of their own.
 //
-// Example: five brokers of Kafka with 3 copies and min.insync.replicas 2 need 4. If three of them are controllers too,
-// two of those three are needed as well.
+// Example: a replica set of MongoDB has a primary, a member with priority 0 and an arbiter. It needs two of the three,
+// and the first in any case.
 //
 // Cost: linear in the tasks. Source: the row of each system in known_systems.cpp.
 #include "planner/input/systems/count_members.hpp"
@@ -11,69 +11,16 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <limits>
 #include <numeric>
-#include <set>
+#include <optional>
+
+#include "planner/input/systems/count_copies.hpp"
+#include "planner/input/systems/tally.hpp"
 
 namespace planner::systems {
 namespace {
-
-/// What the settings of some servers of a group say together.
-struct Tally {
-  model::DataQuorum quorum;  // with its services
-  std::vector<int> weights;  // of each task whose number is known
-  bool open = false;         // the number of tasks depends on the nodes or on a variable
-  int stopped = 0;           // services with no replicas
-  int listed = 0, expected = 0, at_least = 0, copies = 0, copies_at_most = 0, copies_needed = 0;
-  int followers = 0;  // voters that never lead
-  std::set<std::string> localities;
-
-  int tasks() const { return static_cast<int>(weights.size()); }
-  int members() const { return tasks() + quorum.unseen; }
-  bool several() const { return !quorum.services.empty() && listed != 1 && (open || members() > 1 || listed > 1); }
-};
-
-void add_settings(const Seat& seat, Tally& tally) {
-  tally.at_least = std::max(tally.at_least, seat.at_least);
-  tally.copies_needed = std::max(tally.copies_needed, seat.copies_needed);
-  const auto lower = [](int& least, int number) {
-    least = number > 0 && (least == 0 || number < least) ? number : least;
-  };
-  lower(tally.copies, seat.copies);
-  lower(tally.copies_at_most, seat.copies_at_most);
-  model::DataQuorum& quorum = tally.quorum;
-  if (seat.tolerates) quorum.tolerates = std::min(*seat.tolerates, quorum.tolerates.value_or(*seat.tolerates));
-  if (quorum.assumption.empty()) quorum.assumption = seat.assumption;
-  if (quorum.doubt.empty()) quorum.doubt = seat.doubt;
-}
-
-/// Of the voters, or of those that hold data; where each has all of it, only of those that vote too.
-Tally tally_of(const System& system, const std::vector<Member>& group, bool voters) {
-  constexpr int kMostTasks = 1000;  // of one service; more are counted like those of a global one
-  Tally tally;
-  for (const auto& [named, seat] : group) {
-    const model::Service& service = *named->service;
-    add_settings(seat, tally);
-    if (voters) tally.listed = std::max(tally.listed, seat.listed);
-    if (voters) tally.expected = std::max(tally.expected, seat.expected);
-    if (voters ? seat.weight == 0 : !seat.holds_data || (seat.weight == 0 && system.copies.of.empty())) continue;
-    if (!seat.locality.empty()) tally.localities.insert(seat.locality);
-    if (!service.is_global() && service.count() == 0) {
-      ++tally.stopped;
-      continue;
-    }
-    if (tally.quorum.services.empty()) tally.quorum.where = service.where;
-    tally.quorum.services.push_back(service.name);
-    if (!seat.may_lead) tally.followers += service.count();
-    if (service.is_global() || service.per_zone || service.replicas.how() == model::Given::at_deploy ||
-        service.count() > kMostTasks)
-      tally.open = true;
-    else
-      tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), seat.weight);
-  }
-  if (!tally.open)
-    tally.quorum.unseen = std::max(0, std::max(tally.listed, tally.expected) - tally.tasks() - tally.stopped);
-  return tally;
-}
 
 /// The fewest members that have more than half of the weight together with `given`, whichever they are.
 int enough_of(std::vector<int> weights, long given) {
@@ -111,59 +58,107 @@ void count_majority(const System& system, Tally& voters) {
   const int votes = voters.listed > 0 ? voters.listed : system.most_voters > 0 ? system.most_voters : members;
   const int needs = votes < members ? members - (votes - 1) / 2 : quorum.unseen == 0 ? enough_of(voters.weights, 0) : 0;
   if (needs > members / 2 + 1) quorum.needs = needs;
-  if (voters.followers > 0 && voters.followers >= quorum.needed_of(members))
-    quorum.doubt =
-        fmt::format("{} of its {} voters can never lead, and they may be all that is left", voters.followers, members);
 }
 
-void count_votes(const System& system, Voting voting, Tally& voters) {
+void count_half(Tally& voters) {
+  if (voters.open) return;
+  std::ranges::sort(voters.weights);
+  const long total = std::accumulate(voters.weights.begin(), voters.weights.end(), 0L);
+  int needs = 0;
+  for (long sum = 0; 2 * sum < total; ++needs) sum += voters.weights[static_cast<std::size_t>(needs)];
+  voters.quorum.needs = needs;
+}
+
+void tolerate_at_most(int losses, model::DataQuorum& quorum) {
+  quorum.tolerates = std::min(losses, quorum.tolerates.value_or(losses));
+}
+
+void count_votes(const System& system, const std::vector<Member>& group, Voting voting, Tally& voters) {
   model::DataQuorum& quorum = voters.quorum;
-  if (voters.at_least > 0) quorum.at_least = voters.at_least;
+  for (const Member& member : group) {
+    if (member.seat.at_least > quorum.at_least.value_or(0)) quorum.at_least = member.seat.at_least;
+    if (member.seat.tolerates) tolerate_at_most(*member.seat.tolerates, quorum);
+  }
   if (voting == Voting::majority) return count_majority(system, voters);
+  if (voting == Voting::half) return count_half(voters);
   quorum.has_primary = voting == Voting::primary || voting == Voting::standbys;
   quorum.rests_on_it = voting == Voting::any_one && !quorum.assumption.empty();
   if (voting != Voting::standbys || !voters.open) quorum.needs = 1;
-  if (voting == Voting::standbys && !voters.open && !quorum.tolerates) quorum.tolerates = voters.members() / 2;
+  if (voting == Voting::standbys && !voters.open) tolerate_at_most(voters.members() / 2, quorum);
 }
 
-/// Redis Cluster has at least three shards, whose primaries vote.
-void count_copies(const System& system, const Tally& holders, model::DataQuorum& quorum) {
-  constexpr int kFewestShards = 3;
-  const Copies& rule = system.copies;
-  const bool shards = rule.of == "shard";
-  const int most = holders.open ? std::max(rule.assumed, holders.copies)
-                                : std::max(1, holders.members() / (shards ? kFewestShards : 1));
-  const int usual = std::min(holders.copies > 0 ? holders.copies : rule.assumed, most);
-  const int copies = holders.copies_at_most > 0 ? std::min(usual, holders.copies_at_most) : usual;
-  quorum.assumption = fmt::format("each {} has {} {}", rule.of, copies, copies == 1 ? "copy" : "copies");
-  if (copies == 1 && copies < usual)
-    quorum.assumption = fmt::format("some {}s have 1 copy, as its settings say", rule.of);
-  else if (holders.copies > 0)
-    quorum.assumption += ", as its settings say";
-  else if (!rule.basis.empty())
-    quorum.assumption += fmt::format(" ({})", rule.basis);
-  quorum.rests_on_it = holders.copies == 0 && !rule.by_default && copies > 1;
-  if (std::ssize(holders.localities) == copies && copies > 2) {
-    quorum.assumption += ", and its localities are the zones of the layout";
-    return;
+/// The primary and its synchronous standbys may be any of the members, and no other member takes over from them.
+/// Returns false if no member is in synchronous mode.
+bool count_synchronous(const std::vector<Member>& group, Tally& voters) {
+  const Seat* fewest = nullptr;
+  for (const auto& [named, seat] : group)
+    if (seat.synchronous && (fewest == nullptr || seat.synchronous < fewest->synchronous)) fewest = &seat;
+  if (fewest == nullptr) return false;
+  model::DataQuorum& quorum = voters.quorum;
+  quorum.assumption = fewest->assumption;
+  if (quorum.needs) quorum.needs = std::max(*quorum.needs, quorum.at_least.value_or(1));
+  quorum.may_be_spared = voters.open || voters.members() - *fewest->synchronous > quorum.needed_of(voters.members());
+  tolerate_at_most(*fewest->synchronous, quorum);
+  for (const auto& [named, seat] : group)
+    if (!seat.may_lead && seat.may_confirm)
+      quorum.doubt =
+          "a member with the tag nofailover and without nosync may become the synchronous standby, and then none "
+          "takes over";
+  return true;
+}
+
+/// True if any voters that are enough include `count` of those in `some`.
+bool are_always_among(const Tally& some, int count, const Tally& voters) {
+  if (some.quorum.services == voters.quorum.services) return true;
+  return !voters.open && voters.quorum.needed_of(voters.members()) - (voters.tasks() - some.tasks()) >= count;
+}
+
+/// Where each server that is not an arbiter has all data. With arbiters, MongoDB lets a write wait for a majority of
+/// all voters if the others are more than that, and else for one copy.
+std::optional<Counted> count_beside_arbiters(const System& system, const std::vector<Member>& group,
+                                             const Tally& voters) {
+  Tally holders = tally_of(group, [](const Member& each) { return each.seat.weight > 0 && each.seat.holds_data; });
+  const int majority = voters.members() / 2 + 1;
+  const int needs = system.majority_confirms && !holders.open && holders.tasks() > majority ? majority : 1;
+  if (holders.empty() || are_always_among(holders, needs, voters)) return {};
+  model::DataQuorum& quorum = holders.quorum;
+  quorum.needs = needs;
+  if (!holders.several()) quorum.needs_all = "only one member has the data, and the others are arbiters";
+  if (system.majority_confirms) {
+    quorum.has_primary = true;
+    quorum.assumption = "writes have the default write concern, which arbiters do not confirm";
+    if (voters.open) quorum.doubt = "it has arbiters, and the input does not show how many members it has";
+  } else {
+    quorum.tolerates = holders.open ? std::numeric_limits<int>::max() : holders.tasks() - 1;
   }
-  int tolerates = copies - std::max(rule.majority ? copies / 2 + 1 : 1, holders.copies_needed);
-  if (shards && !holders.open) tolerates = std::min(tolerates, (holders.members() / copies - 1) / 2);
-  quorum.tolerates = std::max(0, tolerates);
-  if (tolerates <= 0)
-    quorum.needs_all = copies == 1 ? "it keeps only one copy of some of its data"
-                                   : fmt::format("a write needs all {} copies of its {}", copies, rule.of);
-  quorum.may_be_spared = tolerates > 0 && (holders.open || holders.members() > copies);
+  return Counted{std::move(quorum), "data"};
 }
 
-/// With arbiters, a write waits for a majority of all voters if the others are more than that, and else for one copy.
-bool count_beside_arbiters(const Tally& voters, Tally& holders) {
-  const int majority = voters.members() / 2 + 1, arbiters = voters.tasks() - holders.tasks();
-  const int needs = holders.tasks() > majority ? majority : 1;
-  holders.quorum.needs = needs;
-  holders.quorum.has_primary = true;
-  holders.quorum.assumption = "writes have the default write concern, which arbiters do not confirm";
-  return !voters.open && arbiters > 0 && majority - arbiters < needs;
+/// The voters that may become the primary, if the others may be all that is left.
+std::optional<Counted> count_leaders(const System& system, const std::vector<Member>& group, bool synchronous,
+                                     Tally& voters) {
+  const auto follows = [&](const Member& each) {
+    return each.seat.weight > 0 && (!each.seat.may_lead || (synchronous && !each.seat.may_confirm));
+  };
+  if (std::ranges::none_of(group, follows)) return {};
+  Tally leaders = tally_of(group, [&](const Member& each) {
+    const bool arbiter = !each.seat.holds_data && system.copies.of.empty();
+    return each.seat.weight > 0 && !arbiter && !follows(each);
+  });
+  if (leaders.empty()) {
+    voters.quorum.tolerates = 0;
+    voters.quorum.may_be_spared = false;
+    voters.quorum.needs_all = "its settings let no member take over";
+  }
+  // In synchronous mode the others confirm no write either, so a strict primary needs a second one of these.
+  const int wanted = synchronous ? voters.quorum.at_least.value_or(1) : 1;
+  const int needs = leaders.open ? wanted : std::min(wanted, leaders.tasks());
+  if (leaders.empty() || are_always_among(leaders, needs, voters)) return {};
+  leaders.quorum.needs = needs;
+  leaders.quorum.has_primary = true;
+  leaders.quorum.assumption = voters.quorum.assumption;
+  if (!leaders.several()) leaders.quorum.needs_all = "its settings let only one member become the primary";
+  return Counted{std::move(leaders.quorum), "leaders"};
 }
 
 Voting voting_of(const System& system, const std::vector<Member>& group) {
@@ -175,23 +170,27 @@ Voting voting_of(const System& system, const std::vector<Member>& group) {
 }  // namespace
 
 std::vector<Counted> count_members(const System& system, const std::vector<Member>& group) {
-  Tally voters = tally_of(system, group, true), holders = tally_of(system, group, false);
+  Tally voters = tally_of_voters(group);
   const Voting voting = voting_of(system, group);
-  const bool copied = !system.copies.of.empty() && !holders.quorum.services.empty();
-  std::vector<Counted> counted;
-  if (!voters.several() && !(copied && holders.several())) return counted;
-  if (!voters.quorum.services.empty()) count_votes(system, voting, voters);
+  const bool copied = !system.copies.of.empty();
+  const auto holds_data = [](const Member& each) { return each.seat.holds_data; };
+  if (!voters.several() && !(copied && tally_of(group, holds_data).several())) return {};
+  std::vector<Counted> counted, others;
+  if (!voters.empty()) count_votes(system, group, voting, voters);
   if (voting == Voting::majority) add_heavy_member(group, voters, counted);
-  const bool same = voters.quorum.services == holders.quorum.services;
-  if (copied && same) count_copies(system, holders, voters.quorum);
-  if (voters.quorum.tolerates == 0 && voters.quorum.needs_all.empty() && voters.members() > 2)
-    voters.quorum.needs_all = "its settings let no member be down";
-  const bool apart = !same && !holders.quorum.services.empty() && (copied || count_beside_arbiters(voters, holders));
-  if (!voters.quorum.services.empty()) counted.push_back({std::move(voters.quorum), "members"});
-  if (!apart) return counted;
-  if (copied) holders.quorum.needs = 1;
-  if (copied) count_copies(system, holders, holders.quorum);
-  counted.push_back({std::move(holders.quorum), "data"});
+  const bool synchronous = count_synchronous(group, voters);
+  if (copied)
+    others = count_copies(system, group, voters.quorum);
+  else if (std::optional<Counted> holders = count_beside_arbiters(system, group, voters))
+    others.push_back(std::move(*holders));
+  std::optional<Counted> leaders = count_leaders(system, group, synchronous, voters);
+  model::DataQuorum& all = voters.quorum;
+  if (all.tolerates == 0 && all.needs_all.empty() && voters.members() > 2)
+    all.needs_all = "its settings let no member be down";
+  const bool any_one_is_enough = all.needs == 1 && all.at_least <= 1 && !all.tolerates;  // so a leader is, too
+  if (!voters.empty() && !(leaders && any_one_is_enough)) counted.push_back({std::move(all), "members"});
+  if (leaders) others.push_back(std::move(*leaders));
+  std::ranges::move(others, std::back_inserter(counted));
   return counted;
 }
 

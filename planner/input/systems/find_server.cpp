@@ -14,18 +14,6 @@ constexpr std::string_view kTools =
     "box backup operator proxy proxysql haproxy maxscale router template registrator connect rest init setup tools "
     "surveyor streaming dashboard";
 
-/// True if one of the words in `list` is in `text`, which has a space on both sides of each word.
-bool has_one_of(std::string_view text, std::string_view list) {
-  for (std::size_t begin = 0, end = 0; begin < list.size(); begin = end + 1) {
-    end = std::min(list.find(' ', begin), list.size());
-    const std::string_view word = list.substr(begin, end - begin);
-    for (std::size_t at = text.find(word, 1); at != std::string_view::npos; at = text.find(word, at + 1))
-      if (!text::is_ascii_alnum(text[at - 1]) && (text[at + word.size()] < 'a' || text[at + word.size()] > 'z'))
-        return true;
-  }
-  return false;
-}
-
 /// True for "etcd-watcher": the last word of a name says what the thing is. False for "cp-zookeeper" and "etcd-arm64".
 bool names_another_program(std::string_view image, const System& system) {
   constexpr std::string_view kNeutral =
@@ -33,9 +21,9 @@ bool names_another_program(std::string_view image, const System& system) {
       "basic slave master";
   bool another = false;
   for (const std::string& word : split_at(image, "-_.0123456789"))
-    if (has_one_of(" " + word + " ", system.images))
+    if (has_listed_word(word, system.images))
       another = false;
-    else if (word.size() > 3 && !has_one_of(" " + word + " ", kNeutral))
+    else if (word.size() > 3 && !has_listed_word(word, kNeutral))
       another = true;
   return another;
 }
@@ -58,15 +46,14 @@ void read_columns(const System& system, const ProgramSettings& settings, Seat& s
   if (sign != nullptr && seat.sign.empty()) seat.sign = sign->written;
   if (const Setting* name = settings.find_listed(system.cluster); name != nullptr && seat.cluster.empty())
     seat.cluster = name->value;
-  for (const std::string& key : split_at(system.copies.keys, " ")) {
-    const Setting* copies = settings.find({key});
-    if (copies == nullptr) continue;
-    (system.copies.keys.starts_with(key) ? seat.copies : seat.copies_at_most) = number_in(copies->value);
-    if (number_in(copies->value) == 0) seat.doubt = "the input does not show the value of " + copies->written;
-  }
-  if (const Setting* needed = settings.find({"min_insync_replicas"})) {
-    seat.copies_needed = number_in(needed->value);
-    if (seat.copies_needed == 0) seat.doubt = "the input does not show the value of " + needed->written;
+  const std::vector<std::string> keys = split_at(system.copies.keys, " ");
+  for (const std::string& key : keys) {
+    const Setting* setting = settings.find({key});
+    const int copies = setting == nullptr ? 0 : number_in(setting->value);
+    if (key == keys.front())
+      seat.copies = copies;
+    else
+      seat.own_data.push_back({copies > 0 ? copies : system.copies.assumed});
   }
 }
 
@@ -86,8 +73,8 @@ bool is_store(const model::Service& service) {
 
 bool must_write_alone(const model::Service& service) {
   return is_store(service) || server_of(service) ||
-         contains_any(image_word(service),
-                      {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
+         has_word(image_word(service),
+                  {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
 }
 
 /// Without a command the images start a server for development, which unseals itself.
@@ -96,9 +83,10 @@ model::Sealed sealed_of(const model::Service& service) {
   if (image != "vault" && image != "vault-enterprise" && image != "openbao") return model::Sealed::no;
   const ProgramSettings settings = settings_of(service);
   if (!settings.runs({"server"}) || settings.runs({"-dev"}) || settings.find({"seal_type"}) != nullptr ||
-      contains_any(settings.text, {"\"seal\"", "seal \"", "unseal"}))
+      has_word(settings.text, {"\"seal\"", "seal \"", "unseal", "autounseal"}))
     return model::Sealed::no;
-  const bool shown = !settings.value({"local_config"}).empty() && !contains_any(settings.files, {"config", ".hcl"});
+  const bool shown =
+      !settings.value({"local_config"}).empty() && !has_word(settings.files, {"config", "configs", ".hcl"});
   return shown ? model::Sealed::yes : model::Sealed::maybe;
 }
 
@@ -107,11 +95,11 @@ std::optional<Server> server_of(const model::Service& service) {
   const std::string name = text::lower_case(service.declared_name());
   std::string image = image_word(service);
   if (image.empty()) image = name;  // it is built from a Dockerfile
-  const std::string words = " " + image + " " + (image.starts_with('$') ? name + " " : "");
-  if (has_one_of(words, kTools)) return {};
+  const std::string words = image.starts_with('$') ? image + " " + name : image;
+  if (has_listed_word(words, kTools)) return {};
   std::optional<ProgramSettings> settings;
   for (const System& system : known_systems()) {
-    const bool by_image = has_one_of(words, system.images);
+    const bool by_image = has_listed_word(words, system.images);
     const bool by_keys = !system.own_keys.empty() && !service.env.empty();
     if (!by_image && !by_keys && service.command.empty() && service.entrypoint.empty()) continue;
     if (!settings) settings = settings_of(service);
@@ -119,7 +107,7 @@ std::optional<Server> server_of(const model::Service& service) {
     const bool own_key = by_keys && settings->find_listed(system.own_keys) != nullptr;
     if (!started && ((!by_image && !own_key) || runs_one_of(*settings, system.clients))) continue;
     // In an image of another name, only the first word of the command counts, and only if it names the system.
-    const bool first = !settings->words.empty() && has_one_of(" " + settings->words.front() + " ", system.images);
+    const bool first = !settings->words.empty() && has_listed_word(settings->words.front(), system.images);
     const bool unmistakable =
         settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
         (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);

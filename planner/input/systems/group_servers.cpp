@@ -5,6 +5,8 @@
 // Cost: a look-up for each address.
 #include "planner/input/systems/group_servers.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <numeric>
@@ -12,6 +14,8 @@
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/systems/named_hosts.hpp"
+#include "planner/input/systems/nested_settings.hpp"
+#include "planner/input/systems/replica_set_script.hpp"
 
 namespace planner::systems {
 namespace {
@@ -57,7 +61,7 @@ class Groups {
         for (const std::size_t other : fresh || named.empty() ? named : std::span<const std::size_t>(&first->second, 1))
           join(i, other);
         if (!named.empty()) placed_.insert(i);
-        const bool itself = contains_any(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
+        const bool itself = has_word(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
         const bool everywhere = contains_any(address, {"."}) && !address.starts_with("tasks.");
         if (named.empty() && !itself && (!is_replicated(i) || servers_[i].seat.weight == 0))
           meet((everywhere ? "" : stack) + " at " + address, i);
@@ -66,26 +70,31 @@ class Groups {
 
   /// Reads "mongodb://a,b,c/" and the members in "rs.initiate(…)".
   void follow_list(std::string_view text, const std::string& stack, bool script) {
-    const bool replica_set = script || contains_any(text, {"replicaset="});
+    const bool replica_set = script || has_word(text, {"replicaset="});
     std::optional<std::size_t> first;
-    for (const std::string& part : split_at(text, "{}"))
+    for (const std::string& part : split_at(without_tags(text), "{}")) {
+      ProgramSettings settings;
+      settings.settings = settings_within(part);
       for (const std::string& address : addresses_in(part)) {
         if (script && !contains_any(address, {":"})) continue;
         const std::span<const std::size_t> named = names_.resolve(address, stack);
         for (const std::size_t i : named.first(std::min(named.size(), kMostInReplicaSet))) {
-          if (contains_any(part, {"votes: 0", "votes:0", "votes\": 0", "votes\":0"})) servers_[i].seat.weight = 0;
-          if (contains_any(part,
-                           {"arbiteronly: true", "arbiteronly:true", "arbiteronly\": true", "arbiteronly\":true"}))
-            servers_[i].seat.holds_data = false;
-          if (const std::string_view priority = after(part, "priority");
-              number_in(priority, 1) == 0 && !contains_any(priority.substr(0, 6), {"0."}))
-            servers_[i].seat.may_lead = false;
+          add_member_settings(settings, servers_[i].seat);
           if (first && *first != i) join_listed(*first, i, replica_set);
           if (!first) first = i;
           listed_.insert(i);
           if (script) initiated_.insert(i);
         }
       }
+    }
+  }
+
+  /// `text` is a script that makes `change` to the replica set of the servers that it names.
+  void doubt_named(std::string_view text, const std::string& stack, std::string_view change) {
+    for (const std::string& address : addresses_in(text))
+      for (const std::size_t i : names_.resolve(address, stack))
+        servers_[i].seat.doubt =
+            fmt::format("a script sets {}, and swarmplan does not know how that changes what MongoDB survives", change);
   }
 
   /// With `by_name`, the name of a cluster is all that its servers know of each other.
@@ -163,7 +172,7 @@ class Groups {
 
   bool is_scripted(std::size_t i) const {
     const ProgramSettings settings = settings_of(*servers_[i].named->service);
-    return contains_any(settings.text + settings.files, {".sh", ".conf", ".json", ".hcl"});
+    return has_word(settings.text + settings.files, {".sh", ".conf", ".config", ".json", ".hcl"});
   }
 
   /// The list shows a replica set even if the settings of its members are in files.
@@ -211,19 +220,21 @@ void follow_lists(Groups& groups, const NamedService& named) {
     for (const model::Text& word : service.healthcheck->test) texts.push_back(plain_text(word));
   for (const model::Pair& variable : service.env) texts.push_back(plain_text(variable.value));
   for (const std::string& text : texts) {
+    if (const std::string_view change = change_not_read(text); !change.empty())
+      groups.doubt_named(text, named.stack, change);
     for (std::string_view rest = after(text, "rs.addarb("); !rest.empty(); rest = after(rest, "rs.addarb("))
       groups.follow_list(std::string(rest.substr(0, rest.find(')'))) + " arbiteronly:true", named.stack, false);
-    if (contains_any(text, {"rs.initiate", "rs.add"})) {
+    if (has_word(text, {"rs.initiate", "rs.add", "rs.addarb"})) {
       // A script may set up several replica sets.
       for (std::size_t begin = 0, end = 0; begin < text.size(); begin = end) {
         end = std::min(text.find("rs.initiate", begin + 1), text.size());
-        if (begin > 0 || !contains_any(text, {"rs.initiate({", "rs.initiate( {"}))
+        if (begin > 0 || !has_word(text, {"rs.initiate({", "rs.initiate( {"}))
           groups.follow_list(text.substr(begin, end - begin), named.stack, true);
       }
       continue;
     }
     for (const std::string& word : split_at(text, " \n"))
-      if (contains_any(word, {"mongodb://"})) groups.follow_list(word, named.stack, false);
+      if (has_word(word, {"mongodb://"})) groups.follow_list(word, named.stack, false);
   }
 }
 

@@ -15,6 +15,7 @@ struct NamedService {
   std::string hostname = {};  // in lower case; may be a template
   std::string stack = {};     // of a running service: its short name is valid there
   std::vector<model::Pair> container_labels = {};
+  bool on_host_network = false;
 };
 
 struct Member {

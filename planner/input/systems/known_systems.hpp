@@ -14,10 +14,17 @@ namespace planner::systems {
 
 enum class Voting {
   majority,  // more than half of the members, by their weights
+  half,      // the same, but exactly half is enough
   primary,   // one member serves, and any other can take over
   standbys,  // the same, but more than half of the standbys must agree
   any_one,   // each member serves by itself
   none,      // only the copies of the data count
+};
+
+/// Data with its own number of copies, such as the offsets of Kafka's consumers.
+struct OwnData {
+  int copies = 0;
+  int needed = 0;  // for a write; 0: as for other data
 };
 
 /// What the settings of one server say about its cluster.
@@ -32,18 +39,23 @@ struct Seat {
   std::string locality = {};            // the failure domain that the server is told it is in
   bool guessed = false;                 // the value that says whether it votes is not known
   bool by_image = false;                // the name of its image is the only sign
-  bool plain = false;          // several such servers are a cluster even without a sign: nobody runs them separately
-  bool by_file = false;        // a file that swarmplan does not read is the only sign
-  bool holds_data = true;      // it keeps copies: it is not an arbiter or a controller
-  int copies = 0;              // of each piece of data; 0: not shown
-  int copies_at_most = 0;      // some pieces have only so many; 0: not shown
-  bool may_lead = true;        // false: it votes, but never becomes the primary
-  int copies_needed = 0;       // for a write, if a setting raises that number
-  bool named_by_host = false;  // its identity is its host name, unless a setting of System::identity says more
-  std::optional<int> tolerates = {};  // members that may be down, if its settings say it
-  std::optional<Voting> voting = {};  // in place of System::voting
-  std::string assumption = {};        // as in model::DataQuorum
-  std::string doubt = {};             // the same
+  bool plain = false;      // several such servers are a cluster even without a sign: nobody runs them separately
+  bool by_file = false;    // a file that swarmplan does not read is the only sign
+  bool holds_data = true;  // it keeps copies: it is not an arbiter or a controller
+  int copies = 0;          // of each piece of data; 0: not shown
+  std::vector<OwnData> own_data = {};
+  std::vector<std::string> tiers = {};  // it holds only the data of these: "hot"; empty: any data
+  bool may_lead = true;                 // false: it votes, but never becomes the primary
+  bool may_confirm = true;              // false: it never becomes a synchronous standby
+  int copies_needed = 0;                // for a write, if a setting raises that number
+  bool named_by_host = false;           // its identity is its host name, unless a setting of System::identity says more
+  bool silent_alone = false;            // it answers no request until it has found its peers
+  bool needs_names = true;              // false: it finds its peers without their names
+  std::optional<int> synchronous = {};  // so many standbys confirm each write, and only these may take over
+  std::optional<int> tolerates = {};    // members that may be down, if its settings say it
+  std::optional<Voting> voting = {};    // in place of System::voting
+  std::string assumption = {};          // as in model::DataQuorum
+  std::string doubt = {};               // the same
 };
 
 /// For a system that keeps each piece of its data on only some of its members.
@@ -51,9 +63,19 @@ struct Copies {
   std::string_view of = {};     // "topic"; empty: every member has all data
   int assumed = 0;              // unless a setting shows the number
   std::string_view basis = {};  // a remark on that number: "the default"
-  std::string_view keys = {};   // the setting with the number, then others that can only lower it
+  std::string_view keys = {};   // the setting with the number, then those for the data of the system itself
   bool majority = false;        // a piece needs more than half of its copies; otherwise one
   bool by_default = false;      // the system keeps `assumed` copies unless it is told otherwise
+};
+
+/// Which settings touch replication or votes: see unread_settings.hpp. `read` and `harmless` list keys. "KEY=VALUE" is
+/// that key with only this value, where on and off stand for all their spellings, and "WORDS*" is any key with them.
+struct SettingWords {
+  std::string_view prefixes = {};  // first words of its variables, beside those in System::images
+  std::string_view marks = {};     // words in the key of such a setting, beside those that mark one in every system
+  std::string_view read = {};      // the row counts with their values, so these must be shown
+  std::string_view harmless = {};  // the rule of the row holds with them
+  std::string_view alike = {};     // keys that are harmless only if all members have the same value
 };
 
 /// One row of the table. Lists have spaces between their words. A key is the end of the name of a variable or a flag,
@@ -75,14 +97,16 @@ struct System {
   std::optional<Seat> (*read)(const ProgramSettings& settings, std::string_view image, std::string_view name) = nullptr;
 
   Voting voting = Voting::majority;
-  int most_voters = 0;  // of any number of servers, only this many vote; 0: all
+  int most_voters = 0;             // of any number of servers, only this many vote; 0: all
+  bool majority_confirms = false;  // a write waits for a majority of the voters, and arbiters confirm none
   Copies copies = {};
   bool clients_learn = false;  // a client that is given one member learns the others from it
   std::string_view uses = {};  // the systems in which it elects its primary, with commas between them
+  SettingWords settings = {};
 
   // What keeps the cluster from forming on Swarm: see traps.hpp.
   std::string_view peer_checks = {};  // parts of health checks that pass only with peers, with commas between them
-  std::string_view own_check = {};    // one that asks only this member
+  std::string_view own_check = {};    // one that passes on a lone member of real servers; empty: none is known
   std::string_view announce = {};     // keys with the address that it tells its peers; without one it picks any
   std::string_view identity = {};     // keys with the name under which the cluster knows a member and its data
 };

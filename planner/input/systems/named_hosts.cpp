@@ -46,7 +46,7 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
       "role env environment prefix schema bucket scope tag label labels queue queues profile profiles active namespace "
       "realm group entrypoint entrypoints network format file dir path u a q c users roles schemas buckets scopes "
       "tags namespaces groups topics tables collections features modules plugins extensions paths ";
-  const bool host = contains_any(setting.key, {"host", "server", "service_name", "dns"});
+  const bool host = has_listed_word(setting.key, "host hosts hostname pghost dbhost server servers service_name dns");
   if (ends_in_one_of(setting.key, kOtherThings) || (!host && ends_in_one_of(setting.key, " name dbname "))) return;
   const bool certain = host || !ends_in_one_of(setting.key, " db database databases connection backend d ");
   for (std::string& word : split_at(setting.value, kBetweenAddresses))
@@ -122,7 +122,8 @@ std::vector<HostWord> host_words_of(const ProgramSettings& settings) {
   for (const Setting& setting : settings.settings) add_value(setting, words);
   for (std::size_t i = 1; i < settings.words.size(); ++i) {
     const std::string& before = settings.words[i - 1];
-    words.push_back({settings.words[i], before.starts_with("wait") || before == "nc" || before == "ping"});
+    words.push_back(
+        {settings.words[i], has_word(before, {"wait", "waitfor", "waitforit"}) || before == "nc" || before == "ping"});
   }
   // The first label of a name in the public DNS says nothing: grafana.example.com is not the service grafana.
   std::erase_if(words, [](const HostWord& word) {

@@ -11,13 +11,13 @@ namespace {
 
 /// The host in DB_HOST=db, or in an address such as postgres://user@db/shop. Empty for other settings.
 std::string store_in(const Setting& setting) {
-  const bool is_address = contains_any(setting.value.substr(0, setting.value.find("://")),
-                                       {"postgres", "mysql", "mariadb", "mongo", "redis", "amqp"}) &&
-                          contains_any(setting.value, {"://"});
-  const bool is_host =
-      setting.key.ends_with("host") &&
-      contains_any(setting.key, {"db_", "database", "postgres", "pghost", "mysql", "mongo", "redis", "rabbit"}) &&
-      !contains_any(setting.key, {"root_host"});
+  constexpr std::string_view kStores = "postgres postgresql mysql mariadb mongo mongodb redis rediss amqp amqps";
+  const std::size_t scheme = setting.value.find("://");
+  const bool is_address = scheme != std::string::npos && has_listed_word(setting.value.substr(0, scheme), kStores);
+  const bool of_store = has_listed_word(setting.key, kStores) ||
+                        has_listed_word(setting.key, "db database influxdb couchdb rabbit rabbitmq");
+  const bool is_host = setting.has_key("pghost") || setting.has_key("dbhost") ||
+                       (of_store && setting.has_key("host") && !setting.has_key("root_host"));
   const std::vector<std::string> addresses =
       is_address || is_host ? addresses_in(setting.value) : std::vector<std::string>();
   return addresses.empty() ? "" : addresses.front().substr(0, addresses.front().find(':'));

@@ -6,6 +6,7 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::systems {
 namespace {
@@ -33,16 +34,10 @@ std::string as_written(const model::Text& text) {
   return result;
 }
 
-std::string key_of(std::string_view name) {
-  std::string key = text::lower_case(name.substr(std::min(name.find_first_not_of('-'), name.size())));
-  std::ranges::replace(key, '-', '_');
-  std::ranges::replace(key, '.', '_');
-  return key;
-}
-
-bool has_key(const Setting& setting, std::string_view key) {
-  const std::string& own = setting.key;
-  return own.ends_with(key) && (own.size() == key.size() || own[own.size() - key.size() - 1] == '_');
+/// "-Enode.roles" of Elasticsearch and "-Dcassandra.join_ring" of Java are settings behind one letter.
+std::string key_of_flag(std::string_view name) {
+  const bool behind_letter = (name.starts_with("-E") || name.starts_with("-D")) && contains_any(name, {"."});
+  return key_of(name.substr(behind_letter ? 2 : 0));
 }
 
 /// Reads "--name=value", "--name value", "-name" and "NAME=value". Returns all words.
@@ -55,17 +50,23 @@ std::vector<std::string> add_flags(std::string_view line, std::vector<Setting>& 
     std::string value = word.substr(std::min(equals + 1, word.size()));
     if (value.empty() && i + 1 < words.size() && !words[i + 1].starts_with('-')) value = words[i + 1];
     if (value.ends_with(';')) value.pop_back();
-    settings.push_back({word.substr(0, equals), key_of(word.substr(0, equals)), text::lower_case(value)});
+    settings.push_back({word.substr(0, equals), key_of_flag(word.substr(0, equals)), text::lower_case(value)});
   }
   return words;
 }
 
 }  // namespace
 
+bool Setting::is_shown() const { return (is_flag() || !value.empty()) && !contains_any(value, {"$", "{{"}); }
+
+bool Setting::has_key(std::string_view end) const {
+  return key.ends_with(end) && (key.size() == end.size() || key[key.size() - end.size() - 1] == '_');
+}
+
 const Setting* ProgramSettings::find(Words keys) const {
   for (const std::string_view key : keys)
     for (const Setting& setting : settings)
-      if (has_key(setting, key)) return &setting;
+      if (setting.has_key(key)) return &setting;
   return nullptr;
 }
 
@@ -78,7 +79,7 @@ const Setting* ProgramSettings::find_listed(std::string_view keys) const {
 std::string ProgramSettings::all(Words keys) const {
   std::string values;
   for (const Setting& setting : settings)
-    if (std::ranges::any_of(keys, [&](std::string_view key) { return has_key(setting, key); }))
+    if (std::ranges::any_of(keys, [&](std::string_view key) { return setting.has_key(key); }))
       values += setting.value + " ";
   return values;
 }
@@ -104,7 +105,7 @@ ProgramSettings settings_of(const model::Service& service) {
       result.words.push_back(text::lower_case(word.substr(word.rfind('/') + 1, word.find(';') - word.rfind('/') - 1)));
   for (const auto& [name, value] : service.env) {
     const std::string written = as_written(value), key = key_of(*name);
-    if (contains_any(key, {"_flags", "_args", "_opts", "_options"}) ||
+    if (has_word(key, {"_flags", "_args", "_opts", "_options"}) ||
         (key.ends_with("_config") && contains_any(written, {"\n"})))
       add_flags(written, result.settings);
     const std::size_t begin = std::min(written.find_first_not_of("\"' "), written.size());
@@ -121,6 +122,17 @@ ProgramSettings settings_of(const model::Service& service) {
   return result;
 }
 
+std::string key_of(std::string_view name) {
+  std::string key = text::lower_case(name.substr(std::min(name.find_first_not_of('-'), name.size())));
+  std::ranges::replace(key, '-', '_');
+  std::ranges::replace(key, '.', '_');
+  return key;
+}
+
+std::string value_not_shown(const Setting& setting) {
+  return "the input does not show the value of " + text::shortened(setting.written);
+}
+
 std::string plain_text(const model::Text& text) { return text::lower_case(as_written(text)); }
 
 std::vector<std::string> split_at(std::string_view text, std::string_view separators) {
@@ -134,11 +146,6 @@ std::vector<std::string> split_at(std::string_view text, std::string_view separa
 
 bool contains_any(std::string_view text, Words parts) {
   return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
-}
-
-std::string_view after(std::string_view text, std::string_view word) {
-  const std::size_t at = text.find(word);
-  return at == std::string_view::npos ? std::string_view() : text.substr(at + word.size());
 }
 
 int number_in(std::string_view text, int otherwise) {

@@ -1,16 +1,14 @@
 #pragma once
 // What a service tells its program, whether by flag, variable or a line of a script. All text is in lower case.
-#include <initializer_list>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/base/model/service.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
+#include "planner/input/systems/whole_words.hpp"
 
 namespace planner::systems {
-
-using Words = std::initializer_list<std::string_view>;
 
 struct Setting {
   std::string written;  // the name in the user's spelling: "--initial-cluster", "ETCD_INITIAL_CLUSTER"
@@ -18,6 +16,12 @@ struct Setting {
   std::string value;    // empty for a flag without one, and in a snapshot that leaves values out
 
   bool is_off() const { return value == "false" || value == "no" || value == "off" || value == "0"; }
+  bool is_true() const { return value == "true" || value == "yes" || value == "on" || value == "1"; }
+  bool is_flag() const { return written.starts_with('-'); }
+  /// False if a snapshot has left the value out, or if a variable or a template decides it.
+  bool is_shown() const;
+  /// True if its key is `end`, or ends in it after an underscore.
+  bool has_key(std::string_view end) const;
 };
 
 struct ProgramSettings {
@@ -42,6 +46,12 @@ struct ProgramSettings {
 
 ProgramSettings settings_of(const model::Service& service);
 
+/// "initial_cluster" for "--initial-cluster" and "INITIAL.CLUSTER".
+std::string key_of(std::string_view name);
+
+/// The doubt about a setting that decides what a cluster survives, and is not shown.
+std::string value_not_shown(const Setting& setting);
+
 /// Variables are replaced by their defaults; one without a default becomes "$name".
 std::string plain_text(const model::Text& text);
 
@@ -50,10 +60,8 @@ using stackfile::image_word;
 /// The parts between any of `separators`, without empty ones.
 std::vector<std::string> split_at(std::string_view text, std::string_view separators);
 
+/// For signs such as "{{". Words are found with `has_word`.
 bool contains_any(std::string_view text, Words parts);
-
-/// What follows the first `word`; empty if there is none.
-std::string_view after(std::string_view text, std::string_view word);
 
 /// The number at the start of the text, after quotes and signs of assignment; `otherwise` if there is none.
 int number_in(std::string_view text, int otherwise = 0);

@@ -14,10 +14,13 @@ using Found = std::optional<Seat>;
 using Reader = Found(const ProgramSettings& in, std::string_view image, std::string_view name);
 
 // read_voters.cpp
-Reader etcd, zookeeper, consul, vault, galera, sentinel, mongodb, rabbitmq, kafka, nats, cockroachdb;
+Reader etcd, zookeeper, consul, vault, galera, sentinel, mongodb, rabbitmq, kafka, redpanda, nats, cockroachdb;
 
 // read_stores.cpp
-Reader patroni, repmgr, stolon, redis_cluster, redis, elasticsearch, minio;
+Reader patroni, repmgr, stolon, redis_cluster, redis, elasticsearch;
+
+// read_minio.cpp
+Reader minio;
 
 inline std::string name_of(const Setting* setting) { return setting == nullptr ? std::string() : setting->written; }
 

@@ -1,44 +1,49 @@
 // Reads the settings of the stores that have a primary, or that keep a number of copies.
-#include <algorithm>
-#include <set>
+#include <fmt/format.h>
 
+#include <algorithm>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/systems/nested_settings.hpp"
 #include "planner/input/systems/read_settings.hpp"
 
 namespace planner::systems::read {
 namespace {
 
-constexpr int kMostDrives = 1000;
-
-/// "minio1" and "minio2" for "minio{1...2}". Empty if there are too many.
-std::vector<std::string> expanded(const std::string& pattern) {
-  std::vector<std::string> names{pattern};
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    const std::string name = names[i];
-    const std::size_t dots = name.find("..."), open = name.rfind('{', dots), close = name.find('}', dots);
-    if (dots == std::string::npos || open == std::string::npos || close == std::string::npos) continue;
-    const std::size_t digits = name[open + 1] == '0' ? dots - open - 1 : 0;
-    for (int n = number_in(name.substr(open + 1)), last = number_in(name.substr(dots + 3), -1); n <= last; ++n) {
-      std::string number = std::to_string(n);
-      number.insert(0, digits - std::min(digits, number.size()), '0');
-      names.push_back(name.substr(0, open) + number + name.substr(close + 1));
-      if (names.size() > kMostDrives) return {};
-    }
-    names[i].clear();
+/// Patroni's settings for synchronous mode. Where the configuration is not shown, that mode is the worse case.
+void add_synchronous_mode(const ProgramSettings& in, Seat& seat) {
+  const Setting* configuration = in.find({"spilo_configuration", "patroni_configuration"});
+  if (is_on(in.find({"synchronous_mode"}))) {
+    const bool strict = is_on(in.find({"synchronous_mode_strict"}));
+    seat.synchronous = std::max(number_in(in.value({"synchronous_node_count"}), 1), strict ? 1 : 0);
+    seat.at_least = strict ? 2 : 0;
+    seat.assumption =
+        fmt::format("it runs in synchronous mode with {}", text::counted(*seat.synchronous, "synchronous standby"));
+  } else if (configuration != nullptr && (configuration->value.empty() || configuration->value.starts_with('$'))) {
+    seat.synchronous = 1;
+    seat.assumption =
+        fmt::format("{}, whose value the input does not show, turns on synchronous mode, but not the strict one",
+                    text::shortened(configuration->written));
+  } else {
+    seat.assumption = "no file or later command turns on synchronous mode";
   }
-  std::erase(names, "");
-  return names;
 }
 
-/// The servers of a pool that may be down. Each erasure set takes its drives from the servers in turn. It needs its
-/// data drives to read what it has, and more than half of its drives to write.
-int tolerated_by_pool(int drives, int servers, int parity) {
-  constexpr int kLargestSet = 16;
-  int set = 1;
-  for (const bool symmetric : {false, true})
-    for (int size = 2; size <= kLargestSet; ++size)
-      if (drives % size == 0 && (!symmetric || size % servers == 0 || servers % size == 0)) set = size;
-  if (parity < 0) parity = std::min(set / 2, 4);
-  return std::min(parity, (set - 1) / 2) / ((set + servers - 1) / servers);
+/// A tag of Patroni wins over the priority that says the same.
+bool has_tag(const ProgramSettings& in, std::string_view tag, std::string_view priority) {
+  if (const Setting* setting = in.find({tag})) return is_on(setting);
+  const std::string value = in.value({priority});
+  return value == "0" || value.starts_with('-');
+}
+
+/// Of the roles of a node of Elasticsearch.
+void add_roles(const std::vector<std::string>& roles, Seat& seat) {
+  const auto has = [&](std::string_view role) { return std::ranges::count(roles, role) > 0; };
+  for (const std::string_view tier : {"content", "hot", "warm", "cold", "frozen"})
+    if (!has("data") && has(fmt::format("data_{}", tier))) seat.tiers.emplace_back(tier);
+  seat.weight = has("master") || has("cluster_manager") ? 1 : 0;
+  seat.holds_data = has("data") || !seat.tiers.empty();
+  seat.may_lead = !has("voting_only");
 }
 
 }  // namespace
@@ -46,7 +51,7 @@ int tolerated_by_pool(int drives, int servers, int parity) {
 Found patroni(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting* sign = in.find({"patroni_scope", "patroni_name", "patroni_configuration", "patroni_raft_partner_addrs",
                                  "patroni_raft_self_addr"});
-  if (sign == nullptr && !in.runs({"patroni", "patroni.py"}) && !contains_any(image, {"patroni", "spilo"})) return {};
+  if (sign == nullptr && !in.runs({"patroni", "patroni.py"}) && !has_word(image, {"patroni", "spilo"})) return {};
   Seat seat{.sign = sign != nullptr ? sign->written : "its name", .by_image = sign == nullptr && !in.runs({"patroni"})};
   seat.cluster = in.value({"scope"}) + in.value({"patroni_namespace"}) + in.value({"citus_group"});
   if (contains_any(seat.cluster, {"{{"})) seat.cluster += name;
@@ -54,33 +59,40 @@ Found patroni(const ProgramSettings& in, std::string_view image, std::string_vie
     seat.voting = Voting::majority;
     seat.peers = addresses_in(partners->value);
   }
-  const std::string_view strict = after(in.text, "synchronous_mode_strict").substr(0, 8);
-  if (contains_any(strict, {"true", "on"})) seat.at_least = 2;
-  if (is_on(in.find({"nofailover"})) || contains_any(after(in.text, "nofailover").substr(0, 8), {"true"}))
-    seat.weight = 0;
+  const ProgramSettings all = with_nested_settings(in);
+  add_synchronous_mode(all, seat);
+  seat.may_lead = !has_tag(all, "nofailover", "failover_priority");
+  seat.may_confirm = !has_tag(all, "nosync", "sync_priority");
   return seat;
 }
 
+/// A witness and a standby that never takes over still count when a standby looks for a majority.
 Found repmgr(const ProgramSettings& in, std::string_view, std::string_view) {
+  const int synchronous = number_in(in.value({"num_synchronous_replicas"}));
+  const bool witness = in.value({"repmgr_node_type"}) == "witness";
   Seat seat{.peers = addresses_in(in.value({"repmgr_primary_host"})),
-            .weight = in.value({"repmgr_node_type"}) == "witness" || in.value({"node_priority"}) == "0" ? 0 : 1};
-  if (in.value({"repmgr_failover"}) == "manual") seat.tolerates = 0;
-  if (number_in(in.value({"num_synchronous_replicas"})) > 0)
-    seat.assumption = "writes do not wait for a synchronous standby that is lost";
+            .at_least = synchronous > 0 ? synchronous + 1 : 0,
+            .may_lead = !witness && in.value({"node_priority"}) != "0" && in.value({"repmgr_failover"}) != "manual"};
+  if (witness && synchronous > 0)
+    seat.doubt = "its writes wait for synchronous standbys, and its witness confirms none";
   return seat;
 }
 
 Found stolon(const ProgramSettings& in, std::string_view, std::string_view) {
   const Setting* sign = in.find({"stkeeper_cluster_name"});
   if (!in.runs({"stolon-keeper"}) && (sign == nullptr || in.runs({"stolon-proxy", "stolon-sentinel"}))) return {};
-  return Seat{.sign = sign != nullptr ? sign->written : "its command", .assumption = "a sentinel of Stolon runs"};
+  const Setting* may_lead = in.find({"can_be_master"});
+  return Seat{.sign = sign != nullptr ? sign->written : "its command",
+              .may_lead = may_lead == nullptr || !may_lead->is_off(),
+              .tolerates = 3,  // the default of maxStandbysPerSender: further keepers have no data
+              .assumption = "a sentinel of Stolon runs, and that its cluster spec has no synchronous replication"};
 }
 
 Found redis_cluster(const ProgramSettings& in, std::string_view image, std::string_view name) {
   const Setting *enabled = in.find({"cluster_enabled"}), *nodes = in.find({"redis_nodes", "valkey_nodes"});
-  const bool by_file = contains_any(in.files + in.text, {"cluster.conf", "cluster-enabled yes"});
-  if (!is_on(enabled) && !by_file && !contains_any(image, {"cluster"})) return {};
-  if (nodes != nullptr && is_on(in.find({"cluster_creator"})) && !contains_any(nodes->value, {name})) return {};
+  const bool by_file = has_word(in.files + in.text, {"cluster.conf", "cluster-enabled yes"});
+  if (!is_on(enabled) && !by_file && !has_word(image, {"cluster"})) return {};
+  if (nodes != nullptr && is_on(in.find({"cluster_creator"})) && !has_word(nodes->value, {name})) return {};
   return Seat{.sign = nodes != nullptr     ? nodes->written
                       : enabled != nullptr ? enabled->written
                       : by_file            ? "its configuration file"
@@ -90,7 +102,7 @@ Found redis_cluster(const ProgramSettings& in, std::string_view image, std::stri
 }
 
 Found redis(const ProgramSettings& in, std::string_view, std::string_view name) {
-  if (contains_any(name, {"sentinel"}) && !contains_any(name, {"master", "slave", "primary", "replica"})) return {};
+  if (has_word(name, {"sentinel"}) && !has_word(name, {"master", "slave", "primary", "replica"})) return {};
   const std::string mode = in.value({"replication_mode"});
   const Setting* primary = in.find({"replicaof", "slaveof"});
   if (mode == "slave" || mode == "replica") primary = in.find({"master_host", "primary_host"});
@@ -99,63 +111,30 @@ Found redis(const ProgramSettings& in, std::string_view, std::string_view name) 
     if (const std::vector<std::string> hosts = addresses_in(after(in.text, word)); seat.peers.empty() && !hosts.empty())
       seat = {.sign = "its command", .peers = {hosts.front()}};
   seat.peers.resize(std::min<std::size_t>(seat.peers.size(), 1));  // the port may follow
-  if (seat.sign.empty() && mode.empty() && contains_any(in.files + in.text, {".conf", ".sh"})) {
+  if (seat.sign.empty() && mode.empty() && has_word(in.files + in.text, {".conf", ".config", ".sh"})) {
     seat.sign = "its configuration file";
     seat.by_file = true;
     seat.assumption = "its files let each server be promoted, and take writes without a replica";
   }
-  const Setting* wanted = in.find({"min_replicas_to_write", "min_slaves_to_write"});
+  const ProgramSettings all = with_nested_settings(in);
+  const Setting* wanted = all.find({"min_replicas_to_write", "min_slaves_to_write"});
   seat.at_least = wanted == nullptr ? 0 : number_in(wanted->value) + 1;
-  if (in.value({"replica_priority", "slave_priority"}) == "0") seat.weight = 0;
+  seat.may_lead = all.value({"replica_priority", "slave_priority"}) != "0";
   return seat;
 }
 
 Found elasticsearch(const ProgramSettings& in, std::string_view, std::string_view) {
   if (in.value({"discovery_type"}) == "single-node") return {};
   const auto unless_off = [&](Words keys) { return in.find(keys) == nullptr || is_on(in.find(keys)); };
-  const Setting* roles = in.find({"node_roles"});
-  const bool shown = roles != nullptr && !roles->value.starts_with('$');
-  const bool votes = shown ? contains_any(roles->value, {"master", "cluster_manager"})
-                           : unless_off({"node_master", "node_cluster_manager"});
-  Seat seat{.weight = votes ? 1 : 0,
+  Seat seat{.weight = unless_off({"node_master", "node_cluster_manager"}) ? 1 : 0,
             .at_least = number_in(in.value({"minimum_master_nodes"})),
-            .holds_data = shown ? contains_any(roles->value, {"data"}) : unless_off({"node_data"}),
-            .may_lead = !contains_any(in.value({"node_roles"}), {"voting_only"}) && !is_on(in.find({"voting_only"})),
-            .named_by_host = votes && in.find({"initial_master_nodes", "initial_cluster_manager_nodes"}) != nullptr};
-  if (roles != nullptr && !shown) seat.doubt = "the roles of its nodes are in a variable without a value";
-  return seat;
-}
-
-Found minio(const ProgramSettings& in, std::string_view, std::string_view) {
-  if (in.runs({"gateway"})) return {};
-  std::vector<std::vector<std::string>> pools;  // the addresses of their drives
-  bool patterns = false;
-  for (const std::string& word : split_at(in.command + " " + in.value({"minio_volumes"}), " \t\r\n\\\"'")) {
-    if (!word.starts_with("http") || !contains_any(after(word, "://"), {"/"})) continue;
-    patterns = patterns || contains_any(word, {"..."});
-    if (patterns || pools.empty()) pools.emplace_back();
-    for (std::string& drive : expanded(word)) pools.back().push_back(std::move(drive));
-  }
-  if (const Setting* nodes = in.find({"distributed_nodes"}); nodes != nullptr && pools.empty())
-    for (const std::string& word : split_at(nodes->value, ", ;"))
-      for (std::string& drive : expanded(word)) (pools.empty() ? pools.emplace_back() : pools[0]).push_back(drive);
-  const int parity = number_in(after(in.value({"storage_class_standard"}), "ec:"), -1);
-  Seat seat;
-  std::set<std::string> all;
-  for (const std::vector<std::string>& drives : pools) {
-    std::set<std::string> servers;
-    for (const std::string& drive : drives)
-      for (std::string& address : addresses_in(drive)) servers.insert(std::move(address));
-    if (servers.empty()) return {};
-    const int own = tolerated_by_pool(static_cast<int>(drives.size()), static_cast<int>(servers.size()), parity);
-    seat.tolerates = std::min(seat.tolerates.value_or(own), own);
-    all.merge(servers);
-  }
-  if (all.size() < 2) return {};
-  seat.sign = "its list of servers";
-  seat.peers.assign(all.begin(), all.end());
-  seat.listed = static_cast<int>(all.size());
-  if (parity < 0) seat.assumption = "its objects have the default parity";
+            .holds_data = unless_off({"node_data"}),
+            .may_lead = !is_on(in.find({"voting_only"}))};
+  if (const Setting* roles = in.find({"node_roles"}); roles != nullptr && contains_any(roles->value, {"$"}))
+    seat.doubt = value_not_shown(*roles);
+  else if (roles != nullptr)
+    add_roles(split_at(roles->value, ", []\"'"), seat);
+  seat.named_by_host = seat.weight > 0 && in.find({"initial_master_nodes", "initial_cluster_manager_nodes"}) != nullptr;
   return seat;
 }
 

@@ -15,6 +15,7 @@
 #include "planner/input/systems/count_members.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 #include "planner/input/systems/traps.hpp"
+#include "planner/input/systems/unread_settings.hpp"
 #include "planner/input/systems/unusable_labels.hpp"
 
 namespace planner::systems {
@@ -193,7 +194,7 @@ int Recogniser::shard_copies(const std::string& stack) {
   const auto [found, fresh] = shard_copies_.try_emplace(stack, 0);
   for (const NamedService& named : fresh ? services_ : std::span<const NamedService>()) {
     const ProgramSettings settings = named.stack == stack ? settings_of(*named.service) : ProgramSettings();
-    const bool creates = contains_any(settings.command, {"--cluster create"});  // by default without replicas
+    const bool creates = has_word(settings.command, {"--cluster create"});  // by default without replicas
     const Setting* replicas = settings.find({"cluster_replicas"});
     const int copies = replicas == nullptr ? static_cast<int>(creates) : number_in(replicas->value, -1) + 1;
     if (copies > 0 && (found->second == 0 || copies < found->second)) found->second = copies;
@@ -219,9 +220,10 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   if (system.copies.of == "shard") group.front().seat.copies = shard_copies(group.front().named->stack);
   std::vector<Counted> counted = count_members(system, group);
   if (counted.empty()) return;
-  std::string trap = why_it_may_not_form(system, group, services_, names_);
-  if (system.name == "Redis" && !used.empty() && !watched_.insert(used.front()).second && trap.empty())
-    trap = fmt::format("the input does not show whether {} watches it too", used.front());
+  std::string doubt = why_it_may_not_form(system, group, services_, names_);
+  if (system.name == "Redis" && !used.empty() && !watched_.insert(used.front()).second && doubt.empty())
+    doubt = fmt::format("the input does not show whether {} watches it too", used.front());
+  if (doubt.empty()) doubt = setting_not_understood(system, group);
   const bool votes = std::ranges::any_of(group, [](const Member& each) { return each.seat.weight > 0; });
   if (model::DataQuorum& first = counted.front().quorum;
       used.empty() && !system.uses.empty() && system.name != "Redis" && (first.has_primary || !votes))
@@ -231,9 +233,9 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
     quorum.system = system.name;
     quorum.assumed = true;
     quorum.evidence = evidence_of(*shown);
-    quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? "" : suffix);
+    quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? std::string() : suffix);
     quorum.uses = used;
-    if (quorum.doubt.empty()) quorum.doubt = trap;
+    if (quorum.doubt.empty()) quorum.doubt = doubt;
   }
   for (std::size_t i = 0; counted.size() > 1 && i < counted.size(); ++i)
     counted[i].quorum.uses.push_back(counted[(i + 1) % counted.size()].quorum.id);
@@ -253,6 +255,15 @@ NamedService with_hostname(const model::Service& service, const yaml::YamlValue&
   if (stack.empty()) stack = service.stack();
   return {&service, plain_text(docker::read_text(keys.get("hostname"))), std::move(stack),
           stackfile::read_pairs(keys.get("labels"))};
+}
+
+bool joins_host_network(const model::Service& service, std::span<const yaml::YamlField> networks) {
+  return std::ranges::any_of(service.networks, [&](const model::Attachment& joined) {
+    const auto entry = std::ranges::find(networks, *joined.name, &yaml::YamlField::key);
+    if (entry == networks.end()) return joined.name == "host";
+    const stackfile::StackObject network = stackfile::read_object(*entry);
+    return network.external && (network.name.is_given() ? *network.name : entry->key) == "host";
+  });
 }
 
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,

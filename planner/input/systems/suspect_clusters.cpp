@@ -29,7 +29,7 @@ bool has_mount_of_slot(const model::Service& service, const stackfile::DataPlace
 bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& places) {
   if (service.listed) return false;  // the judge doubts these in any case
   if (catalogue::is_proxy_image(stackfile::plain_image(service)) &&
-      !contains_any(image_word(service), {"nginx", "openresty"}))
+      !has_word(image_word(service), {"nginx", "openresty"}))
     return false;  // each task gets its own certificates
   if (const std::optional<stackfile::Reach> stated = stackfile::stated_reach(service))
     return *stated > stackfile::Reach::all || (*stated == stackfile::Reach::all && is_store(service));
@@ -38,7 +38,7 @@ bool keeps_own_data(const model::Service& service, const stackfile::DataPlaces& 
 
 bool is_lone_database(const model::Service& service) {
   return is_database_without_replication(service) &&
-         !contains_any(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
+         !has_word(settings_of(service).files, {".cnf", ".conf", ".sh", "conf.d"});
 }
 
 /// True if nothing suggests that its tasks copy their data to each other.
@@ -65,9 +65,12 @@ std::vector<std::string> host_words(std::string_view text) {
 
 /// A service often has its own name in its settings, so only settings that list peers count.
 bool tasks_name_each_other(const NamedService& named) {
+  constexpr std::string_view kListsOfPeers =
+      "seed seeds seednodes peer peers peerlist join cluster clusters clustering clusternodes clustermembers discovery "
+      "member members memberlist membership raft gossip";
   const ProgramSettings settings = settings_of(*named.service);
   // Portainer's agents find each other, but each serves its own node.
-  if (settings.text.empty() || contains_any(*named.service->image, {"portainer/agent"})) return false;
+  if (settings.text.empty() || has_word(*named.service->image, {"portainer/agent"})) return false;
   const std::vector<std::string> names = own_names(named);
   const auto is_own = [&](const std::string& word) {
     return std::ranges::any_of(names, [&](const std::string& name) {
@@ -78,8 +81,8 @@ bool tasks_name_each_other(const NamedService& named) {
   for (const std::string& word : host_words(settings.text))
     if (word.starts_with("tasks.") && is_own(word.substr(word.find('.') + 1))) return true;
   return std::ranges::any_of(settings.settings, [&](const Setting& setting) {
-    return contains_any(setting.key, {"seed", "peer", "join", "cluster", "discovery", "member", "raft", "gossip"}) &&
-           !setting.key.ends_with("name") && std::ranges::any_of(host_words(setting.value), is_own);
+    return has_listed_word(setting.key, kListsOfPeers) && !setting.has_key("name") && !setting.has_key("hostname") &&
+           !setting.has_key("nodename") && std::ranges::any_of(host_words(setting.value), is_own);
   });
 }
 
@@ -100,18 +103,16 @@ bool is_primary_with_standbys(const Siblings& siblings) {
   const auto is_plain = [](const NamedService* each) {
     const ProgramSettings settings = settings_of(*each->service);
     return !stackfile::database_served(*each->service).empty() &&
-           !contains_any(settings.image, {"mongo", "cockroach"}) &&
-           !contains_any(settings.image + " " + settings.text + " " + settings.files,
-                         {"repmgr", "patroni", "spilo", "failover", "pg_auto", "galera", "wsrep", "group"});
+           !has_word(settings.image, {"mongo", "mongodb", "cockroach", "cockroachdb"}) &&
+           !has_word(settings.image + " " + settings.text + " " + settings.files,
+                     {"repmgr", "patroni", "spilo", "failover", "pg_auto", "pg_autoctl", "galera", "wsrep", "group"});
   };
-  const auto is_primary = [](const NamedService* each) {
-    return contains_any(short_name(*each), {"primary", "master"});
-  };
+  const auto is_primary = [](const NamedService* each) { return has_word(short_name(*each), {"primary", "master"}); };
   return std::ranges::count_if(siblings, is_primary) == 1 && std::ranges::all_of(siblings, is_plain);
 }
 
 bool promotes_standbys(const NamedService& named) {
-  return contains_any(image_word(*named.service), {"pgpool", "maxscale", "orchestrator", "replication-manager"});
+  return has_word(image_word(*named.service), {"pgpool", "maxscale", "orchestrator", "replication-manager"});
 }
 
 class Suspects {
@@ -190,7 +191,7 @@ bool is_web_application(const model::Service& service) {
   const auto is_for_http = [](const model::PortMapping& port) { return port.published == 80 || port.published == 443; };
   const auto is_route = [](const model::Pair& label) {
     return label.name->starts_with("traefik.http.") || label.name->starts_with("traefik.frontend.") ||
-           label.name->starts_with("caddy");
+           has_word(label.name->substr(0, label.name->find('.')), {"caddy"});
   };
   const ProgramSettings settings = settings_of(service);
   const bool has_database =
@@ -198,8 +199,8 @@ bool is_web_application(const model::Service& service) {
   return !is_store(service) && !server_of(service) &&
          (has_database || std::ranges::any_of(service.ports, is_for_http) ||
           std::ranges::any_of(service.labels, is_route) ||
-          contains_any(settings.files,
-                       {"upload", "media", "static", "public", "assets", "/www", "wp-content", "/html"}));
+          has_word(settings.files, {"upload", "uploads", "media", "mediafiles", "static", "staticfiles", "public",
+                                    "assets", "/www", "wp-content", "/html"}));
 }
 
 void suspect_clusters(std::span<const NamedService> services, const stackfile::DataPlaces& data, bool on_each_host,

@@ -10,23 +10,28 @@
 namespace planner::systems {
 namespace {
 
-bool is_on_host_network(const model::Service& service) {
-  return std::ranges::any_of(service.networks,
-                             [](const model::Attachment& each) { return each.name->starts_with("host"); });
+/// Without -f curl passes on any answer.
+bool passes_on_any_answer(const std::string& check) {
+  const auto fails_on_errors = [](const std::string& word) {
+    const bool short_options = word.starts_with('-') && !word.starts_with("--");
+    return short_options ? word.find('f') != std::string::npos : has_word(word, {"--fail"});
+  };
+  return has_word(check, {"curl"}) && !has_word(check, {"grep"}) &&
+         std::ranges::none_of(split_at(check, " "), fails_on_errors);
 }
 
 bool has_settings_elsewhere(const ProgramSettings& settings) {
-  return contains_any(settings.files, {".yml", ".yaml", ".conf", ".json", ".hcl", ".properties"}) ||
-         contains_any(settings.command, {".sh"});
+  return has_word(settings.files, {".yml", ".yaml", ".conf", ".config", ".json", ".hcl", ".properties"}) ||
+         has_word(settings.command, {".sh"});
 }
 
-bool is_new_with_each_task(std::string_view name) { return contains_any(name, {".task.id", ".task.name"}); }
+bool is_new_with_each_task(std::string_view name) { return has_word(name, {".task.id", ".task.name"}); }
 
 }  // namespace
 
 std::string check_that_needs_peers(const System& system, const Member& member, const ServiceNames& names) {
   const model::Service& service = *member.named->service;
-  if (!service.healthcheck || is_on_host_network(service)) return "";
+  if (!service.healthcheck || member.named->on_host_network || !member.seat.needs_names) return "";
   if (const yaml::YamlValue* health = service.other_keys.get("healthcheck");
       health != nullptr && health->get("disable"))
     return "";
@@ -35,13 +40,15 @@ std::string check_that_needs_peers(const System& system, const Member& member, c
   if (system.name == "Kafka" && member.seat.weight == 0) return "";  // a broker needs the controllers, not its peers
   std::string check;
   for (const model::Text& word : service.healthcheck->test) check += plain_text(word) + " ";
-  // Without -f curl passes on any answer, and so does a check that ends in "|| true".
-  const bool ignores_answer = contains_any(check, {"curl"}) && !contains_any(check, {" -f", " -sf", "--fail", "grep"});
-  if (ignores_answer || contains_any(check, {"|| true", "|| exit 0", "catch", "serializable=true", "local=true",
-                                             "-only=true", "-only=1"}))
-    return "";
+  if (has_word(check, {"|| true", "|| exit 0", "catch"})) return "";
+  const bool asks_only_itself =
+      passes_on_any_answer(check) || has_word(check, {"serializable=true", "local=true", "-only=true", "-only=1"});
+  const bool silent = member.seat.silent_alone && !has_word(check, {":2380"});  // etcd's port for peers does answer
+  if (asks_only_itself && !silent) return "";
   for (const std::string& part : split_at(system.peer_checks, ","))
-    if (contains_any(check, {part})) return part;
+    if (has_word(check, {part})) return part;
+  for (const char* client : {"curl", "wget"})
+    if (silent && has_word(check, {client})) return client;
   return "";
 }
 
@@ -49,12 +56,12 @@ const model::PortMapping* port_that_may_be_announced(const System& system, const
   const auto port = std::ranges::find_if(service.ports, [](const model::PortMapping& each) { return !each.is_host(); });
   if (system.announce.empty() || port == service.ports.end()) return nullptr;
   const ProgramSettings settings = settings_of(service);
-  if (has_settings_elsewhere(settings) || contains_any(settings.text, {"advertise_addr", "bind_addr", "$("}))
+  if (has_settings_elsewhere(settings) || has_word(settings.text, {"advertise_addr", "bind_addr", "$("}))
     return nullptr;
   for (const std::string& key : split_at(system.announce, " "))
     if (const Setting* setting = settings.find({key}); setting != nullptr && setting->value != "0.0.0.0" &&
                                                        setting->value != "auto" &&
-                                                       !contains_any(setting->value, {"_site_"}))
+                                                       !has_word(setting->value, {"_site_"}))
       return nullptr;
   return &*port;
 }
@@ -63,8 +70,7 @@ std::string changing_identity(const System& system, const Member& member) {
   const ProgramSettings settings = settings_of(*member.named->service);
   const std::string& hostname = member.named->hostname;
   const bool host_changes = hostname.empty() || is_new_with_each_task(hostname);
-  if (const Setting* own = settings.find_listed(system.identity);
-      own != nullptr && !own->key.ends_with("cluster_name")) {
+  if (const Setting* own = settings.find_listed(system.identity); own != nullptr && !own->has_key("cluster_name")) {
     const bool of_host = own->value == "$hostname" || own->value == "${hostname}" || own->value == "$(hostname)";
     return is_new_with_each_task(own->value) || (of_host && host_changes) ? "its setting " + own->written : "";
   }
@@ -75,18 +81,17 @@ const model::Service* primary_behind_virtual_ip(const NamedService& replica, std
                                                 const ServiceNames& names) {
   const ProgramSettings settings = settings_of(*replica.service);
   // Bitnami's images announce the address of the container by themselves.
-  if (contains_any(settings.text, {"announce-ip"}) || contains_any(settings.files, {".conf"}) ||
+  if (has_word(settings.text, {"announce-ip"}) || has_word(settings.files, {".conf"}) ||
       settings.find({"replication_mode"}) != nullptr)
     return nullptr;
   const std::vector<std::string> words = split_at(settings.text, " \t\r\n\\\"'");
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
-    if ((!words[i].ends_with("replicaof") && !words[i].ends_with("slaveof")) || words[i + 1].starts_with("tasks."))
-      continue;
+    if (!has_word(words[i], {"replicaof", "slaveof"}) || words[i + 1].starts_with("tasks.")) continue;
     for (const std::size_t index : names.resolve(words[i + 1], replica.stack)) {
       const model::Service& primary = *services[index].service;
       const bool by_hostname = words[i + 1] == services[index].hostname && words[i + 1] != short_name(services[index]);
       if (!(primary.endpoint_mode == "dnsrr") && primary.endpoint_mode.how() != model::Given::at_deploy &&
-          !is_on_host_network(primary) && !by_hostname)
+          !services[index].on_host_network && !by_hostname)
         return &primary;
     }
   }
@@ -112,7 +117,8 @@ bool is_database_without_replication(const model::Service& service) {
   const ProgramSettings settings = settings_of(service);
   std::string all = settings.text + " " + image_word(service);
   for (const Setting& setting : settings.settings) all += " " + setting.key;
-  return !contains_any(all, {"galera", "replica", "replset", "repmgr", "wsrep", "cluster", "patroni", "spilo"});
+  return !has_word(all, {"galera", "replica", "replicas", "replicate", "replication", "replicaset", "replset", "repmgr",
+                         "wsrep", "cluster", "ndbcluster", "patroni", "spilo"});
 }
 
 }  // namespace planner::systems

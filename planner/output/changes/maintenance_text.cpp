@@ -173,8 +173,8 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
   for (const model::DataQuorum& quorum : cluster.quorums)
     if (quorum.has_own_seats()) quorums.push_back(quorum.id);
   add_note(quorums,
-           "Swarm sees that a member of {} runs, but not that it has caught up. Give the members a health check, or "
-           "the script a command in --check.",
+           "Swarm sees that a member of {} runs, but not that it has caught up. Give the script a command in --check "
+           "that tests this.",
            notes);
   add_note(unwatched_quorums(maintained),
            "Swarm does not show when a member of {} works again after a reboot, so the script needs --check.", notes);

@@ -81,10 +81,11 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
   if (quorum.has_primary && quorum.system != "MongoDB" && quorum.needs_all.empty())
     assumed.emplace_back("it fails over by itself, and its clients or the proxy in front of it find the new primary");
   std::erase(assumed, "");
-  return fmt::format("{} is a {} that needs {} of its {}, going by {}.{}", part.id,
+  return fmt::format("{} is a {} that needs {} of its {}, going by {}.{}{}", part.id,
                      quorum.has_primary || quorum.needs == 1 ? "cluster" : "quorum", part.needs,
                      text::counted(part.members, "member"), quorum.evidence,
-                     assumed.empty() ? "" : fmt::format(" This assumes that {}.", fmt::join(assumed, ", and that ")));
+                     assumed.empty() ? "" : fmt::format(" This assumes that {}.", fmt::join(assumed, ", and that ")),
+                     quorum.doubt.empty() ? "" : fmt::format(" That may be wrong: {}.", quorum.doubt));
 }
 
 std::vector<std::string> assumed_storage(const application::Application& application) {

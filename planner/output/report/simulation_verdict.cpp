@@ -5,6 +5,7 @@
 #include <cmath>
 #include <map>
 
+#include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -122,10 +123,17 @@ void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
   }
 }
 
+std::string why_unknown(const Hit& hit) {
+  if (hit.outcome.cause != application::Cause::settings || !application::has_doubted_rule(*hit.part))
+    return why_it_stops(hit);
+  return why_it_stops(hit) +
+         ". Declare how many members must stay up with these settings; `swarmplan report` prints the lines";
+}
+
 void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
   std::map<std::string, std::vector<std::string>> by_reason;
   for (const Hit& hit : hits)
-    if (hit.outcome.state == State::unknown) by_reason[why_it_stops(hit)].push_back(loud_name(*hit.part));
+    if (hit.outcome.state == State::unknown) by_reason[why_unknown(hit)].push_back(loud_name(*hit.part));
   for (const auto& [why, names] : by_reason)
     tell(blocks,
          fmt::format("IT IS NOT KNOWN WHETHER {} {} WORKING:", any_of_names(names, " and "),

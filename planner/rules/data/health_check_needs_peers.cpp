@@ -9,6 +9,11 @@
 namespace planner::rules::health_check_needs_peers {
 namespace {
 
+std::string advice_for(const systems::System& system) {
+  if (system.own_check.empty()) return "remove the health check; if the image has one, set healthcheck.disable: true";
+  return fmt::format("use a health check that asks only this member, such as `{}`, or none", system.own_check);
+}
+
 std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   if (std::ranges::none_of(stack.services, [](const model::Service& each) { return each.healthcheck.has_value(); }))
     return {};
@@ -27,7 +32,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
                          service.name, part, system.name),
          .where = service.healthcheck->test.back().where,
          .place = service.name,
-         .help = fmt::format("use a health check that asks only this member, such as `{}`, or none", system.own_check),
+         .help = advice_for(system),
          .bearing = {text::Bearing::Kind::certain,
                      fmt::format("the health check of {} needs its peers, whose names resolve only once they are "
                                  "healthy, so the cluster never forms",

@@ -16,14 +16,14 @@ bool keeps_broker_data(const model::Mount& mount) {
          kData.starts_with(target);
 }
 
-bool changes_with_task(std::string_view name) { return systems::contains_any(name, {".task.id", ".task.name"}); }
+bool changes_with_task(std::string_view name) { return systems::has_word(name, {".task.id", ".task.name"}); }
 
 /// Also true where that cannot be told: the name may be in a file, in a variable or in a script.
 bool has_fixed_name(const ServiceInFile& in) {
   const systems::ProgramSettings settings = systems::settings_of(in.service);
   if (const systems::Setting* name = settings.find({"nodename", "node_name"}))
     if (name->value.empty() || systems::contains_any(name->value, {"@", "$"})) return !changes_with_task(name->value);
-  if (in.written.value.get("env_file") != nullptr || systems::contains_any(settings.files, {"rabbitmq-env"}))
+  if (in.written.value.get("env_file") != nullptr || systems::has_word(settings.files, {"rabbitmq-env"}))
     return true;
   const std::string hostname = systems::with_hostname(in.service, in.written.value).hostname;
   return !hostname.empty() && !changes_with_task(hostname);

@@ -1,0 +1,61 @@
+#include "planner/input/systems/nested_settings.hpp"
+
+#include <algorithm>
+
+#include "planner/base/text/ascii.hpp"
+
+namespace planner::systems {
+namespace {
+
+constexpr std::string_view kLetters = "abcdefghijklmnopqrstuvwxyz";
+constexpr std::string_view kInName = "abcdefghijklmnopqrstuvwxyz0123456789_-.";
+constexpr std::size_t kLongestValue = 100;
+
+std::string_view without_comment(std::string_view line) {
+  return line.starts_with('#') ? std::string_view() : line.substr(0, line.find(" #"));
+}
+
+/// True for a switch or a small number, and false for a port.
+bool is_switch_or_count(std::string_view value) {
+  const std::string_view whole = value.substr(0, value.find('.'));
+  const bool small = !whole.empty() && whole.size() <= 2 && std::ranges::all_of(whole, text::is_digit);
+  return (small && std::ranges::count(value, '.') <= 1) || value == "true" || value == "false" || value == "yes" ||
+         value == "no";
+}
+
+/// Addresses look like settings: "replica:6379", "learner=http://db:2380".
+bool is_assignment(std::string_view name, std::string_view between, std::string_view value) {
+  if (value.starts_with("//") || contains_any(value, {"://"})) return false;
+  if (between == ":") return value.empty() || is_switch_or_count(value);
+  if (contains_any(between, {":", "="})) return true;
+  return contains_any(name, {"-", "_"}) && is_switch_or_count(value);
+}
+
+void add_settings_of_line(std::string_view line, std::vector<Setting>& settings) {
+  for (std::size_t begin = line.find_first_of(kLetters), end = 0; begin != std::string_view::npos;
+       begin = line.find_first_of(kLetters, end)) {
+    end = std::min(line.find_first_not_of(kInName, begin), line.size());
+    const std::size_t value_begin = std::min(line.find_first_not_of(" \t\r\\\"':=", end), line.size());
+    const std::string_view name = line.substr(begin, end - begin), before = line.substr(0, begin);
+    const std::string_view rest = line.substr(value_begin, kLongestValue);
+    const std::string_view value = rest.substr(0, rest.find_first_of(" \t\r,;{}[]\\\"'"));
+    const bool of_shell = before.ends_with('$') || before.ends_with("${");
+    if (!of_shell && is_assignment(name, line.substr(end, value_begin - end), value))
+      settings.push_back({std::string(name), key_of(name), std::string(value)});
+  }
+}
+
+}  // namespace
+
+std::vector<Setting> settings_within(std::string_view text) {
+  std::vector<Setting> settings;
+  for (const std::string& line : split_at(text, "\n")) add_settings_of_line(without_comment(line), settings);
+  return settings;
+}
+
+ProgramSettings with_nested_settings(ProgramSettings settings) {
+  for (Setting& setting : settings_within(settings.text)) settings.settings.push_back(std::move(setting));
+  return settings;
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,49 @@
+#include "planner/input/systems/replica_set_script.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+namespace planner::systems {
+
+std::string without_tags(std::string_view script) {
+  std::string rest;
+  for (std::size_t open = script.find('{'); open != std::string_view::npos; open = script.find('{')) {
+    const std::string_view before = script.substr(0, open);
+    const std::string_view key = before.substr(0, before.find_last_not_of(" \t\r\n\\\"':") + 1);
+    const bool inner = has_word(key.substr(key.find_last_of(" \t\r\n,\"'") + 1), {"tags", "horizons"});
+    rest += script.substr(0, inner ? open : open + 1);
+    script.remove_prefix(inner ? std::min(script.find('}', open), script.size() - 1) + 1 : open + 1);
+  }
+  return rest += script;
+}
+
+void add_member_settings(const ProgramSettings& member, Seat& seat) {
+  const auto is_zero = [&](std::string_view key) {
+    const std::string value = member.value({key});
+    return value.starts_with('0') && value.find_first_of("123456789") == std::string::npos;
+  };
+  if (is_zero("votes")) seat.weight = 0;
+  if (member.value({"arbiteronly"}) == "true") seat.holds_data = false;
+  if (is_zero("priority") || member.value({"hidden"}) == "true") seat.may_lead = false;
+  for (const std::string_view key : {"votes", "arbiteronly", "priority"})
+    if (member.value({key}).starts_with('$')) seat.doubt = value_not_shown(*member.find({key}));
+  if (const Setting* delay = member.find({"secondarydelaysecs", "slavedelay"});
+      delay != nullptr && !delay->is_off() && seat.weight > 0)
+    seat.doubt = fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);
+}
+
+std::string_view change_not_read(std::string_view script) {
+  constexpr std::pair<std::string_view, std::string_view> kChanges[] = {
+      {"].priority", "members[].priority"},
+      {"].votes", "members[].votes"},
+      {"].arbiteronly", "members[].arbiterOnly"},
+      {"defaultwriteconcern", "defaultWriteConcern"},
+      {"getlasterrordefaults", "getLastErrorDefaults"}};
+  for (const auto& [words, name] : kChanges)
+    if (has_word(script, {words})) return name;
+  return "";
+}
+
+}  // namespace planner::systems

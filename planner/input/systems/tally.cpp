@@ -1,0 +1,42 @@
+#include "planner/input/systems/tally.hpp"
+
+#include <algorithm>
+
+namespace planner::systems {
+
+Tally tally_of(const std::vector<Member>& group, const std::function<bool(const Member&)>& counts) {
+  constexpr int kMostTasks = 1000;  // of one service; more are counted like those of a global one
+  Tally tally;
+  model::DataQuorum& quorum = tally.quorum;
+  for (const Member& member : group) {
+    const model::Service& service = *member.named->service;
+    if (quorum.assumption.empty()) quorum.assumption = member.seat.assumption;
+    if (quorum.doubt.empty()) quorum.doubt = member.seat.doubt;
+    if (!counts(member)) continue;
+    if (!service.is_global() && service.count() == 0) {
+      ++tally.stopped;
+      continue;
+    }
+    if (tally.empty()) quorum.where = service.where;
+    quorum.services.push_back(service.name);
+    if (service.is_global() || service.per_zone || service.replicas.how() == model::Given::at_deploy ||
+        service.count() > kMostTasks)
+      tally.open = true;
+    else
+      tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), member.seat.weight);
+  }
+  return tally;
+}
+
+Tally tally_of_voters(const std::vector<Member>& group) {
+  Tally voters = tally_of(group, [](const Member& each) { return each.seat.weight > 0; });
+  int named = 0;
+  for (const Member& member : group) {
+    voters.listed = std::max(voters.listed, member.seat.listed);
+    named = std::max({named, member.seat.listed, member.seat.expected});
+  }
+  if (!voters.open) voters.quorum.unseen = std::max(0, named - voters.tasks() - voters.stopped);
+  return voters;
+}
+
+}  // namespace planner::systems
