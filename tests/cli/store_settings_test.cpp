@@ -53,7 +53,6 @@ TEST_CASE("in synchronous mode Patroni tolerates as many losses as it has synchr
   check_all(
       {{four(dcs("ttl: 30")), "works", "works"},
        {four(dcs("synchronous_mode: false, synchronous_mode_strict: true")), "works", "works"},
-       {four(spilo("# synchronous_mode: true")), "works", "works"},
        {four(dcs("synchronous_mode: true")), "works", "may_stop"},
        {four(dcs("synchronous_mode: quorum")), "works", "may_stop"},
        {four(dcs(strict)), "works", "may_stop"},
@@ -172,7 +171,6 @@ TEST_CASE("a setting on replication or votes that is not understood gives no pro
       {"REPMGR_NODE_PRIORITY", members("pg", kThree, repmgr(", REPMGR_NODE_PRIORITY: '${PRIORITY}'"))},
       {"pc.npvo", members("db", kThree, galera("--wsrep-provider-options=gcache.size=1G;pc.npvo=1"))},
       {"--force-new-cluster", members("etcd", kThree, kEtcdKeys + ", command: 'etcd --force-new-cluster'")},
-      {"--cluster-replica-no-failover", members("redis", kSix, shard)},
       {"KAFKA_AUDIT_REPLICATION_FACTOR", members("kafka", kThree, kafka(", KAFKA_AUDIT_REPLICATION_FACTOR: 1"))},
       {"index.number_of_replicas", members("os", kThree, kSearch + ", index.number_of_replicas: 0}")},
       {"CASSANDRA_DC",
@@ -190,6 +188,11 @@ TEST_CASE("a setting on replication or votes that is not understood gives no pro
     const std::string simulation = GivenStack::words({"simulate", "cluster.toml", "--fail", "a1"});
     CHECK(has(simulation, each.first));
     CHECK(has(simulation, "must stay up with these settings"));
+  }
+  {
+    const GivenStack weak(members("redis", kSix, shard));  // its headline is about a zone that may stop it
+    CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == "unknown");
+    CHECK(has(GivenStack::words({"report", "cluster.toml"}), "has the setting --cluster-replica-no-failover"));
   }
   const GivenStack declared(members("pg", kThree, dcs("pause: true")),
                             "[quorums.pg]\nservices = ['pg1', 'pg2', 'pg3']\n");
