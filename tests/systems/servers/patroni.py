@@ -79,7 +79,7 @@ class Patroni(Postgres, Cluster):
     def gave_up(self, _):
         """A failover is overdue, etcd elects nobody, and every member is a standby that has tried all of etcd."""
         overdue = time.monotonic() - self.lost_at > TTL + RETRY_TIMEOUT
-        tried = all(f"{host}:2379 failed" in self.log(i) for i in self.processes for host in self.etcd.hosts)
+        tried = all(f"{name}:2379 failed" in self.log(i) for i in self.processes for name in self.etcd.names)
         return (overdue and tried and all(self.etcd.gave_up(i) for i in self.etcd.processes)
                 and all(self.sql(i, "select pg_is_in_recovery()") == "t" for i in self.processes))
 
