@@ -55,7 +55,8 @@ std::string fix_in_words(const DumpedNodes& managers) {
       managers.size() > 1 ? "a manager" : live::name_of(*managers.front()));
   const std::string steps = managers.size() > 1 ? fmt::format("{}. Then {}", kWay, address)
                                                 : fmt::format("{}. If it has not, {}", address, kWay);
-  return steps + ". Restarts and new nodes do not help, and --force-new-cluster keeps the old address";
+  return "start the machines that are off. If they are up, " + steps +
+         ". Restarts and new nodes do not help then, and --force-new-cluster keeps the old address";
 }
 
 }  // namespace

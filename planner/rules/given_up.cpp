@@ -30,8 +30,10 @@ std::optional<Ending> ending_of(const live::DumpedService& service, const live::
   if (service.listed) return Ending::not_known;
   if (service.restart_condition() == "none") return Ending::no_restart;
   const bool limited = attempt_limit_of(service) > 0;
-  if (service.restart_condition() == "on-failure" && (last == nullptr ? !limited : last->state == "complete"))
-    return Ending::no_failure;
+  if (service.restart_condition() == "on-failure") {
+    if (last == nullptr) return limited ? Ending::not_known : Ending::no_failure;
+    if (last->state == "complete") return Ending::no_failure;
+  }
   return limited ? std::optional(Ending::no_attempts) : std::nullopt;
 }
 

@@ -135,8 +135,8 @@ redis = { image = "x", replicas = 1, volumes = ["data:/data"] }
 agent = { image = "x", global = true }
 )");
   CHECK(judged.after("api", "eu.c").state == State::recovers);
-  CHECK(judged.after("api", "eu-c-worker-1").seconds == 21.5);
-  CHECK(judged.after("api", "eu.c").seconds == 57);
+  CHECK(judged.after("api", "eu-c-worker-1").seconds == 25);
+  CHECK(judged.after("api", "eu.c").seconds == 84.5);
   CHECK(judged.after("api", "eu.a,eu.b").cause == Cause::no_managers);
   CHECK(judged.after("pinned", "eu.c").cause == Cause::pinned);
   CHECK(judged.after("redis", "eu.c").cause == Cause::data);

@@ -42,6 +42,17 @@ TEST_CASE("the finding and the condition go together, and the heartbeat grows wi
   }
 }
 
+TEST_CASE("the losses that a goal names count together") {
+  const GivenStack given("");
+  const std::string five = zones(1, 1, 1) + "d = { managers = 1 }\ne = { managers = 1 }\n";
+  given.folder.write("cluster.toml", five);
+  CHECK(fix_for("cluster.toml").empty());
+  for (const char* goal : {"node", "zone"}) {
+    given.folder.write("cluster.toml", fmt::format("{}[goals]\nsurvive = {{ {} = 2 }}\n", five, goal));
+    CHECK(has(fix_for("cluster.toml"), "10s"));
+  }
+}
+
 TEST_CASE("a simulation has the condition only if it takes several managers") {
   const GivenStack given("");
   given.folder.write("cluster.toml", zones(2, 2, 1));

@@ -85,12 +85,13 @@ std::string stack_with_cluster_volume(const std::string& definition, bool read_o
 TEST_CASE("a task on a dead node keeps its cluster volume, unless the volume allows a second one") {
   const GivenStack given("");
   for (const Access& access : kAccesses) {
-    INFO(access.scope, " ", access.sharing, " ", access.read_only);
+    INFO(fmt::format("{} {} {}", access.scope, access.sharing, access.read_only));
     const std::string mode = fmt::format("{{scope: {}, sharing: {}}}", access.scope, access.sharing);
     given.folder.write("stack.yml",
                        stack_with_cluster_volume(", x-cluster-spec: {access_mode: " + mode + "}", access.read_only));
     for (const char* file : {"stack.yml", "cluster.toml"})
       CHECK(GivenStack::application({file})["verdict"]["node"] == (access.comes_back ? "recovers" : "may_stop"));
+    CHECK_FALSE(has(GivenStack::words({"lint", "stack.yml"}), "stack-key-ignored"));
 
     const nlohmann::json mount = {
         {"Type", "cluster"}, {"Source", "files"}, {"Target", "/files"}, {"ReadOnly", access.read_only}};

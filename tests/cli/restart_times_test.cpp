@@ -28,8 +28,12 @@ TEST_CASE("the wait for the first health check is counted") {
   CHECK(with_check("test: 'true'") == 30);
   CHECK(with_check("test: 'true', interval: 2m") == 120);
   CHECK(with_check("interval: 10s") == 10);
-  CHECK(with_check("test: 'true', interval: 2m, start_period: 1m") == 5);
-  CHECK(with_check("test: 'true', interval: 2m, start_period: 1m", "[cluster]\nengine = \"24.0\"\n") == 120);
+  const std::string early = "test: 'true', interval: 2m, start_period: 1m";
+  const auto on_engine = [](const std::string& release) { return "[cluster]\nengine = \"" + release + "\"\n"; };
+  CHECK(with_check(early) == 120);
+  CHECK(with_check(early, on_engine("26.1.5")) == 120);
+  CHECK(with_check(early, on_engine("27.0")) == 5);
+  CHECK(with_check(early + ", start_interval: 8s", on_engine("25.0")) == 8);
   CHECK(with_check("test: [NONE], interval: 2m") == 0);
   CHECK(with_check("disable: true") == 0);
 }
@@ -40,6 +44,11 @@ TEST_CASE("the restart delay passes twice if two nodes of the service are lost")
   CHECK(seconds_with(slow, "fra.a:worker") == kWorker + 120);
   CHECK(seconds_with(slow, "fra.a") == kLeader + 120);
   CHECK(seconds_with("deploy: {restart_policy: {delay: 0s}}", "fra.a:worker") == kWorker);
+}
+
+TEST_CASE("a wait that only a variable gives is a condition") {
+  const GivenStack given("  web: {image: shop/web:1, deploy: {restart_policy: {delay: '${DELAY}'}}}\n");
+  CHECK(has(GivenStack::application()["only_if"].dump(), "the variables in the restart delay"));
 }
 
 TEST_CASE("a drain waits for the old task to stop") {
@@ -65,11 +74,11 @@ TEST_CASE("the heartbeat and the health check of a running Swarm reach the JSON,
 
   CHECK(seconds_after({"plain.json"}, "w1") == kWorker + 5 + 12);
   CHECK(GivenStack::application({"plain.json"})["heartbeat"] == nlohmann::json{{"seconds", 5}, {"assumed", true}});
-  CHECK(has(run({"report", "plain.json", "--format", "html"}).out, R"("heartbeatNote":"The times assume)"));
+  CHECK(has(run({"report", "plain.json", "--format", "html"}).out, "heartbeatNote&quot;:&quot;The times assume"));
   for (const char* file : {"swarm.json", "imported.toml"}) {
     CHECK(seconds_after({file}, "w1") == kWorker + 15 + 5 + 12);
     CHECK(GivenStack::application({file})["heartbeat"] == nlohmann::json{{"seconds", 10}, {"assumed", false}});
-    CHECK(has(run({"report", file, "--format", "html"}).out, R"("restartSeconds":35)"));
+    CHECK(has(run({"report", file, "--format", "html"}).out, "restartSeconds&quot;:35"));
   }
   CHECK(has(run({"import", "plain.json"}).out, "the heartbeat"));
 }

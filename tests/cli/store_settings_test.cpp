@@ -234,4 +234,20 @@ TEST_CASE("a part of a word says nothing about a store") {
   CHECK_FALSE(is_found("outside", "{external: true, name: host}"));
 }
 
+TEST_CASE("members of MongoDB that cannot lead are found however the script writes them") {
+  CHECK(state_after(replica_set("priority: NumberInt(0)", "priority:NumberInt(0)"), {"a1"}) == "stops");
+  CHECK(state_after(replica_set("priority: low", "priority: low"), {"a1"}) == "unknown");
+  std::string without_ports = replica_set("priority: 0", "priority: 0");
+  for (std::size_t at = without_ports.find(":1\""); at != std::string::npos; at = without_ports.find(":1\""))
+    without_ports.erase(at, 2);
+  CHECK(state_after(without_ports, {"a1"}) == "stops");
+  const std::string server = "image: mongo, command: 'mongod --replSet a'";
+  CHECK(state_after(members("mongo", {"a1"}, server) + members("rsarbiter", {"b1", "c1"}, server), {"a1"}) == "stops");
+}
+
+TEST_CASE("a replica set with an arbiter is promised only to clients that do not write to a majority") {
+  const GivenStack given(replica_set("priority: 1", "arbiterOnly: true"));
+  CHECK(has(GivenStack::application({"cluster.toml"})["only_if"].dump(), "write concern majority"));
+}
+
 }  // namespace cli::test::store_settings_test

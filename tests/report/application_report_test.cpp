@@ -94,9 +94,9 @@ TEST_CASE("a service whose data is on one node is weaker than a quorum that need
 TEST_CASE("what recovers says after how long, and what is unknown is not counted as surviving") {
   const std::string text = printed(kZones + "[services.cron]\nimage = \"cron:1\"\nreplicas = 1\n");
   CAPTURE(text);
-  CHECK(says(text, "SURVIVES THE LOSS OF ANY ONE ZONE: it may be down for up to 57 s while Swarm restarts cron."));
+  CHECK(says(text, "SURVIVES THE LOSS OF ANY ONE ZONE: it may be down for up to 85 s while Swarm restarts cron."));
   CHECK(says(text, "cron recovers"));
-  CHECK(says(text, "within 22 s, or 57 s if the leader is lost too. Until then, cron may be down."));
+  CHECK(says(text, "within 30 s, or 85 s if the leader is lost too. Until then, cron may be down."));
   CHECK(says(text, "Not checked: outside databases, outside storage,"));
 }
 

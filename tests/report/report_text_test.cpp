@@ -101,7 +101,7 @@ TEST_CASE("errors that the verdict omits are among the changes, other findings a
   for (int i = 0; i < 30; ++i) report.findings.push_back(finding(text::Severity::info, "region-single-zone", "r"));
   report.findings.push_back(finding(text::Severity::error, "label-missing", "no node carries zone"));
   const std::string text = report::emit_report_text(report);
-  CHECK(says(text, "2. Error label-missing: no node carries zone."));
+  CHECK(says(text, "3. Error label-missing: no node carries zone."));
   CHECK(contains(text, "1 error, 4 warnings, 31 hints"));
   CHECK_FALSE(contains(text, "region-single-zone"));
 }
@@ -132,7 +132,7 @@ TEST_CASE("a zone-safe layout: what may fail, the spare, and the effect of a sec
   CHECK(says(text, "until there are 7 managers again"));
   CHECK(says(text, "If a second zone fails and the quorum is lost"));
   CHECK(says(text, "Start managers until 4 are up."));
-  CHECK_FALSE(contains(text, "What to change"));
+  CHECK(says(text, "What to change To keep healthy nodes from being marked Down when 3 managers are lost at once"));
 }
 
 TEST_CASE("Docker's own table is zone-safe, with its spare") {

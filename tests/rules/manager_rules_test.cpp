@@ -10,17 +10,18 @@ namespace planner::test::manager_rules_test {
 namespace {
 
 TEST_CASE("clean layouts have no findings") {
-  CHECK(judge_spec("[fra]\na = { managers = 3, workers = 4 }\nb = { managers = 2, workers = 4 }\n"
+  CHECK(judge_spec("[network]\ndispatcher_heartbeat = \"10s\"\n"
+                   "[fra]\na = { managers = 3, workers = 4 }\nb = { managers = 2, workers = 4 }\n"
                    "c = { managers = 2, workers = 4 }\n")
             .empty());
   CHECK(judge_spec("[home]\na = { managers = 3 }\n").empty());
   CHECK(judge(layout({{"eu.fra.a", 1}, {"eu.fra.b", 1}, {"eu.fra.c", 1}})).empty());
 }
 
-TEST_CASE("the documents' layouts: four warnings and a hint; nothing without managers") {
-  CHECK(rules_of(judge(documents_layout())) == std::vector<std::string>{"manager-count-even", "manager-count-high",
-                                                                        "two-sites-only", "quorum-lost-with-domain",
-                                                                        "quorum-lost-with-domain"});
+TEST_CASE("the documents' layouts: five warnings and a hint; nothing without managers") {
+  CHECK(rules_of(judge(documents_layout())) ==
+        std::vector<std::string>{"manager-count-even", "manager-count-high", "two-sites-only",
+                                 "quorum-lost-with-domain", "healthy-nodes-marked-down", "quorum-lost-with-domain"});
   CHECK(judge(layout({{"us.west.az-1", 0, 1, 0, 10}, {"eu.north.az-1", 0, 1, 0, 10}})).empty());
 }
 

@@ -23,7 +23,8 @@ using Lines = std::vector<std::string>;
 TEST_CASE("the documents' two layouts") {
   CHECK(reported("examples/documents/centralized.toml") ==
         Lines{"1 warning manager-count-even", "1 warning manager-count-high", "1 info two-sites-only",
-              "1 warning quorum-lost-with-domain us", "9 warning quorum-lost-with-domain eu"});
+              "1 warning quorum-lost-with-domain us", "1 warning healthy-nodes-marked-down us.west",
+              "9 warning quorum-lost-with-domain eu"});
   CHECK(reported("examples/documents/decentralized.toml").empty());
 }
 
@@ -38,7 +39,8 @@ TEST_CASE("six realistic specs") {
   // Hetzner has 3 of 5 managers.
   CHECK(reported(corpus + "3-hetzner-ovh.toml") ==
         Lines{"5 error impossible-goal", "5 error survival-goal-missed provider.hetzner",
-              "11 info region-single-zone eu.nbg1", "14 info region-single-zone eu.gra"});
+              "7 warning healthy-nodes-marked-down eu.fsn1", "11 info region-single-zone eu.nbg1",
+              "14 info region-single-zone eu.gra"});
   // hall-a has 2 of 3; `survive` omits zones, so it is a warning.
   CHECK(reported(corpus + "4-onprem.toml") == Lines{"1 info two-sites-only",
                                                     "11 warning quorum-lost-with-domain dc1.hall-a",
@@ -46,10 +48,12 @@ TEST_CASE("six realistic specs") {
                                                     "35 warning spread-nested-on-old-engine api"});
   CHECK(reported(corpus + "5-appwrite.toml") ==
         Lines{"1 warning manager-count-even", "1 warning manager-count-high", "1 info two-sites-only",
-              "4 warning quorum-lost-with-domain us", "4 warning region-without-location us.west",
-              "12 warning quorum-lost-with-domain eu", "21 error missing-file"});  // not in the corpus
+              "4 warning quorum-lost-with-domain us", "4 warning healthy-nodes-marked-down us.west",
+              "4 warning region-without-location us.west", "12 warning quorum-lost-with-domain eu",
+              "21 error missing-file"});  // not in the corpus
   // Twenty edges change nothing: they are neither sites nor regions with managers.
-  CHECK(reported(corpus + "6-edge.toml") == Lines{"40 info region-single-zone ap.sin"});
+  CHECK(reported(corpus + "6-edge.toml") ==
+        Lines{"32 warning healthy-nodes-marked-down eu", "40 info region-single-zone ap.sin"});
 }
 
 }  // namespace

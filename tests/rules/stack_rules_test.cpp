@@ -200,7 +200,7 @@ TEST_CASE("registries that ask for a login are named once each") {
                              "registry-login-missing");
   REQUIRE(findings.size() == 2);
   CHECK(findings[0].where.line == 2);
-  CHECK(findings[0].help.find("12 hours") != std::string::npos);
+  CHECK(findings[0].message.find("12 hours") != std::string::npos);
   CHECK(findings[1].where.line == 4);
 }
 

@@ -276,6 +276,10 @@ void PartFinder::add_service(const model::Service& declared) {
   // Nothing is promised of a service that is seen not to run.
   if (part.up > 0 || !tasks_.seen() || part.is_member()) add_conditions(hazards_[declared.name], part);
   add_attempts_in_window(declared, part);
+  if (!part.held && !declared.is_global() && has_open_waits(declared))
+    part.conditions.push_back(
+        {"the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
+         {part.id}});
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
   if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;

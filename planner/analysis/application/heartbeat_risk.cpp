@@ -3,6 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <numeric>
 #include <vector>
 
 #include "planner/analysis/application/part_outcome.hpp"
@@ -29,6 +32,24 @@ const Part* managers_in(const model::Cluster& cluster, const Application& applic
   return swarm != nullptr && swarm->checked() && cluster.has_layout() ? swarm : nullptr;
 }
 
+/// The most managers that the losses of a goal take, as far as the Swarm survives that.
+int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_view, std::vector<int>>& by_level,
+                 const Part& swarm) {
+  int lost = 0;
+  for (const auto& [level, count] : goal.losses) {
+    const auto found = by_level.find(level);
+    if (found == by_level.end()) {
+      lost += std::min(count, swarm.up);  // nodes
+      continue;
+    }
+    std::vector<int> managers = found->second;
+    std::ranges::sort(managers, std::greater<>());
+    managers.resize(std::min(managers.size(), at(count)));
+    lost += std::accumulate(managers.begin(), managers.end(), 0);
+  }
+  return std::min(lost, swarm.up - swarm.needs);
+}
+
 }  // namespace
 
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application) {
@@ -36,14 +57,23 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
   if (swarm == nullptr) return std::nullopt;
   const std::vector<SpotIndex> managers = member_spots(application, *swarm);
   const std::vector<SpotIndex> workers = workers_of(cluster.topology, application);
+  if (workers.empty()) return std::nullopt;
   HeartbeatRisk worst;
+  std::map<std::string_view, std::vector<int>> by_level;  // the managers of each domain
   for (const model::DomainIndex domain : cluster.topology.domains.indices()) {
     const SpotRuns& inside = application.in_domain[domain];
     const int lost = count_in(managers, inside);
+    by_level[cluster.topology.domains[domain].level].push_back(lost);
     const bool survived = swarm->up - lost >= swarm->needs && !std::ranges::binary_search(swarm->fatal, domain);
     if (lost > worst.managers && survived && count_in(workers, inside) < std::ssize(workers))
-      worst = {lost, docker::heartbeat_for(lost), domain};
+      worst = {lost, docker::heartbeat_for(lost), domain, cluster.topology.domains[domain].where};
   }
+  for (const std::vector<model::SurvivalGoal>* goals : {&cluster.goals.survive, &cluster.goals.application})
+    for (const model::SurvivalGoal& goal : *goals) {
+      const bool several = goal.losses.size() > 1 || (!goal.losses.empty() && goal.losses.front().second > 1);
+      if (const int lost = several ? most_lost_in(goal, by_level, *swarm) : 0; lost > worst.managers)
+        worst = {lost, docker::heartbeat_for(lost), std::nullopt, goal.where};
+    }
   if (!docker::is_too_short(docker::heartbeat_of(cluster), worst.managers)) return std::nullopt;
   return worst;
 }

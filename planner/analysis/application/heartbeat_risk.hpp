@@ -13,9 +13,11 @@ struct HeartbeatRisk {
   int managers = 0;                               // that are lost at once
   double needed_s = 0;                            // a heartbeat that is long enough for that
   std::optional<model::DomainIndex> domain = {};  // that holds them
+  text::SourceRange where = {};                   // of that domain, or else of the goal that names the loss
 };
 
-/// For the single domain with the most managers; nullopt if the heartbeat is long enough for all. Needs Part::fatal.
+/// For the single domain, or the loss that a goal names, with the most managers. Nullopt if the heartbeat is long
+/// enough for all of these. Needs Part::fatal.
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application);
 
 /// The same for one loss.

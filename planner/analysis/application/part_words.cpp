@@ -25,8 +25,8 @@ std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
   if (outcome.cause == Cause::partition)
     return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all, needed);
   if (outcome.by_choice() && outcome.left_at_best < part.needs && part.needs_at_best > 0)
-    return fmt::format("{} of {} may be {}, and they may hold the copies of the same data", part.up - outcome.left, all,
-                       where);
+    return fmt::format("{} of {} may be {}, and they may hold the only current copies of some data",
+                       part.up - outcome.left, all, where);
   if (outcome.by_choice() && part.needs == part.members) return fmt::format("all {} must stay up", all);
   if (outcome.by_choice() && outcome.left == 0)
     return fmt::format("all {} may be {}, and {} must stay up", all, where, part.needs);
@@ -50,6 +50,7 @@ std::string why_a_service_stops(const Hit& hit) {
   switch (hit.outcome.cause) {
     case Cause::data: return why_data_is_missing(part);
     case Cause::pinned:
+      if (part.tie == Tie::global && part.data.held) return "only the node that has its cluster volume runs a task";
       return part.tie == Tie::label ? "the input shows no other node with the label that it asks for"
                                     : "no other node meets its constraints";
     case Cause::too_few:

@@ -33,9 +33,11 @@ double first_check_after(const model::Service& service, std::span<const model::E
   if (!check.test.empty() && check.test.front() == "NONE") return 0;
   const double interval = seconds_or(*check.interval, docker::kCheckInterval);
   if (seconds_or(*check.start_period, 0) == 0) return interval;
-  const double early = seconds_or(check_setting(service, "start_interval"), docker::kCheckStartInterval);
-  const docker::Holds old = docker::holds_on_any(docker::engine_fact("start-period-not-checked-early"), engines);
-  return old == docker::Holds::no ? early : std::max(early, interval);
+  const double stated = seconds_or(check_setting(service, "start_interval"), 0);
+  const docker::EngineFact& waits_longer = stated > 0 ? docker::engine_fact("start-interval-unknown")
+                                                      : docker::engine_fact("start-interval-without-default");
+  const double early = stated > 0 ? stated : docker::kCheckStartInterval;
+  return docker::holds_on_any(waits_longer, engines) == docker::Holds::no ? early : std::max(early, interval);
 }
 
 }  // namespace
@@ -51,6 +53,12 @@ RestartWaits restart_waits_of(const model::Service& service, std::span<const mod
   return {.delay_s = std::max(0.0, docker::parse_docker_duration(delay).value_or(docker::kRestartDelay)),
           .stop_s = std::min(grace, docker::kOldTaskTimeout),
           .check_s = first_check_after(service, engines)};
+}
+
+bool has_open_waits(const model::Service& service) {
+  const auto is_open = [](const model::Text& duration) { return duration.how() == model::Given::at_deploy; };
+  return (service.restart && is_open(service.restart->delay)) ||
+         (service.healthcheck && is_open(service.healthcheck->interval));
 }
 
 }  // namespace planner::application

@@ -19,4 +19,7 @@ struct RestartWaits {
 
 RestartWaits restart_waits_of(const model::Service& service, std::span<const model::EngineGroup> engines);
 
+/// True if a variable without a value gives one of them. Docker's default then stands in for it.
+bool has_open_waits(const model::Service& service);
+
 }  // namespace planner::application

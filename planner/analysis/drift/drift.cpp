@@ -84,7 +84,8 @@ std::vector<Difference> swarm_differences(const model::Cluster& planned, const l
     differences.push_back({Kind::swarm, "", "", what, wanted, live, {Mend::Act::by_hand, {}, fix}});
   };
   if (dump.autolock && !planned.autolock) add("autolock", "off", "on", "docker swarm update --autolock=false");
-  if (const std::optional<model::StatedTime>& stated = planned.network.dispatcher_heartbeat; stated && dump.heartbeat) {
+  if (const std::optional<model::StatedTime>& stated = planned.network.dispatcher_heartbeat;
+      stated && dump.heartbeat && !dump.heartbeat_rounded) {
     const std::string wanted = docker::heartbeat_text(stated->seconds), live = docker::heartbeat_text(*dump.heartbeat);
     if (wanted != live) add("heartbeat", wanted, live, docker::heartbeat_command(stated->seconds));
   }

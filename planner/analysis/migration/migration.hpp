@@ -72,4 +72,7 @@ Migration plan_migration(const Side& from, const Side& to);
 /// What the user must know beside the steps. `services`: whether any are known.
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services);
 
+/// True if `to` states a heartbeat that `from` does not have. No step sets it.
+bool changes_heartbeat(const Side& from, const Side& to);
+
 }  // namespace planner::migration

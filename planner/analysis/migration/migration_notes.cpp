@@ -82,7 +82,7 @@ class Notes {
 
   void on_heartbeat() {
     const double wanted = docker::heartbeat_of(to_.cluster);
-    if (to_.cluster.network.dispatcher_heartbeat && wanted != docker::heartbeat_of(from_.cluster))
+    if (changes_heartbeat(from_, to_))
       notes.push_back(fmt::format("{} has a heartbeat of {:g} s, and no step sets it. Run `{}` on a manager first.",
                                   to_.file, wanted, docker::heartbeat_command(wanted)));
   }
@@ -148,6 +148,11 @@ class Notes {
 };
 
 }  // namespace
+
+bool changes_heartbeat(const Side& from, const Side& to) {
+  return to.cluster.network.dispatcher_heartbeat &&
+         docker::heartbeat_of(to.cluster) != docker::heartbeat_of(from.cluster);
+}
 
 std::vector<std::string> notes_on(const Migration& migration, const Side& from, const Side& to, bool services) {
   Notes notes(migration, from, to);

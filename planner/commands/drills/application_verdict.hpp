@@ -21,7 +21,8 @@ application::State state_seen(const ApplicationSeen& seen);
 std::optional<double> longest_gap(const ApplicationSeen& seen);
 
 /// One clause for each. What is better than predicted, or was not promised, breaks nothing.
-/// In a drill that is `disturbed`, as in drill_verdict.hpp, neither does a pause.
+/// Nor does a pause if the drill is `disturbed`: Swarm has marked a healthy node Down, which was a condition of the
+/// promise.
 std::vector<std::string> broken_promises(const Drill& drill, const ApplicationSeen& seen, bool disturbed = false);
 
 /// What a user should know first: "db came back empty: 212 of 212 writes from before the loss are gone."

@@ -155,7 +155,7 @@ std::string disturbance_sentence(const RehearsalPlan& plan, const Drill& drill, 
           : "That can happen when the managers elect a new leader; a longer heartbeat makes it rarer.";
   return fmt::format(
       "Swarm marked {} Down, although {} up. That restarts tasks, so this drill does not show where "
-      "they run or how long they pause. {}",
+      "they would run. {}",
       names_of(plan, healthy), healthy.size() == 1 ? "it was" : "they were", cause);
 }
 
@@ -191,7 +191,8 @@ std::vector<std::string> differences(const RehearsalPlan& plan, const Drill& dri
                     seen.started == 1 ? std::string("1 manager") : fmt::format("{} managers", seen.started)));
   if (!seen.recovered) wrong.emplace_back("the Swarm did not recover after all engines had returned");
   if (drill.application && seen.application)
-    std::ranges::move(broken_promises(drill, *seen.application, disturbed), std::back_inserter(wrong));
+    std::ranges::move(broken_promises(drill, *seen.application, disturbed && drill.heartbeat_needed),
+                      std::back_inserter(wrong));
   if (!seen.trouble.empty()) wrong.push_back(seen.trouble);
   return wrong;
 }

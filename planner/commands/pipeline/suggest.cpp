@@ -101,9 +101,8 @@ std::vector<std::string> notes_of(const report::Suggestion& suggestion) {
   for (const std::string& sentence : report::machine_sentences(suggestion))
     notes.push_back(text::lower_case(sentence.substr(0, 1)) + sentence.substr(1, sentence.size() - 2));
   if (suggestion.heartbeat)
-    notes.push_back(
-        fmt::format("this spec sets the heartbeat to {:g} s, because one failure domain has several managers",
-                    *suggestion.heartbeat));
+    notes.push_back(fmt::format("this spec sets the heartbeat to {:g} s, because one loss can take several managers",
+                                *suggestion.heartbeat));
   for (const std::string& clause : suggestion.worse) notes.push_back("this gets worse: " + clause);
   return notes;
 }

@@ -9,6 +9,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::compose {
 namespace {
@@ -58,7 +59,9 @@ bool judge(Conversion& conversion, yaml::YamlField& entry, const docker::Compose
 }
 
 void drop(Conversion& conversion, yaml::YamlValue& map, std::string_view table, const std::string& path) {
+  const bool external = stackfile::is_external_object(map);
   std::erase_if(map.entries, [&](yaml::YamlField& entry) {
+    if (external && entry.key == stackfile::kClusterSpecKey) return false;
     const docker::ComposeKey* key = docker::find_compose_key(table, entry.key);
     return key == nullptr || judge(conversion, entry, *key, path.empty() ? entry.key : path + "." + entry.key);
   });

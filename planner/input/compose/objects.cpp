@@ -15,6 +15,7 @@
 #include "planner/base/docker/template.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/compose/steps.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::compose {
 namespace {
@@ -54,7 +55,7 @@ void settle_external(Conversion& conversion, yaml::YamlValue& object, const std:
 
 void keep_only(Conversion& conversion, yaml::YamlValue& object, const std::string& path) {
   std::erase_if(object.entries, [&](const yaml::YamlField& entry) {
-    const bool goes = entry.key != "external" && entry.key != "name";
+    const bool goes = entry.key != "external" && entry.key != "name" && entry.key != stackfile::kClusterSpecKey;
     if (goes)
       conversion.left_out(entry.value, fmt::format("{}.{}", path, entry.key), "it is external, so it already exists");
     return goes;

@@ -138,6 +138,7 @@ struct Dump {
   std::vector<std::string> address_pools;   // of the Swarm, CIDR; empty: unknown
   std::optional<int> mask, data_path_port;  // as given at init; nullopt: unknown
   bool autolock = false;
+  bool heartbeat_rounded = false;      // `heartbeat` is the longest that the text of `docker info` can mean
   std::optional<double> heartbeat;     // period in seconds; nullopt: unknown
   std::int64_t certificates = 0;       // how long those of nodes are valid, in seconds; 0: unknown
   std::int64_t authority_until = 0;    // when the certificate of the Swarm's authority expires, seconds since 1970

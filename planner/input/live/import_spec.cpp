@@ -53,6 +53,11 @@ Toml places_comment(const model::Cluster& running) {
   return comment;
 }
 
+bool has_sayable_heartbeat(const Dump& dump) {
+  constexpr double kShortest = 1, kLongest = 3600;  // that a spec allows
+  return !dump.heartbeat_rounded && dump.heartbeat >= kShortest && dump.heartbeat <= kLongest;
+}
+
 /// The pools that `docker swarm init` got, unless a node's address lies in one: a spec refuses these.
 Toml network_of(const Dump& dump, const model::Cluster& running) {
   Toml text;
@@ -67,7 +72,7 @@ Toml network_of(const Dump& dump, const model::Cluster& running) {
   if (running.network.mask && *running.network.mask != 24) text += Toml("mask = {}\n", *running.network.mask);
   if (dump.data_path_port && *dump.data_path_port != docker::kDefaultDataPathPort)
     text += Toml("data_path_port = {}\n", *dump.data_path_port);
-  if (dump.heartbeat && *dump.heartbeat != docker::kDispatcherHeartbeat)
+  if (has_sayable_heartbeat(dump) && dump.heartbeat != docker::kDispatcherHeartbeat)
     text += Toml("dispatcher_heartbeat = {}\n", docker::heartbeat_text(*dump.heartbeat));
   return text.empty() ? text : "\n[network]\n" + text;
 }
@@ -196,9 +201,13 @@ void add_check_times(const model::Service& service, Entries& entries) {
   if (!service.healthcheck) return;
   const model::Healthcheck& check = *service.healthcheck;
   if (!check.test.empty() && check.test.front() == "NONE") return;
-  const std::string usual = fmt::format("{:g}s", docker::kCheckInterval);
-  Entries fields{{"interval", Toml::of(check.interval ? *check.interval : usual)}};
-  if (check.start_period) fields.emplace_back("start_period", Toml::of(*check.start_period));
+  const yaml::YamlValue* other_keys = service.other_keys.get("healthcheck");
+  const yaml::YamlValue* early = other_keys == nullptr ? nullptr : other_keys->get("start_interval");
+  std::string interval = check.interval ? *check.interval : fmt::format("{:g}s", docker::kCheckInterval);
+  if (early != nullptr && docker::parse_docker_duration(early->text) > docker::parse_docker_duration(interval))
+    interval = early->text;  // a spec has no start_interval, so it gets the longer one and no start period
+  Entries fields{{"interval", Toml::of(interval)}};
+  if (check.start_period && early == nullptr) fields.emplace_back("start_period", Toml::of(*check.start_period));
   entries.emplace_back("healthcheck", inline_table(fields));
 }
 
@@ -241,6 +250,8 @@ SpecServices spec_services(const Dump& dump, const model::Cluster& running) {
     add_ports(service, entries);
     add_policies(service, entries);
     add_check_times(service, entries);
+    if (docker::parse_docker_duration(*service.stop_grace_period) > docker::kStopGracePeriod)
+      entries.emplace_back("stop_grace_period", Toml::of(*service.stop_grace_period));
     if (const std::string data(service.label(model::kDataLabel)); std::ranges::count(model::kDataValues, data) > 0)
       entries.emplace_back("data", Toml::of(data));
     if (const std::string_view optional = service.label(model::kOptionalLabel);
@@ -270,16 +281,18 @@ void add_quorums(const model::Cluster& running, SpecServices& services) {
       members += each.is_global() ? std::ranges::count_if(running.live->tasks, runs_it) : each.count();
     }
     const std::int64_t majority = members / 2 + 1;
-    const std::int64_t needs = quorum.needed_of(model::bounded(members));
+    const std::int64_t needs = quorum.doubt.empty() ? quorum.needed_of(model::bounded(members)) : members;
     const std::string prefix = services.stack + "_";
     const std::string id = quorum.id.starts_with(prefix) ? quorum.id.substr(prefix.size()) : quorum.id;
-    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !quorum.doubt.empty() ||
-        !docker::is_service_name(id) || !ids.insert(id).second) {
+    if (names.size() < quorum.services.size() || quorum.unseen > 0 || needs > members || !docker::is_service_name(id) ||
+        !ids.insert(id).second) {
       services.left_out.push_back(
           fmt::format("the {} cluster {}: declare its members in [quorums]", quorum.system, quorum.id));
       continue;
     }
     services.text += Toml("\n") + toml_comment("Assumed from " + quorum.evidence + ".");
+    if (!quorum.doubt.empty())
+      services.text += toml_comment("It needs all members until you know better, because " + quorum.doubt + ".");
     services.text += Toml("[quorums.{}]\nservices = [{}]\n", toml_text::toml_key(id), Toml::join(names, ", "));
     if (needs != majority) services.text += Toml("needs = {}\n", needs);
   }
@@ -313,7 +326,7 @@ Toml import_spec(const Dump& dump, const model::Cluster& running) {
         "deploy\n# a stack from this spec before you add them." +
         services.text;
   std::vector<std::string> left_out = nodes.left_out();
-  if (!dump.heartbeat)
+  if (!has_sayable_heartbeat(dump))
     left_out.emplace_back(
         "the heartbeat: if docker info shows another than 5 seconds, set network.dispatcher_heartbeat");
   std::ranges::copy(services.left_out, std::back_inserter(left_out));

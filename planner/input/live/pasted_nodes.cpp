@@ -171,15 +171,16 @@ const EngineInfo* best_info(const std::vector<EngineInfo>& infos) {
   return best;
 }
 
+/// From a minute on, the text has whole minutes, and then whole hours.
 void take_heartbeat(const EngineInfo& info, Dump& dump) {
-  constexpr std::int64_t kMinute = 60;
+  constexpr std::int64_t kMinute = 60, kHour = 3600;
   if (dump.heartbeat || !info.heartbeat) return;
-  dump.heartbeat = static_cast<double>(*info.heartbeat);
-  if (*info.heartbeat >= kMinute)
-    dump.not_shown.push_back(fmt::format(
-        "docker info rounds a long heartbeat down, so restarts may take longer than with {} s: swarmplan snapshot "
-        "shows the exact one.",
-        *info.heartbeat));
+  const std::int64_t unit = *info.heartbeat >= kHour ? kHour : *info.heartbeat >= kMinute ? kMinute : 1;
+  dump.heartbeat = static_cast<double>(*info.heartbeat + unit - 1);
+  dump.heartbeat_rounded = unit > 1;
+  if (dump.heartbeat_rounded)
+    dump.remarks.push_back(fmt::format(
+        "docker info rounds a long heartbeat, so the times count {:g} s, the most that it can mean.", *dump.heartbeat));
 }
 
 bool is_too_much(const Pasted& pasted) {

@@ -142,7 +142,7 @@ MountData DataPlaces::of_path(const std::string& path) const {
 
 const yaml::YamlValue* DataPlaces::cluster_spec_of(const model::Mount& mount) const {
   const auto found = volumes_.find(*mount.source);
-  return found == volumes_.end() ? nullptr : found->second->value.get("x-cluster-spec");
+  return found == volumes_.end() ? nullptr : found->second->value.get(kClusterSpecKey);
 }
 
 std::optional<HeldVolume> DataPlaces::held_by(const model::Service& service) const {

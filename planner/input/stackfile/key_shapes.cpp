@@ -15,6 +15,7 @@
 #include "planner/base/docker/value_forms.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -67,14 +68,15 @@ class Walk {
   explicit Walk(int version) : version_(version) {}
 
   void mapping(const yaml::YamlValue& map, const Place& place, const docker::KeyBranch& keys) {
-    for (const yaml::YamlField& entry : map.entries) field(entry, place, keys);
+    for (const yaml::YamlField& entry : map.entries) field(entry, map, place, keys);
   }
   std::vector<StackTrouble> take();
 
  private:
   void add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
                    const docker::ComposeKey* key = nullptr);
-  void field(const yaml::YamlField& entry, const Place& parent, const docker::KeyBranch& keys);
+  void field(const yaml::YamlField& entry, const yaml::YamlValue& map, const Place& parent,
+             const docker::KeyBranch& keys);
   void value(const yaml::YamlValue& value, const Place& place, const docker::KeyBranch& branch,
              text::SourceRange where);
   void scalar(const yaml::YamlValue& value, const Place& place, const docker::ComposeKey& key);
@@ -100,7 +102,8 @@ void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, s
                        .detail = std::move(detail)});
 }
 
-void Walk::field(const yaml::YamlField& entry, const Place& parent, const docker::KeyBranch& keys) {
+void Walk::field(const yaml::YamlField& entry, const yaml::YamlValue& map, const Place& parent,
+                 const docker::KeyBranch& keys) {
   const docker::KeyBranch* branch = keys.entry(entry.key);
   if (branch == nullptr) {
     const std::string name = text::shortened(entry.key);
@@ -119,7 +122,8 @@ void Walk::field(const yaml::YamlField& entry, const Place& parent, const docker
     return;  // not checked
   if (key->since == docker::kNever) return add_trouble(Kind::refused, here, entry.where, "", key);
   if (key->since > version_) return add_trouble(Kind::too_new, here, entry.where, "", key);
-  if (key->treatment != docker::Treatment::taken &&
+  const bool describes = entry.key == kClusterSpecKey && is_external_object(map);
+  if (key->treatment != docker::Treatment::taken && !describes &&
       (keys.key == nullptr || keys.key->treatment == docker::Treatment::taken))
     add_trouble(kind_of(key->treatment), here, entry.where, "", key);
   value(entry.value, here, *branch, entry.where);

@@ -55,12 +55,13 @@ std::optional<OwnRegistry> OwnRegistries::of(const model::Service& service) cons
   const std::string address = text::lower_case(image->registry);
   const std::size_t colon = address.ends_with(']') ? std::string::npos : address.rfind(':');
   const std::string host = address.substr(0, colon);
-  if (const auto routed = by_host_.find(host); routed != by_host_.end() && !is_loopback(host))
+  const std::string port = colon == std::string::npos ? "" : address.substr(colon + 1);
+  const bool by_proxy = !is_loopback(host) && (port.empty() || port == "443" || port == "80");
+  if (const auto routed = by_host_.find(host); by_proxy && routed != by_host_.end() && routed->second != &service)
     return OwnRegistry{address, routed->second};
-  if (colon == std::string::npos) return std::nullopt;
-  const auto found = by_port_.find(address.substr(colon + 1));
+  const auto found = by_port_.find(port);
   const model::Service* publisher = found == by_port_.end() ? nullptr : found->second;
-  if (is_loopback(host)) return OwnRegistry{address, publisher};
+  if (is_loopback(host) && !port.empty()) return OwnRegistry{address, publisher};
   if (publisher != nullptr && is_registry(*publisher)) return OwnRegistry{address, publisher, true};
   return std::nullopt;
 }

@@ -353,6 +353,11 @@ yaml::YamlValue other_keys_of(yaml::YamlValue service) {
   return service.entries.empty() ? yaml::YamlValue() : std::move(service);
 }
 
+bool is_external_object(const yaml::YamlValue& definition) {
+  const yaml::YamlValue* external = definition.get("external");
+  return external != nullptr && docker::docker_boolean(external->text) != false;
+}
+
 StackObject read_object(const yaml::YamlField& entry) {
   const yaml::YamlValue& value = entry.value;
   StackObject object{.key = entry.key,

@@ -18,6 +18,12 @@ std::vector<model::Pair> read_pairs(const yaml::YamlValue* pairs);
 
 StackObject read_object(const yaml::YamlField& entry);
 
+/// Deploy ignores this key of a volume. Beside `external`, swarmplan reads it as a description of the volume that
+/// exists, so it is kept there, and is not a mistake.
+inline constexpr std::string_view kClusterSpecKey = "x-cluster-spec";
+
+bool is_external_object(const yaml::YamlValue& definition);
+
 /// The services that `depends_on` and `links` name, in any of their forms.
 std::vector<std::string> read_depends_on(const yaml::YamlValue& service);
 

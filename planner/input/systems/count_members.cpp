@@ -96,6 +96,7 @@ bool count_synchronous(const std::vector<Member>& group, Tally& voters) {
   if (fewest == nullptr) return false;
   model::DataQuorum& quorum = voters.quorum;
   quorum.assumption = fewest->assumption;
+  quorum.rests_on_it = fewest->configuration_hidden;
   if (quorum.needs) quorum.needs = std::max(*quorum.needs, quorum.at_least.value_or(1));
   quorum.may_be_spared = voters.open || voters.members() - *fewest->synchronous > quorum.needed_of(voters.members());
   tolerate_at_most(*fewest->synchronous, quorum);
@@ -132,6 +133,14 @@ std::optional<Counted> count_beside_arbiters(const System& system, const std::ve
     quorum.tolerates = holders.open ? std::numeric_limits<int>::max() : holders.tasks() - 1;
   }
   return Counted{std::move(quorum), "data"};
+}
+
+/// For voters of which any majority has the data. A client can still ask for more copies than that majority has.
+void assume_no_majority_writes(const std::vector<Member>& group, Tally& voters) {
+  const auto is_arbiter = [](const Member& each) { return each.seat.weight > 0 && !each.seat.holds_data; };
+  if (std::ranges::none_of(group, is_arbiter)) return;
+  voters.quorum.assumption = "no client asks for the write concern majority, which an arbiter does not confirm";
+  voters.quorum.rests_on_it = true;
 }
 
 /// The voters that may become the primary, if the others may be all that is left.
@@ -183,6 +192,8 @@ std::vector<Counted> count_members(const System& system, const std::vector<Membe
     others = count_copies(system, group, voters.quorum);
   else if (std::optional<Counted> holders = count_beside_arbiters(system, group, voters))
     others.push_back(std::move(*holders));
+  else if (system.majority_confirms)
+    assume_no_majority_writes(group, voters);
   std::optional<Counted> leaders = count_leaders(system, group, synchronous, voters);
   model::DataQuorum& all = voters.quorum;
   if (all.tolerates == 0 && all.needs_all.empty() && voters.members() > 2)

@@ -72,11 +72,11 @@ class Groups {
   void follow_list(std::string_view text, const std::string& stack, bool script) {
     const bool replica_set = script || has_word(text, {"replicaset="});
     std::optional<std::size_t> first;
-    for (const std::string& part : split_at(without_tags(text), "{}")) {
+    for (const std::string& part : split_at(with_plain_numbers(without_tags(text)), "{}")) {
       ProgramSettings settings;
       settings.settings = settings_within(part);
       for (const std::string& address : addresses_in(part)) {
-        if (script && !contains_any(address, {":"})) continue;
+        if (script && !contains_any(address, {":"}) && address != settings.value({"host"})) continue;
         const std::span<const std::size_t> named = names_.resolve(address, stack);
         for (const std::size_t i : named.first(std::min(named.size(), kMostInReplicaSet))) {
           add_member_settings(settings, servers_[i].seat);

@@ -238,7 +238,7 @@ constexpr System kSystems[] = {
           .read = "min_insync_replicas transaction_state_log_replication_factor transaction_state_log_min_isr "
                   "share_coordinator_state_topic_replication_factor share_coordinator_state_topic_min_isr",
           .harmless =
-              "quorum_voters quorum_bootstrap_servers quorum_auto_join* unclean_leader_election_enable=off "
+              "quorum_voters quorum_bootstrap_servers quorum_auto_join* unclean_leader_election_enable "
               "replica_fetch* replica_fetchers replica_selector_class replication_quota* "
               "leader_replicas_enable confluent_license* confluent_balancer* confluent_metrics* kafka_replicas"},
      .peer_checks = "kafka-topics,kafka-broker-api-versions,kafka-metadata-quorum,kafka-cluster",

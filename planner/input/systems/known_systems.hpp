@@ -52,6 +52,7 @@ struct Seat {
   bool silent_alone = false;            // it answers no request until it has found its peers
   bool needs_names = true;              // false: it finds its peers without their names
   std::optional<int> synchronous = {};  // so many standbys confirm each write, and only these may take over
+  bool configuration_hidden = false;    // the input lacks the value that would show the settings for that
   std::optional<int> tolerates = {};    // members that may be down, if its settings say it
   std::optional<Voting> voting = {};    // in place of System::voting
   std::string assumption = {};          // as in model::DataQuorum

@@ -21,8 +21,9 @@ void add_synchronous_mode(const ProgramSettings& in, Seat& seat) {
         fmt::format("it runs in synchronous mode with {}", text::counted(*seat.synchronous, "synchronous standby"));
   } else if (configuration != nullptr && (configuration->value.empty() || configuration->value.starts_with('$'))) {
     seat.synchronous = 1;
+    seat.configuration_hidden = true;
     seat.assumption =
-        fmt::format("{}, whose value the input does not show, turns on synchronous mode, but not the strict one",
+        fmt::format("{}, whose value the input does not show, has no strict synchronous mode and no tag nofailover",
                     text::shortened(configuration->written));
   } else {
     seat.assumption = "no file or later command turns on synchronous mode";

@@ -84,6 +84,13 @@ Seat seat_by_roles(const ProgramSettings& in, std::string_view name) {
       .holds_data = unknown ? !has_word(name, {"controller", "controllers"}) : has_word(roles->value, {"broker"})};
 }
 
+/// Names often join it to another word: "rsarbiter1".
+bool is_named_as_arbiter(std::string_view name) {
+  return has_word(name, {"arb"}) || std::ranges::any_of(split_at(name, "-_.0123456789"), [](const std::string& word) {
+           return word.ends_with("arbiter") || word.ends_with("arbiters");
+         });
+}
+
 }  // namespace
 
 Found etcd(const ProgramSettings& in, std::string_view, std::string_view) {
@@ -221,7 +228,7 @@ Found mongodb(const ProgramSettings& in, std::string_view, std::string_view name
   Seat seat{.sign = name_of(in.find({"replset", "replica_set_mode", "replica_set_name"})),
             .cluster = in.value({"replset", "replica_set_name"}),
             .peers = addresses_in(in.value({"primary_host"})),
-            .holds_data = mode != "arbiter" && !has_word(name, {"arbiter", "arbiters", "arb", "mongoarbiter"}),
+            .holds_data = mode != "arbiter" && !is_named_as_arbiter(name),
             .may_lead = mode != "hidden"};
   if (mode.starts_with('$')) seat.doubt = value_not_shown(*in.find({"replica_set_mode"}));
   return seat;

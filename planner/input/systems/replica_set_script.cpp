@@ -5,7 +5,17 @@
 #include <algorithm>
 #include <utility>
 
+#include "planner/base/text/ascii.hpp"
+
 namespace planner::systems {
+namespace {
+
+/// False for a variable of the shell or of the script.
+bool is_literal(std::string_view value) {
+  return value.empty() || text::is_digit(value.front()) || value.starts_with("true") || value.starts_with("false");
+}
+
+}  // namespace
 
 std::string without_tags(std::string_view script) {
   std::string rest;
@@ -19,6 +29,13 @@ std::string without_tags(std::string_view script) {
   return rest += script;
 }
 
+std::string with_plain_numbers(std::string script) {
+  for (const std::string_view call : {"numberint(", "numberlong("})
+    for (std::size_t at = script.find(call); at != std::string::npos; at = script.find(call, at))
+      script.replace(at, call.size(), call.size(), ' ');
+  return script;
+}
+
 void add_member_settings(const ProgramSettings& member, Seat& seat) {
   const auto is_zero = [&](std::string_view key) {
     const std::string value = member.value({key});
@@ -28,7 +45,8 @@ void add_member_settings(const ProgramSettings& member, Seat& seat) {
   if (member.value({"arbiteronly"}) == "true") seat.holds_data = false;
   if (is_zero("priority") || member.value({"hidden"}) == "true") seat.may_lead = false;
   for (const std::string_view key : {"votes", "arbiteronly", "priority"})
-    if (member.value({key}).starts_with('$')) seat.doubt = value_not_shown(*member.find({key}));
+    if (const std::string value = member.value({key}); !is_literal(value))
+      seat.doubt = value_not_shown(*member.find({key}));
   if (const Setting* delay = member.find({"secondarydelaysecs", "slavedelay"});
       delay != nullptr && !delay->is_off() && seat.weight > 0)
     seat.doubt = fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);

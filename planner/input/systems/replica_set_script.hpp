@@ -10,6 +10,9 @@ namespace planner::systems {
 /// The tags and horizons of a member have braces of their own, which would part its host from its other settings.
 std::string without_tags(std::string_view script);
 
+/// Blanks the calls around numbers, as in "priority: numberint(0)".
+std::string with_plain_numbers(std::string script);
+
 /// `member` has the settings of one member in the configuration of a replica set.
 void add_member_settings(const ProgramSettings& member, Seat& seat);
 

@@ -65,7 +65,8 @@ bool has_volume_of_its_own(const NamedService& named, const VolumeUsers& users) 
 /// A restart policy alone does not show it: many servers have on-failure, and some have none.
 bool runs_once(const NamedService& named, const VolumeUsers& users) {
   constexpr std::string_view kChores =
-      " migrate migration migrations migrator init initdb initializer initialize create createbucket createbuckets "
+      " migrate migration migrations migrator init initiate initdb initializer initialize create createbucket "
+      "createbuckets "
       "setup flyway liquibase configurator ";
   constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
   const model::Service& service = *named.service;

@@ -74,7 +74,9 @@ Section verdict_of(const Migrated& migrated) {
     add("INCOMPLETE:", fmt::format("the layouts put {} into different failure domains, and no step moves a machine. "
                                    "See the notes.",
                                    plan.all.hosts[plan.all.disputed.front().first].name));
-  if (plan.steps.empty() && plan.is_complete())
+  if (plan.steps.empty() && plan.is_complete() && migration::changes_heartbeat(migrated.from, migrated.to))
+    add("ONLY THE HEARTBEAT CHANGES:", "the notes have the command.");
+  else if (plan.steps.empty() && plan.is_complete())
     add("NOTHING TO DO:", "both layouts have the same nodes, roles, labels and availability.");
   else if (plan.stages.size() == 1)
     add("", "The managers stay the same.");

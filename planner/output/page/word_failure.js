@@ -87,7 +87,7 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
   }
   if (part.kind === "entry" || part.kind === "service") return `${count}.`;
   if (state === "may_stop" && best < part.needs && part.needsAtBest < part.needs)
-    return `${count}. The others may hold all copies of some data.`;
+    return `${count}. The others may hold the only current copies of some data.`;
   const side = cause === "partition" ? " on the largest side" : "";
   return `${count}${side}, and ${part.needs} ${isOrAre(part.needs)} needed.`;
 }

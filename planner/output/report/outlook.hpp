@@ -48,7 +48,7 @@ std::string replaced_after(const model::Cluster& cluster);
 
 inline constexpr const char* kTimeOnTop =
     "The time to pull an image, to start the program and to pass a health check that is built into the image comes on "
-    "top.";
+    "top. A program that misses a health check waits for the next.";
 
 /// The sentence that follows times of restart; empty if the heartbeat is known to be the default.
 std::string heartbeat_note(const model::Cluster& cluster);

@@ -206,7 +206,7 @@ std::string heartbeat_sentence(const Suggestion& suggestion) {
   if (!suggestion.heartbeat) return "";
   const model::Cluster& cluster = suggestion.facts.cluster;
   return fmt::format(
-      "One failure domain has several managers, so the new spec sets the heartbeat to {:g} s. With {:g} s, Swarm can "
+      "One loss can take several managers, so the new spec sets the heartbeat to {:g} s. With {:g} s, Swarm can "
       "mark healthy nodes Down after its loss. Restarts then take longer. On a running Swarm, run `{}`.",
       *suggestion.heartbeat, docker::heartbeat_of(cluster), docker::heartbeat_command(*suggestion.heartbeat));
 }

@@ -1,6 +1,8 @@
 // Workers of a running Swarm that are down.
 #include <fmt/format.h>
 
+#include <span>
+
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/down_together.hpp"
 #include "planner/rules/return_words.hpp"
@@ -35,9 +37,7 @@ std::vector<text::Finding> managers_without_tasks(const live::Dump& dump) {
   return findings;
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
-  const std::optional<DownTogether> together = down_together(dump);  // all-nodes-down reports these
-  if (together) return together->with_managers ? std::vector<text::Finding>() : managers_without_tasks(dump);
+std::vector<text::Finding> single_nodes(const live::Dump& dump) {
   std::vector<std::string> names;
   text::SourceRange where;
   int workers = 0, running = 0;
@@ -64,6 +64,16 @@ std::vector<text::Finding> check(const live::Dump& dump) {
        .help =
            "start it; if it is lost permanently: docker node rm --force ID, since a spread still counts its labels" +
            certificate_words(dump) + if_up});
+  return findings;
+}
+
+std::vector<text::Finding> check(const live::Dump& dump) {
+  std::vector<text::Finding> findings = single_nodes(dump);
+  const std::optional<DownTogether> together = down_together(dump);
+  if (!together) return findings;
+  // The finding on the workers is the last one.
+  for (text::Finding& finding : std::span(findings).last(together->with_managers ? findings.size() : 1))
+    finding.help = kNodesFirst;
   return findings;
 }
 

@@ -34,13 +34,14 @@ std::string source_words(const stackfile::OwnRegistry& registry) {
   return name + " in this Swarm";
 }
 
-text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vector<const model::Service*>& users) {
+text::Finding finding_on(const stackfile::OwnRegistry& registry, const std::vector<const model::Service*>& users,
+                         bool fragile) {
   std::vector<std::string> names;
   names.reserve(users.size());
   for (const model::Service* user : users) names.push_back(user->declared_name());
   names.erase(std::unique(names.begin(), names.end()), names.end());  // the parts of one service
   const std::string source = source_words(registry);
-  return {.severity = registry.service == nullptr || registry.guessed ? text::Severity::info : text::Severity::warning,
+  return {.severity = fragile ? text::Severity::warning : text::Severity::info,
           .message = fmt::format("the image of {} comes from {}: if that is lost too, a task that moves is rejected "
                                  "on each node that does not have the image yet",
                                  text::enumerate(names), source),
@@ -67,8 +68,9 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
   for (const auto& [address, found] : by_address) {
     const auto& [registry, users] = found;
-    if (registry.service == nullptr || !outlives_a_node(*registry.service, places))
-      findings.push_back(finding_on(registry, users));
+    const bool fragile =
+        registry.service != nullptr && !registry.guessed && !outlives_a_node(*registry.service, places);
+    findings.push_back(finding_on(registry, users, fragile));
   }
   return findings;
 }

@@ -41,7 +41,7 @@ bool limits_idle_time(std::string key) {
 /// `key` and `value` are in lower case. A variable without a default may have any value.
 bool is_short_enough(std::string_view key, std::string value) {
   if (value.starts_with('$')) return true;
-  if (value.ends_with("min")) value.resize(value.size() - 2);
+  if (value.ends_with("min")) value.erase(value.rfind("in"));  // Docker writes minutes as m
   int number = 0;
   const auto [end, error] = std::from_chars(value.data(), value.data() + value.size(), number);
   const bool plain = error == std::errc() && end == value.data() + value.size();

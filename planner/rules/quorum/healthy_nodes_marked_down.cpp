@@ -14,19 +14,19 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   const model::Cluster& cluster = facts.cluster;
   const std::optional<application::HeartbeatRisk> risk = application::find_heartbeat_risk(cluster, facts.application);
-  if (!risk || !risk->domain) return {};
-  const model::FailureDomain& domain = cluster.topology.domains[*risk->domain];
+  if (!risk) return {};
+  const std::string domain = risk->domain ? cluster.topology.domains[*risk->domain].id : "";
   const std::optional<model::StatedTime>& stated = cluster.network.dispatcher_heartbeat;
-  return {
-      {.severity = text::Severity::warning,
-       .message = fmt::format("losing {} takes {} managers at once: with {} heartbeat of {:g} s, healthy nodes may "
-                              "find no other manager in time, and Swarm marks them Down and restarts their tasks",
-                              domain.id, risk->managers, stated ? "a" : "the default", docker::heartbeat_of(cluster)),
-       .where = stated && !cluster.live ? stated->where : domain.where,
-       .place = domain.id,
-       .help = fmt::format("{}; Swarm then notices a dead worker after up to {:.0f} s",
-                           application::heartbeat_fix(cluster, *risk),
-                           std::ceil(failure::failover_times(risk->needed_s).down_leader_outside.most))}};
+  return {{.severity = text::Severity::warning,
+           .message = fmt::format("{} takes {} managers at once: with {} heartbeat of {:g} s, healthy nodes may "
+                                  "find no other manager in time, and Swarm marks them Down and restarts their tasks",
+                                  domain.empty() ? "a loss that a goal names" : "losing " + domain, risk->managers,
+                                  stated ? "a" : "the default", docker::heartbeat_of(cluster)),
+           .where = stated && !cluster.live ? stated->where : risk->where,
+           .place = domain,
+           .help = fmt::format("{}; Swarm then notices a dead worker after up to {:.0f} s",
+                               application::heartbeat_fix(cluster, *risk),
+                               std::ceil(failure::failover_times(risk->needed_s).down_leader_outside.most))}};
 }
 
 }  // namespace
