@@ -662,7 +662,7 @@ machines_of_plan() {
 
 # Given at init, never changed later.
 address_pools=(172.16.0.0/12)
-init_options=(--default-addr-pool 172.16.0.0/12)
+init_options=(--default-addr-pool 172.16.0.0/12 --dispatcher-heartbeat 10000ms)
 network='[172.16.0.0/12] /24 4789'
 ingress_mtu=1420
 
