@@ -8,7 +8,8 @@
 
 #include "cli/rehearse/docker.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 namespace {
 
 std::string unix_time(std::chrono::system_clock::time_point moment) {
@@ -38,4 +39,5 @@ std::vector<planner::drills::EngineIndex> marked_down_since(RehearsalContext& co
   return down;
 }
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli

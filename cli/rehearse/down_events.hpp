@@ -6,11 +6,13 @@
 
 #include "cli/rehearse/rehearsal_context.hpp"
 
-namespace cli::inline rehearse {
+namespace cli {
+inline namespace rehearse {
 
 /// Sorted. `witnesses` are managers that have run all the time; each remembers its last 256 events.
 std::vector<planner::drills::EngineIndex> marked_down_since(RehearsalContext& context,
                                                             const std::vector<planner::drills::EngineIndex>& witnesses,
                                                             std::chrono::system_clock::time_point since);
 
-}  // namespace cli::inline rehearse
+}  // namespace rehearse
+}  // namespace cli
