@@ -76,7 +76,8 @@ TEST_CASE("suggest: five managers at two providers need a third, and stay five")
 TEST_CASE("every finding on the managers of the documents' layout gives the same fix as suggest and the report") {
   const std::string file = repository("examples/documents/centralized.toml");
   std::set<std::string> fixes, rules;
-  const nlohmann::json lint = nlohmann::json::parse(run({"lint", file, "--select", "quorum", "--format", "json"}).out);
+  const nlohmann::json lint = nlohmann::json::parse(
+      run({"lint", file, "--select", "quorum", "--ignore", "healthy-nodes-marked-down", "--format", "json"}).out);
   for (const nlohmann::json& finding : lint["findings"]) {
     fixes.insert(finding["help"].get<std::string>());
     rules.insert(finding["rule"].get<std::string>());

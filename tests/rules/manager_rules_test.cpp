@@ -21,7 +21,7 @@ TEST_CASE("clean layouts have no findings") {
 TEST_CASE("the documents' layouts: five warnings and a hint; nothing without managers") {
   CHECK(rules_of(judge(documents_layout())) ==
         std::vector<std::string>{"manager-count-even", "manager-count-high", "two-sites-only",
-                                 "quorum-lost-with-domain", "healthy-nodes-marked-down", "quorum-lost-with-domain"});
+                                 "quorum-lost-with-domain", "quorum-lost-with-domain", "healthy-nodes-marked-down"});
   CHECK(judge(layout({{"us.west.az-1", 0, 1, 0, 10}, {"eu.north.az-1", 0, 1, 0, 10}})).empty());
 }
 

@@ -89,9 +89,11 @@ TEST_CASE("all documented rules exist, with their documented highest severity") 
 void check_bad(const rules::Rule& rule, const std::vector<text::Finding>& findings, std::string_view file) {
   CAPTURE(rule.name);
   CAPTURE(file);
-  CHECK_FALSE(findings.empty());
+  CHECK(std::ranges::any_of(findings, [&](const text::Finding& finding) { return finding.rule == rule.name; }));
   for (const text::Finding& finding : findings) {
     CAPTURE(finding.message);
+    // Whoever selects worker-down alone must still hear of workers that are all down.
+    if (rule.name == "all-nodes-down" && finding.rule == "worker-down") continue;
     CHECK(finding.rule == rule.name);
     CHECK(finding.severity <= rule.severity);
     // In the example itself, or in a file that it names.
