@@ -11,7 +11,7 @@ import tomllib
 
 from spec_files import run, run_json, run_seeds, toml_of
 
-SECTIONS = ("cluster", "defaults", "domains")
+SECTIONS = ("cluster", "defaults", "network", "domains")
 
 
 def random_spec(choose):

@@ -2,6 +2,7 @@
 #include <doctest/doctest.h>
 
 #include <algorithm>
+#include <vector>
 
 #include "tests/layout.hpp"
 #include "tests/rules/judge.hpp"
@@ -19,9 +20,10 @@ TEST_CASE("clean layouts have no findings") {
 }
 
 TEST_CASE("the documents' layouts: five warnings and a hint; nothing without managers") {
-  CHECK(rules_of(judge(documents_layout())) ==
-        std::vector<std::string>{"manager-count-even", "manager-count-high", "two-sites-only",
-                                 "quorum-lost-with-domain", "quorum-lost-with-domain", "healthy-nodes-marked-down"});
+  std::vector<std::string> rules = rules_of(judge(documents_layout()));
+  CHECK(std::erase(rules, "healthy-nodes-marked-down") == 1);
+  CHECK(rules == std::vector<std::string>{"manager-count-even", "manager-count-high", "two-sites-only",
+                                          "quorum-lost-with-domain", "quorum-lost-with-domain"});
   CHECK(judge(layout({{"us.west.az-1", 0, 1, 0, 10}, {"eu.north.az-1", 0, 1, 0, 10}})).empty());
 }
 
