@@ -32,8 +32,9 @@ TEST_CASE("the finding and the condition go together, and the heartbeat grows wi
       {zones(1, 1, 1), ""},          {zones(2, 2, 1), "\"10s\""},          {zones(3, 2, 2), "\"10s\""},
       {longer + zones(3, 2, 2), ""}, {longer + zones(4, 3, 2), "\"15s\""}, {zones(3, 1, 1), ""},  // a is fatal
       {zones(2, 2, 1, 0), ""}};                                                                   // only managers
-  for (const auto& [spec, needed] : cases) {
-    INFO(spec);
+  for (const auto& each : cases) {
+    INFO(each.first);
+    const auto& [spec, needed] = each;
     given.folder.write("cluster.toml", spec);
     CHECK(fix_for("cluster.toml").empty() == needed.empty());
     CHECK(has(fix_for("cluster.toml"), needed));

@@ -35,12 +35,13 @@ TEST_CASE("a registry in the Swarm is a condition of each restart, and is not th
     return std::string(registry).replace(registry.find('%'), 1, label) + "  web: {image: '" + host +
            "/shop/web:1', ports: ['80:80']}\n";
   };
-  for (const auto& [host, label] : std::vector<std::pair<std::string, std::string>>{
+  for (const auto& each : std::vector<std::pair<std::string, std::string>>{
            {"127.0.0.1:5000", ""},
            {"localhost:5000", "swarmplan.optional=true"},
            {"w1.example:5000", ""},
            {"images.example", "'traefik.http.routers.r.rule=Host(`images.example`)'"}}) {
-    INFO(host);
+    INFO(each.first);
+    const auto& [host, label] = each;
     const GivenStack given(stack(host, label));
     CHECK(has(conditions({"nodes.txt", "stack.yml"}), "registry in this Swarm"));
     const std::string report = GivenStack::words({"report", "nodes.txt", "stack.yml"});
