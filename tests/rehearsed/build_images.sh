@@ -1,0 +1,45 @@
+# Sourced by the scripts that build images from the programs of this machine, and write them with a real `docker save`.
+# shellcheck shell=bash
+# shellcheck disable=SC2154  # engines.sh sets engines_home
+
+# shellcheck source=tests/swarm/engines.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../swarm/engines.sh"
+# shellcheck source=tests/swarm/stand_in_images.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../swarm/stand_in_images.sh"
+postgres=$(find /usr/lib/postgresql -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1)
+export PATH=${postgres:-/nowhere}:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
+unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS_VERIFY
+saved=()
+
+# start_builder: call it after engines_enter. It changes the working directory.
+start_builder() {
+  cd "$engines_home" || exit
+  export DOCKER_CONFIG=$PWD/config
+  engine_start builder 192.0.2.11
+  disown
+  DOCKER_HOST=$(engine_socket builder)
+  export DOCKER_HOST
+  engines_wait
+}
+
+# begin NAME PROGRAM...: the folder images/NAME, with busybox, the programs and their libraries.
+begin() {
+  local applet
+  mkdir -p "images/$1"/{bin,etc,data,www/cgi-bin}
+  mkdir -m 1777 "images/$1/tmp"
+  cp "$(command -v busybox)" "images/$1/bin/"
+  for applet in $(busybox --list); do [[ -e images/$1/bin/$applet ]] || ln -s busybox "images/$1/bin/$applet"; done
+  printf '%s\n' 'root:x:0:0::/:/bin/sh' 'postgres:x:70:70::/tmp:/bin/sh' >"images/$1/etc/passwd"
+  printf '%s\n' 'root:x:0:' 'postgres:x:70:' >"images/$1/etc/group"
+  with_libraries "images/$1" "${@:2}"
+}
+
+# finish NAME TAG INSTRUCTION...: makes the folder an image, with these lines of a Dockerfile.
+finish() {
+  local instructions=("${@:3}")
+  tar -C "images/$1" -c . | docker import "${instructions[@]/#/--change=}" - "$2" >/dev/null
+  saved+=("$2")
+}
+
+# save FILE: all images that were finished.
+save() { docker save -o "$1" "${saved[@]}"; }
