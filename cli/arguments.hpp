@@ -210,7 +210,10 @@ struct DiagramArguments {
 };
 
 struct InitArguments {
-  std::string path = kDefaultSpec;
+  std::string path;     // empty: the default
+  std::string recipe;   // empty: a spec
+  std::string replace;  // the service
+  std::vector<std::string> in;
 };
 
 struct FmtArguments {

@@ -1,20 +1,132 @@
-// init: writes a spec to start from. It never overwrites a file.
+// init: writes a spec to start from, or a recipe. It never overwrites a file.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/disk.hpp"
+#include "cli/input_text.hpp"
 #include "cli/one_file.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/spec_language.hpp"
+#include "planner/commands/pipeline/start_project.hpp"
 
 namespace cli {
+namespace {
 
-ExitCode command(const InitArguments& arguments, Streams& streams) {
-  if (arguments.path == "-") {
-    print(streams, planner::pipeline::starter(), Look::source);
+bool is_file_at(const std::filesystem::path& path) {
+  std::error_code unreadable;
+  return std::filesystem::is_regular_file(path, unreadable);
+}
+
+/// Its name; empty if the folder has none.
+std::string compose_file_in(const std::filesystem::path& folder) {
+  for (const std::string_view name : planner::pipeline::compose_file_names())
+    if (is_file_at(folder / name)) return std::string(name);
+  return "";
+}
+
+planner::reference::StarterFolder starter_folder(const std::filesystem::path& folder) {
+  std::error_code unreadable;
+  const std::filesystem::path whole = std::filesystem::canonical(folder.empty() ? "." : folder, unreadable);
+  return {whole.filename().string(), compose_file_in(folder), is_file_at(folder / ".env")};
+}
+
+ExitCode init_spec(const std::string& path, Streams& streams) {
+  const std::filesystem::path folder = std::filesystem::path(path).parent_path();
+  const planner::reference::StarterFolder found = starter_folder(folder);
+  const std::string spec = planner::reference::starter_spec(found);
+  if (path == "-") {
+    print(streams, spec, Look::source);
     return ExitCode::done;
   }
-  write_file(arguments.path, std::string(planner::pipeline::starter()), false, false);
-  tell(streams, "wrote {}: three zones of one region. Edit it, then: swarmplan plan {}\n", arguments.path,
-       arguments.path);
+  write_file(path, spec, false, false);
+  const std::filesystem::path schema = folder / planner::reference::kStarterSchemaFile;
+  const bool writes_schema = !look_at(schema);
+  if (writes_schema) write_file(schema.string(), planner::pipeline::schema("cluster"), false, false);
+
+  const std::string values =
+      found.has_dot_env ? " --env-file " + planner::text::shell_word((folder / ".env").string()) : "";
+  if (found.compose_file.empty())
+    tell(streams, "wrote {}: three zones of one region. Edit it, then: swarmplan plan {}\n", path, path);
+  else
+    tell(streams, "wrote {}: {} on three zones of one region. Put your zones in, then: swarmplan report {}{}\n", path,
+         found.compose_file, planner::text::shell_word(path), values);
+  if (writes_schema) tell(streams, "wrote {}, with which an editor checks the spec as you type\n", schema.string());
   return ExitCode::done;
+}
+
+planner::pipeline::RecipeOrder order_of(const InitArguments& arguments, Streams& streams) {
+  planner::pipeline::RecipeOrder order{arguments.recipe, arguments.replace, {}, !arguments.in.empty()};
+  std::vector<std::string> names = arguments.in;
+  if (const std::string found = compose_file_in(""); names.empty() && !found.empty()) names.push_back(found);
+  for (const std::string& name : names) order.files.emplace_back(shown_name(name), read_text(name, streams));
+  return order;
+}
+
+/// Writes all files, or leaves none of them.
+void write_recipe_files(const std::filesystem::path& folder, const planner::recipes::WrittenRecipe& recipe) {
+  std::error_code failure;
+  for (const auto& [name, text] : recipe.files)
+    if (std::filesystem::exists(std::filesystem::symlink_status(folder / name, failure)))
+      throw Error(ExitCode::machine,
+                  fmt::format("{}: exists already and was not changed; name another folder", (folder / name).string()));
+  std::filesystem::create_directories(folder, failure);
+  if (failure)
+    throw Error(ExitCode::machine, fmt::format("{}: cannot be created: {}", folder.string(), failure.message()));
+  std::vector<std::filesystem::path> written;
+  try {
+    for (const auto& [name, text] : recipe.files) {
+      write_file((folder / name).string(), text, false, false);
+      written.push_back(folder / name);
+    }
+  } catch (const Error&) {
+    for (const std::filesystem::path& file : written) std::filesystem::remove(file, failure);
+    throw;
+  }
+}
+
+void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std::filesystem::path& folder,
+                     Streams& streams) {
+  const std::string stack = (folder / ordered.written.files.front().first).string();
+  const bool replaces = !ordered.found_in.empty();
+  tell(streams, "wrote {}: the service {}{}\n", stack, ordered.service,
+       replaces ? ", with the settings of your own" : ", with the recipe's own settings");
+  for (const std::string& note : ordered.written.notes) tell(streams, "{}\n", note);
+  if (replaces)
+    tell(streams, "Take the service {} out of {}.\n", ordered.service, planner::text::enumerate(ordered.found_in));
+  tell(streams, "Add the new file after your own, in the spec or with -c, and ask swarmplan report again.\n");
+  tell(streams, "Read {} before you deploy: the recipe starts without the data of the old service.\n",
+       (folder / "README.md").string());
+}
+
+ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
+  const planner::pipeline::RecipeOrder order = order_of(arguments, streams);
+  const planner::pipeline::OrderedRecipe ordered = planner::pipeline::order_recipe(order);
+  if (!ordered.findings.empty())
+    return report_invalid(ordered.findings, {order.files.begin(), order.files.end()}, streams);
+  if (!ordered.refusal.empty()) throw Error(ExitCode::bad_input, ordered.refusal);
+  if (arguments.path == "-") {
+    print(streams, ordered.written.files.front().second, Look::source);
+    for (const std::string& note : ordered.written.notes) tell(streams, "{}\n", note);
+    return ExitCode::done;
+  }
+  const std::string folder =
+      arguments.path.empty() ? planner::stackfile::default_folder(*planner::stackfile::find_recipe(arguments.recipe))
+                             : arguments.path;
+  write_recipe_files(folder, ordered.written);
+  tell_next_steps(ordered, folder, streams);
+  return ExitCode::done;
+}
+
+}  // namespace
+
+ExitCode command(const InitArguments& arguments, Streams& streams) {
+  if (!arguments.recipe.empty()) return init_recipe(arguments, streams);
+  return init_spec(arguments.path.empty() ? kDefaultSpec : arguments.path, streams);
 }
 
 }  // namespace cli

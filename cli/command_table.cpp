@@ -3,6 +3,8 @@
 #include <array>
 #include <utility>
 
+#include "planner/input/stackfile/fitting_recipe.hpp"
+
 namespace cli {
 namespace {
 
@@ -445,8 +447,29 @@ void add_rebalance(Options& options, Arguments& arguments) {
 }
 
 void add_init(Options& options, Arguments& arguments) {
-  std::string& path = std::get<InitArguments>(arguments).path;
-  options.push_back({"PATH", &path, "", "File to write", {.preset = path}});
+  InitArguments& init = std::get<InitArguments>(arguments);
+  options.push_back({"PATH", &init.path, "",
+                     "File to write, by default cluster.toml; - prints it. For a recipe a folder, by default "
+                     "recipes/NAME"});
+  std::vector<std::string> recipes;
+  for (const auto& recipe : planner::stackfile::tested_recipes()) recipes.emplace_back(recipe.name);
+  options.push_back({"--recipe",
+                     &init.recipe,
+                     "",
+                     "Write a tested stack that survives the loss of one of three nodes, in place of a spec",
+                     {.choices = std::move(recipes)}});
+  options.push_back({"--replace",
+                     &init.replace,
+                     "SERVICE",
+                     "The service whose name, networks, ports and passwords the recipe takes. Default: the only one "
+                     "that runs the same program",
+                     {.needs = "--recipe"}});
+  options.push_back({"--in",
+                     &init.in,
+                     "FILE",
+                     "A stack file or compose file with that service; repeatable. Default: the compose file of this "
+                     "folder",
+                     {.needs = "--recipe"}});
 }
 
 void add_fmt(Options& options, Arguments& arguments) {
@@ -575,7 +598,8 @@ constexpr Example kMaintain[] = {{"maintain cluster.toml", "the order in which t
                                  {"maintain --live --format sh >maintain.sh", "a script that does it", 0}};
 constexpr Example kRebalance[] = {{"rebalance swarm.json", "which services are uneven, and what evens them out", 0},
                                   {"rebalance --live --format sh | sh", "do it", 0}};
-constexpr Example kInit[] = {{"init", "write cluster.toml", 2}};
+constexpr Example kInit[] = {{"init", "write cluster.toml, for the compose file of this folder if it has one", 2},
+                             {"init --recipe postgres", "a PostgreSQL for three nodes, in place of yours", 0}};
 constexpr Example kFmt[] = {{"fmt cluster.toml", "print", 14}, {"fmt cluster.toml --check", "check in CI", 0}};
 constexpr Example kSchema[] = {{"schema", "JSON Schema of a spec", 8},
                                {"schema reference", "docs/spec.md", 0},
@@ -592,21 +616,20 @@ constexpr std::string_view kOperate = "Look after a running Swarm";
 constexpr std::string_view kLookUp = "Get help";
 
 constexpr std::array<CommandEntry, 23> kCommands{{
-    {kWrite, "init", "Write a commented spec to start from", start<InitArguments>, add_init, kInit},
+    {kWrite, "init", "Write a spec to start from, or a tested stack", start<InitArguments>, add_init, kInit},
     {kWrite, "import", "Print a running Swarm as a spec", start<ImportArguments>, add_import, kImport},
     {kWrite, "fmt", "Print a spec in canonical TOML", start<FmtArguments>, add_fmt, kFmt},
     {kCheck, "report", "Print what stops first, what each loss does, and what to change", start<ReportArguments>,
      add_report, kReport},
-    {kCheck, "suggest", "Print the best places for managers and data quorums",
-     start<SuggestArguments>, add_suggest, kSuggest},
+    {kCheck, "suggest", "Print the best places for managers and data quorums", start<SuggestArguments>, add_suggest,
+     kSuggest},
     {kCheck, "lint", "Find mistakes and risks in specs, stack files and running Swarms", start<LintArguments>, add_lint,
      kLint},
     {kCheck, "simulate", "Print what is left after failures, drains or network cuts", start<SimulateArguments>,
      add_simulate, kSimulate},
     {kCheck, "rehearse", "Try failures on real engines that it boots on this machine", start<RehearseArguments>,
      add_rehearse, kRehearse},
-    {kCheck, "diagram", "Draw the layout and the services, also after a failure",
-     start<DiagramArguments>, add_diagram,
+    {kCheck, "diagram", "Draw the layout and the services, also after a failure", start<DiagramArguments>, add_diagram,
      kDiagram},
     {kCheck, "dns", "Print which load balancers clients get from DNS", start<DnsArguments>, add_dns, kDns},
     {kDeploy, "plan", "Write every file needed to run the layout, and print the report", start<PlanArguments>, add_plan,
@@ -619,7 +642,8 @@ constexpr std::array<CommandEntry, 23> kCommands{{
      add_snapshot, kSnapshot},
     {kOperate, "drift", "Print how a running Swarm differs from its spec, and the fixes", start<DriftArguments>,
      add_drift, kDrift},
-    {kOperate, "migrate", "Print safe steps from one layout to another", start<MigrateArguments>, add_migrate, kMigrate},
+    {kOperate, "migrate", "Print safe steps from one layout to another", start<MigrateArguments>, add_migrate,
+     kMigrate},
     {kOperate, "maintain", "Print a safe order to reboot or upgrade all nodes", start<MaintainArguments>, add_maintain,
      kMaintain},
     {kOperate, "rebalance", "Print the updates that spread the tasks evenly again", start<RebalanceArguments>,

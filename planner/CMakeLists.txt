@@ -56,13 +56,15 @@ room(planner/output/machines USES scripts)
 room(planner/output/changes USES scripts migration)
 room(planner/output/dns USES report)
 room(planner/output/reference USES languages layout)
+room(planner/output/recipes USES stackfile)
 room(planner/output/emit USES runbook deployment machines dns diagram)
 
 # The steps of each command.
 room(planner/commands/drills USES report)
-room(planner/commands/pipeline USES intake compose findings reference emit drills changes)
+room(planner/commands/pipeline USES intake compose findings reference recipes emit drills changes)
 room(planner/commands/lint USES pipeline)
 embed(planner schemas)
+embed_recipes(planner examples/recipes)
 
 set_source_files_properties(planner/base/text/fmt_code.cpp planner/base/toml_text/toml_code.cpp PROPERTIES
   COMPILE_OPTIONS -w SKIP_PRECOMPILE_HEADERS ON SKIP_UNITY_BUILD_INCLUSION ON)

@@ -30,3 +30,16 @@ function(embed target folder)
   add_dependencies(embedded ${step})
   target_include_directories(${target} PRIVATE ${headers})
 endfunction()
+
+# embed_recipes(TARGET FOLDER): "embedded/recipe_files.hpp" has the files that `init --recipe` writes.
+function(embed_recipes target folder)
+  set(folder ${CMAKE_SOURCE_DIR}/${folder})
+  file(GLOB files CONFIGURE_DEPENDS ${folder}/*/*.yml ${folder}/*/*.md)
+  set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_recipes.cmake)
+  set(header ${CMAKE_BINARY_DIR}/generated/embedded/recipe_files.hpp)
+  add_custom_command(OUTPUT ${header} DEPENDS ${files} ${script} COMMENT "Embedding the recipes"
+    COMMAND ${CMAKE_COMMAND} -DFOLDER=${folder} -DOUTPUT=${header} -P ${script} VERBATIM)
+  add_custom_target(embedded_recipes DEPENDS ${header})
+  add_dependencies(${target} embedded_recipes)
+  add_dependencies(embedded embedded_recipes)
+endfunction()

@@ -232,6 +232,9 @@ foreach(name random_moves random_advice)
     $<TARGET_FILE:swarmplan> 500)
 endforeach()
 
+add_oracle_test(NAME follow_advice COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/journey/follow_advice.py $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME recipe_scripts COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/recipes/inline_scripts.py)
+
 # The optimum of suggest against CBC, a solver for integer programs.
 add_oracle_test(NAME suggest_against_cbc
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/bench/suggest_against_cbc.py $<TARGET_FILE:swarmplan> --check)

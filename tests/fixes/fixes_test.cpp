@@ -67,8 +67,7 @@ TEST_CASE("a label is not given to more nodes if a database would then start wit
   CHECK(lines_of(fix_of(with_db, "web")) == "[services.web]\nwhere = []\n");
   CHECK(fix_of(with_db, "db")["changes"].empty());
   CHECK(says(fix_of(with_db, "db"), "db needs standbys"));
-  CHECK(says(fix_of(with_db, "db"), "\"PostgreSQL on three zones\""));
-  CHECK(read_file(repository("docs/recipes.md")).find("## PostgreSQL on three zones") != std::string::npos);
+  CHECK(says(fix_of(with_db, "db"), "`swarmplan init --recipe postgres --replace db`"));
 }
 
 TEST_CASE("in a running Swarm only the member that shares a zone moves, and the advice names the move") {

@@ -2,14 +2,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/distribution/advice_words.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
 #include "planner/analysis/fixes/proposals.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/input/stackfile/database_server.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -17,34 +15,21 @@ namespace {
 using application::Cause;
 using application::Kind;
 
-constexpr std::array<std::pair<std::string_view, std::string_view>, 5> kReplicated{{
-    {"PostgreSQL", "with Patroni, as in the recipe \"PostgreSQL on three zones\" in docs/recipes.md"},
-    {"MySQL", "with group replication, as in docs/data-quorums.md"},
-    {"MariaDB", "with Galera, as in docs/data-quorums.md"},
-    {"MongoDB", "as a replica set, as in docs/data-quorums.md"},
-    {"Redis", "with Sentinel, as in docs/data-quorums.md"},
-}};
-
 std::string how_to_declare(const model::Cluster& cluster, std::string_view value) {
   return cluster.live || cluster.as_written ? fmt::format("the label swarmplan.data={}", value)
                                             : fmt::format("`data = \"{}\"`", value);
 }
 
-std::string on_store(const Asked& asked) {
+std::string on_store(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
-  const bool cache = part.importance == application::Importance::cache;
-  const std::string_view served =
-      cache ? "Redis" : stackfile::database_served(asked.cluster().services[*asked.service]);
-  const auto known = std::ranges::find(kReplicated, served, &std::pair<std::string_view, std::string_view>::first);
-  const std::string words =
-      fmt::format("to keep the application up, {} needs standbys. Use a managed {}, or replicate it {}", part.id,
-                  part.importance == application::Importance::database ? "database" : "service",
-                  known == kReplicated.end() ? "as docs/data-quorums.md describes" : known->second);
-  if (!cache) return words;
-  return then(
-      words,
-      fmt::format("if it is a cache that may start empty, {} is all that it needs: then do not hold it to a node",
-                  how_to_declare(asked.cluster(), "disposable")));
+  fix.replacement =
+      replacement_of_store(asked.cluster(), *asked.service, part.importance == application::Importance::database);
+  if (part.importance != application::Importance::cache)
+    return fmt::format("to keep the application up, {} needs standbys", part.id);
+  return fmt::format(
+      "if {0} is a cache that may start empty, {1} is all that it needs: then do not hold it to a node. Otherwise {0} "
+      "needs standbys",
+      part.id, how_to_declare(asked.cluster(), "disposable"));
 }
 
 /// For a service that stops because its data stays behind; empty if its tasks may be a cluster.
@@ -64,9 +49,9 @@ std::string on_data(const Asked& asked, Fix& fix) {
     return then(
         fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
                     part.id),
-        then(volume, on_store(asked)));
-  if (part.store) return then(volume, on_store(asked));
-  fix.only_copy = fix.words.empty() && !part.hazard && volume.empty();
+        then(volume, on_store(asked, fix)));
+  if (part.store) return then(volume, on_store(asked, fix));
+  fix.only_copy = fix.words.empty() && volume.empty();
   return then(volume, shared_storage_words(asked.cluster(), {part.id}));
 }
 
@@ -219,8 +204,8 @@ void say_what_is_left(const Asked& asked, Fix& fix) {
   fix.rest =
       asked.cause == Cause::volume && part.data.held ? on_held_volume(asked, *part.data.held) : open_question(asked);
   if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
-  if (own_data && part.hazard) fix.rest = then(fmt::format("fix for {}: {}", part.id, part.hazard->fix), fix.rest);
-  if (!fix.rest.empty()) return;
+  if (own_data && part.hazard) fix.finding = fmt::format("fix for {}: {}", part.id, part.hazard->fix);
+  if (!fix.rest.empty() || !fix.finding.empty()) return;
   const std::string name = application::part_name(part), further = fix.words.empty() ? "" : " any further";
   if (const std::string reason = reason_of(asked); !reason.empty())
     fix.rest = fmt::format("other nodes cannot help {}{}: {}", name, further, reason);

@@ -82,6 +82,7 @@ void merge(Edit& edit, const Edit& more) {
     own.job = own.job || other.job;
     own.second_replica = own.second_replica || other.second_replica;
   }
+  edit.active_managers = edit.active_managers || more.active_managers;
   append(edit.nodes, more.nodes);
   append(edit.labels, more.labels);
   append(edit.links, more.links);
@@ -92,6 +93,8 @@ model::Cluster edited(model::Cluster cluster, const Edit& edit) {
   const bool planned = !cluster.live && !cluster.as_written;
   if (planned) stackfile::remove_spread_labels(cluster);
   for (const NewNode& node : edit.nodes) model::insert_node(cluster, node.name, node.pool, node.domains);
+  for (model::Pool& pool : cluster.topology.pools)
+    if (edit.active_managers && pool.role == model::Role::manager) pool.availability = model::Availability::active;
   NodesByName nodes;
   for (const model::NodeIndex node : cluster.topology.nodes.indices())
     nodes.emplace(cluster.topology.nodes[node].id, node);

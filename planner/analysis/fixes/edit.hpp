@@ -42,6 +42,7 @@ struct Edit {
   std::vector<std::pair<model::PlaceIndex, model::PlaceIndex>> links = {};
   /// By index in Cluster::quorums: all members outside the stack, each a place or a host name.
   std::map<std::size_t, std::vector<std::string>> members = {};
+  bool active_managers = false;  // the managers of a spec run tasks
 };
 
 /// Adds what `more` changes to `edit`.

@@ -40,6 +40,7 @@ struct Recipe {
 const std::vector<Recipe>& recipes() {
   static const std::vector<Recipe> kRecipes{
       {{give_missing_labels}, true},
+      {{activate_managers}, true},
       {{let_restart}},
       {{keep_apart_in_place}},
       {{pin_members}, true},
@@ -266,7 +267,7 @@ class FixSearch {
     }
     if (base().losses_of(id).empty()) return;
     say_what_is_left(base().ask(id), fix);
-    if (untried_.contains(id) && !fix.only_copy)
+    if (untried_.contains(id) && !fix.only_copy && !fix.replacement)
       fix.rest = fmt::format("the input is too large to try every change for {}. Make the others, and ask again", name);
   }
 
@@ -287,7 +288,14 @@ std::string then(const std::string& first, const std::string& second) {
   return first + ". " + text::upper(second.substr(0, 1)) + second.substr(1);
 }
 
-std::string Fix::advice() const { return then(gain.empty() ? words : words + ". With that, " + gain, rest); }
+std::string Fix::tried() const { return gain.empty() ? words : words + ". With that, " + gain; }
+
+std::string Fix::advice() const {
+  std::string all = then(tried(), then(finding, rest));
+  if (!replacement) return all;
+  all = then(all, replacement->words);
+  return replacement->command.empty() ? all : fmt::format("{}: `{}`", all, replacement->command);
+}
 
 Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
   const auto is_at_risk = [](const application::Part& part) {

@@ -2,23 +2,29 @@
 // What to change for each weak part of the application. Reports, findings and `suggest` all take their advice from
 // here.
 #include <map>
+#include <optional>
 #include <string>
 
 #include "planner/analysis/fixes/edit.hpp"
+#include "planner/analysis/fixes/replacement.hpp"
 #include "planner/analysis/fixes/standing.hpp"
 
 namespace planner::fixes {
 
 /// Its texts start in lower case, have no full stop at their end, and may be empty.
 struct Fix {
-  Edit edit = {};           // tried, together with those of the other parts
-  std::string words = {};   // the edit, and what to know before making it
-  std::string gain = {};    // "etcd survives the loss of one node or one zone"
-  std::string rest = {};    // why the part stays weak even so, and what it would take
-  bool only_copy = false;   // `rest` is that of any service whose data is on one node
-  bool only_holds = false;  // the edit holds it to the node of its data, and changes nothing else
+  Edit edit = {};                               // tried, together with those of the other parts
+  std::string words = {};                       // the edit, and what to know before making it
+  std::string gain = {};                        // "etcd survives the loss of one node or one zone"
+  std::string rest = {};                        // why the part stays weak even so, and what it would take
+  bool only_copy = false;                       // `rest` is that of any service whose data is on one node
+  bool only_holds = false;                      // the edit holds it to the node of its data, and changes nothing else
+  std::string finding = {};                     // the fix of a finding that keeps it from working even before a loss
+  std::optional<Replacement> replacement = {};  // what can take its place; it follows `rest`
 
-  /// All three texts.
+  /// `words` and `gain`.
+  std::string tried() const;
+  /// All texts, and the command of the replacement.
   std::string advice() const;
 };
 

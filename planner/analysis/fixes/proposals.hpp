@@ -45,6 +45,9 @@ bool add_replica(const Asked& asked, Fix& fix);
 // missing_labels.cpp
 bool give_missing_labels(const Asked& asked, Fix& fix);
 
+// activate_managers.cpp
+bool activate_managers(const Asked& asked, Fix& fix);
+
 // quorum_proposals.cpp
 bool pin_members(const Asked& asked, Fix& fix);
 bool move_outside_members(const Asked& asked, Fix& fix);
@@ -77,7 +80,7 @@ std::vector<model::NodeIndex> nodes_of(const Asked& asked);
 std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vector<model::NodeIndex>& present,
                                             const std::vector<model::NodeIndex>& others);
 
-/// Fix::rest and Fix::only_copy, in beyond_placement.cpp.
+/// Fix::rest and the fields after it, in beyond_placement.cpp.
 void say_what_is_left(const Asked& asked, Fix& fix);
 
 /// It has Docker's socket, and may ask a manager through it today.

@@ -15,8 +15,6 @@
 
 namespace planner::pipeline {
 
-std::string_view starter() { return reference::starter_spec(); }
-
 Formatted format(std::string_view text, std::string_view file) {
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "fmt")) return {{}, {std::move(*refused)}};
   toml_text::TomlReading reading = toml_text::read_toml(text, file);

@@ -1,6 +1,5 @@
 #pragma once
-// The commands that help to write a spec: `init` gives a first one, `fmt` formats one, and `schema` prints the schemas
-// and reference pages.
+// The commands that help to write a spec: `fmt` formats one, and `schema` prints the schemas and reference pages.
 #include <string>
 #include <string_view>
 #include <vector>
@@ -8,9 +7,6 @@
 #include "planner/base/text/finding.hpp"
 
 namespace planner::pipeline {
-
-/// The spec that `swarmplan init` writes.
-std::string_view starter();
 
 struct Formatted {
   std::string text;

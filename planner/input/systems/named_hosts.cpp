@@ -53,6 +53,17 @@ void add_value(const Setting& setting, std::vector<HostWord>& words) {
     words.push_back({word.substr(word.rfind('@') + 1), certain});
 }
 
+/// A script that reads $POSTGRES_DB does not name the service db of a stack postgres.
+void remove_own_variables(const ProgramSettings& settings, std::vector<HostWord>& words) {
+  std::set<std::string_view> variables;
+  for (const Setting& setting : settings.settings)
+    if (!setting.is_flag() && contains_any(setting.key, {"_"})) variables.insert(setting.key);
+  std::erase_if(words, [&](const HostWord& word) {
+    const std::vector<std::string> parts = split_at(word.name, "${}:");
+    return !parts.empty() && variables.contains(parts.front());
+  });
+}
+
 }  // namespace
 
 ServiceNames::ServiceNames(std::span<const NamedService> services) {
@@ -125,6 +136,7 @@ std::vector<HostWord> host_words_of(const ProgramSettings& settings) {
     words.push_back(
         {settings.words[i], has_word(before, {"wait", "waitfor", "waitforit"}) || before == "nc" || before == "ping"});
   }
+  remove_own_variables(settings, words);
   // The first label of a name in the public DNS says nothing: grafana.example.com is not the service grafana.
   std::erase_if(words, [](const HostWord& word) {
     return std::ranges::count(word.name, '.') > (word.name.starts_with("tasks.") ? 2 : 1) ||

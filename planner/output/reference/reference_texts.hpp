@@ -1,7 +1,6 @@
 #pragma once
 // Prints schemas and reference pages. Those of the spec come from its declaration in planner/input/layout/records.hpp.
 #include <string>
-#include <string_view>
 
 namespace planner::reference {
 
@@ -13,8 +12,5 @@ std::string emit_spec_reference();
 
 /// How each key of a compose file is converted, in Markdown.
 std::string emit_compose_reference();
-
-/// The spec that `swarmplan init` writes: small, commented, without findings.
-std::string_view starter_spec();
 
 }  // namespace planner::reference

@@ -1,26 +1,56 @@
-// The spec that `swarmplan init` writes: small, commented, without findings.
-#include "planner/output/reference/reference_texts.hpp"
+#include "planner/output/reference/starter_spec.hpp"
+
+#include <fmt/format.h>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
 
 namespace planner::reference {
+namespace {
 
-std::string_view starter_spec() {
-  return R"(# A Swarm over three zones of one region. Any one zone may die: 2 of 3 managers are left, 2 are needed.
-# What it survives:   swarmplan report cluster.toml
-# Mistakes and risks: swarmplan lint cluster.toml
-# All that it needs:  swarmplan plan cluster.toml
+constexpr std::string_view kStarterHead = R"(#:schema ./{schema}
+# A Swarm over three zones of one region. Any one zone may die: 2 of 3 managers are left, 2 are needed.
+# What it survives:   swarmplan report cluster.toml{options}
+# Mistakes and risks: swarmplan lint cluster.toml{options}
+# All that it needs:  swarmplan plan cluster.toml{options}
 
 [cluster]
-name = "shop"             # the stack's name: services become shop_web …
-# engine = "28.5"         # lowest Docker Engine version in the swarm
+# engine = "28.5"           # lowest Docker Engine version in the swarm
+name = "{name}"{gap}# the stack's name: services become {name}_web …
 
-[goals]                   # what must hold; lint makes a goal missed an error
-survive = { zone = 1 }    # any one zone may die
+[goals]                     # what must hold; lint makes a goal missed an error
+survive     = {{ zone = 1 }}  # the managers keep their quorum if any one zone dies
+application = {{ zone = 1 }}  # and the application works, or recovers by itself
 
+[network]
+# Overlay networks are cut from this range. It must not overlap the network of your machines, and cannot change later.
+address_pool = "10.77.0.0/16"
 # With two or three managers in one zone, its loss can make Swarm mark healthy nodes Down. Then add:
-# [network]
 # dispatcher_heartbeat = "10s"
 
+)";
+
+constexpr std::string_view kStarterWithCompose = R"([stack]
+compose = [{}]
+
 # A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
+# they are named fra-a-manager-1, fra-a-worker-1 … List existing machines in their zone by name:
+# nodes = [{{ hostname = "mgr-1", role = "manager", address = "10.0.1.11" }}]
+[fra.a]
+managers = 1
+workers  = 1
+
+[fra.b]
+managers = 1
+workers  = 1
+
+[fra.c]
+managers = 1
+workers  = 1
+)";
+
+constexpr std::string_view kStarterWithExample =
+    R"(# A place with roles is a zone, a place of zones a region. `managers` and `workers` count nodes;
 # they are named fra-a-manager-1, fra-a-worker-1, fra-a-worker-2 …
 [fra.a]
 managers     = 1
@@ -46,7 +76,36 @@ nodes = [
 image    = "nginx:1.27"
 replicas = 6
 ports    = ["8080:80"]
+
+# Or take the services from your own file:
+# [stack]
+# compose = ["docker-compose.yml"]
 )";
+
+/// As Compose names a project after its folder.
+std::string stack_name_of(const StarterFolder& folder) {
+  constexpr std::size_t kLongest = 20;  // Swarm limits the whole name of a service
+  if (folder.compose_file.empty()) return "shop";
+  std::string name;
+  for (const char c : text::lower_case(folder.name))
+    if (text::is_ascii_alnum(c) || (c == '-' && !name.empty())) name += c;
+  name = name.substr(0, kLongest);
+  name.erase(name.find_last_not_of('-') + 1);
+  return name.empty() ? "app" : name;
+}
+
+}  // namespace
+
+std::string starter_spec(const StarterFolder& folder) {
+  constexpr std::size_t kRoomForName = 19;  // up to the column of the comments
+  const std::string name = stack_name_of(folder);
+  const std::string gap(name.size() < kRoomForName ? kRoomForName - name.size() : 2, ' ');
+  const bool needs_values = !folder.compose_file.empty() && folder.has_dot_env;
+  const std::string head =
+      fmt::format(kStarterHead, fmt::arg("schema", kStarterSchemaFile), fmt::arg("name", name), fmt::arg("gap", gap),
+                  fmt::arg("options", needs_values ? " --env-file .env" : ""));
+  if (folder.compose_file.empty()) return head + std::string(kStarterWithExample);
+  return head + fmt::format(kStarterWithCompose, toml_text::TomlLanguage::quote(folder.compose_file));
 }
 
 }  // namespace planner::reference

@@ -12,6 +12,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/replacement_steps.hpp"
 #include "planner/rules/placement_fix.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -30,7 +31,16 @@ struct Advice {
   std::string words;
   std::vector<std::string> lines = {};  // that the user adapts
   fixes::Edit edit = {};
+  std::vector<FixLines> untried = {};  // after the lines of the edit
 };
+
+void add_steps(std::vector<FixLines> steps, int depth, Section& section) {
+  for (FixLines& each : steps) {
+    section.blocks.emplace_back(Paragraph{std::move(each.lead), "", "", depth});
+    if (!each.lines.empty())
+      section.blocks.emplace_back(Listing{std::move(each.language), std::move(each.lines), depth});
+  }
+}
 
 /// Empty if nothing about the managers is wrong, or only that one place holds every node.
 std::string fix_of_managers(const rules::Facts& facts) {
@@ -74,8 +84,45 @@ Advice holding_advice(const rules::Facts& facts, const std::vector<const applica
     advice.words =
         fmt::format("Hold {} to the nodes that have their data, so that they wait instead of starting empty.",
                     text::enumerate(names));
+  if (!names.empty()) advice.words += " Skip this step if you make the changes below right away.";
   return advice;
 }
+
+/// The advice for one part. Without `tried` it leaves out the edit, which another step has.
+Advice advice_of(const rules::Facts& facts, const fixes::Fix& fix, bool tried, const std::string& finding) {
+  std::string words = fixes::then(tried ? fix.tried() : "", fixes::then(finding, fix.rest));
+  if (fix.replacement) words = fixes::then(words, fix.replacement->words);
+  return {as_sentence(words),
+          {},
+          tried ? fix.edit : fixes::Edit(),
+          fix.replacement ? replacement_steps(facts, *fix.replacement) : std::vector<FixLines>()};
+}
+
+/// The recipe for Traefik, which stands in place of the fixes of the findings that it removes.
+class ProxyAdvice {
+ public:
+  explicit ProxyAdvice(const rules::Facts& facts)
+      : facts_(facts),
+        replacement_(fixes::replacement_of_proxy({facts.cluster, facts.stack, facts.application, facts.verdict})) {}
+
+  bool covers(const model::Hazard& hazard) const {
+    return replacement_ && fixes::goes_with_proxy(facts_.cluster, *replacement_, hazard);
+  }
+
+  void add_to(std::vector<Advice>& advice) const {
+    if (!replacement_) return;
+    Advice own{as_sentence(replacement_->words), {}, {}, replacement_steps(facts_, *replacement_)};
+    const model::Hazard* worst = nullptr;
+    for (const model::Hazard& hazard : facts_.cluster.hazards)
+      if (covers(hazard) && !hazard.fix.empty() && (worst == nullptr || hazard.kind > worst->kind)) worst = &hazard;
+    if (worst != nullptr) own.untried.push_back({fmt::format("To keep your own instead: {}.", worst->fix), "", "", {}});
+    advice.push_back(std::move(own));
+  }
+
+ private:
+  const rules::Facts& facts_;
+  std::optional<fixes::Replacement> replacement_;
+};
 
 /// By each fix, the services that need it.
 using ServicesByFix = std::map<std::string, std::vector<std::string>>;
@@ -87,23 +134,24 @@ void add_hazard_fixes(std::string_view lead, const ServicesByFix& by_fix, std::v
 }
 
 /// The parts that a finding keeps from working. Those that it leaves weak or in doubt have advice of their own.
-ServicesByFix hindered_services(const application::Application& all) {
+ServicesByFix hindered_services(const application::Application& all, const ProxyAdvice& proxy) {
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
   for (const application::Part& part : all.parts)
     if (part.kind == application::Kind::service && part.hazard && !part.hazard->fix.empty() &&
-        (part.hindered() || part.is_member()) && application::counts_for_verdict(part, quorums))
+        !proxy.covers(*part.hazard) && (part.hindered() || part.is_member()) &&
+        application::counts_for_verdict(part, quorums))
       by_fix[part.hazard->fix].push_back(part.id);
   return by_fix;
 }
 
-ServicesByFix services_with_conditions(const rules::Facts& facts) {
+ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdvice& proxy) {
   std::set<std::pair<std::string, std::string>> told;  // the part, and the clause
   for (const auto& [part, condition] : application::conditions_of(facts.cluster, facts.application))
     if (!part.empty()) told.emplace(part, condition.clause);
   ServicesByFix by_fix;
   for (const model::Hazard& hazard : facts.cluster.hazards)
-    if (!hazard.fix.empty() && told.erase({hazard.service, hazard.condition.clause}) > 0)
+    if (!hazard.fix.empty() && !proxy.covers(hazard) && told.erase({hazard.service, hazard.condition.clause}) > 0)
       by_fix[hazard.fix].push_back(hazard.service);
   return by_fix;
 }
@@ -120,7 +168,7 @@ void add_idle_services(const Survey& survey, std::vector<Advice>& advice) {
                      text::enumerate(names))});
 }
 
-std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
+std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& proxy, bool all) {
   const rules::Facts& facts = survey.facts;
   std::vector<std::string> only_copies, left_out;
   const std::vector<const application::Part*> parts = parts_with_advice(facts);
@@ -130,24 +178,29 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, bool all) {
   std::string managers = fix_of_managers(facts);
   Advice holding = holding_advice(facts, parts);
   std::vector<Advice> advice, following;
-  add_hazard_fixes("Fix for", hindered_services(facts.application), advice);
+  add_hazard_fixes("Fix for", hindered_services(facts.application, proxy), advice);
   add_idle_services(survey, advice);
   for (const application::Part* part : parts) {
     const fixes::Fix* fix = rules::fix_of(facts, *part);
     if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
     if (fix == nullptr || part->hindered()) continue;
     if (fix->only_holds && !holding.words.empty()) advice.push_back(std::exchange(holding, {}));
+    const std::string finding = part->hazard && proxy.covers(*part->hazard) ? "" : fix->finding;
+    if (fix->only_copy && !finding.empty()) advice.push_back({as_sentence(finding)});
     if (fix->only_copy && part->id != only_copies.front()) continue;
     const bool follows_others = !fix->gain.empty() && lines_of(facts, fix->edit).empty();
     if (!all && advice.size() + following.size() >= kFixesAtMost)
       left_out.push_back(part->id);
     else if (fix->only_copy)
-      advice.push_back({as_sentence(fixes::shared_storage_words(facts.cluster, only_copies))});
-    else if (fix->only_holds)
-      advice.push_back({as_sentence(fix->rest)});
+      advice.push_back({as_sentence(fixes::shared_storage_words(facts.cluster, only_copies)),
+                        {},
+                        {},
+                        shared_volume_steps(facts, only_copies)});
     else
-      (follows_others ? following : advice).push_back({as_sentence(fix->advice()), {}, fix->edit});
+      (follows_others && !fix->only_holds ? following : advice)
+          .push_back(advice_of(facts, *fix, !fix->only_holds, finding));
   }
+  proxy.add_to(advice);
   std::ranges::move(following, std::back_inserter(advice));
   if (!left_out.empty())
     advice.push_back({fmt::format("`swarmplan report {} --details` has the advice for {}.", input_words(facts),
@@ -169,10 +222,11 @@ void add_heartbeat_fix(const rules::Facts& facts, std::vector<Advice>& advice) {
 }
 
 /// What would settle each part whose state is not known, the first few.
-void add_settling(const Survey& survey, std::vector<Advice>& advice) {
+void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Advice>& advice) {
   const model::Cluster& cluster = survey.facts.cluster;
   std::set<std::string> said;
   const auto add = [&](const application::Part& part, application::Cause cause) {
+    if (cause == application::Cause::settings && part.hazard && proxy.covers(*part.hazard)) return;
     std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
     if (said.size() == kSettledAtMost || !said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
@@ -187,6 +241,20 @@ void add_settling(const Survey& survey, std::vector<Advice>& advice) {
       add(*weak.hit.part, weak.hit.outcome.cause);
   for (const application::Part* part : survey.verdict.unchecked)
     if (!part->stands_for_all || part->is_hosts()) add(*part, application::Cause::not_checked);
+}
+
+/// The services without a node, to which a fix above gives one.
+std::set<std::string> services_given_nodes(const rules::Facts& facts) {
+  std::set<std::string> services;
+  for (const application::Part* part : facts.verdict.stopped) {
+    const fixes::Fix* fix = rules::fix_of(facts, *part);
+    if (fix == nullptr || fix->gain.empty()) continue;
+    services.insert(part->id);
+    if (part->kind != application::Kind::quorum) continue;
+    const std::vector<std::string>& members = facts.cluster.quorums[*part->quorum].services;
+    services.insert(members.begin(), members.end());
+  }
+  return services;
 }
 
 /// True if requests are known to go to a service of the application, so that the others are not its main one.
@@ -233,21 +301,20 @@ std::string optional_hint(const Survey& survey) {
 }  // namespace
 
 void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Section& section) {
-  for (FixLines& each : lines_of(facts, edit)) {
-    section.blocks.emplace_back(Paragraph{std::move(each.lead), "", "", depth});
-    section.blocks.emplace_back(Listing{std::move(each.language), std::move(each.lines), depth});
-  }
+  add_steps(lines_of(facts, edit), depth, section);
 }
 
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
-  std::vector<Advice> fixes = fixes_of_parts(survey, all);
-  add_settling(survey, fixes);
+  const ProxyAdvice proxy(survey.facts);
+  std::vector<Advice> fixes = fixes_of_parts(survey, proxy, all);
+  add_settling(survey, proxy, fixes);
   if (survey.verdict.weakest == nullptr)
-    add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts), fixes);
+    add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts, proxy), fixes);
   add_heartbeat_fix(survey.facts, fixes);
   std::set<std::pair<std::string, std::string>> fixed;  // rule and service
   for (const model::Hazard& hazard : survey.facts.cluster.hazards)
     if (hazard.kind != text::Bearing::Kind::condition) fixed.emplace(hazard.rule, hazard.service);
+  const std::set<std::string> given_nodes = services_given_nodes(survey.facts);
   std::ptrdiff_t in_front = 0;
   std::set<std::pair<std::string, std::string>> shown;  // one error of each rule, but each service that runs nowhere
   for (const text::Finding& finding : findings) {
@@ -256,6 +323,7 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
         fixed.contains({finding.rule, finding.place}))
       continue;
     const bool runs_nowhere = finding.rule == "service-unplaceable" || finding.rule == "stack-unplaceable";
+    if ((runs_nowhere || finding.rule == "label-missing") && given_nodes.contains(finding.place)) continue;
     // What keeps a service from starting comes before what would make it survive.
     const bool first =
         rule != nullptr && rule->harm == model::Harm::start && !survey.verdict.stopped.empty() && !survey.facts.now;
@@ -267,10 +335,11 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   }
   Section section{"What to change", {}, Purpose::changes};
   int number = 0;
-  for (const auto& [words, lines, edit] : fixes) {
+  for (const auto& [words, lines, edit, untried] : fixes) {
     section.blocks.emplace_back(Paragraph{words, "", fixes.size() == 1 ? "" : fmt::format("{}.", ++number), 0});
     for (const std::string& line : lines) section.blocks.emplace_back(Command{line, fixes.size() == 1 ? 0 : 1});
     add_lines(survey.facts, edit, fixes.size() == 1 ? 0 : 1, section);
+    add_steps(untried, fixes.size() == 1 ? 0 : 1, section);
   }
   if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
 

@@ -168,6 +168,7 @@ class FixPrinter {
   }
 
   void add_layout() {
+    if (edit_.active_managers) files_[0].insert(files_[0].end(), {"[defaults.managers]", "availability = \"active\""});
     for (const auto& [quorum, members] : edit_.members) {
       files_[0].push_back(fmt::format("[quorums.{}]", toml_text::toml_key(cluster_.quorums[quorum].id).text()));
       add_list(files_[0], "members", members);

@@ -49,8 +49,10 @@ Json json_fixes(const rules::Facts& facts) {
                          {"language", each.language},
                          {"where", each.lead},
                          {"lines", each.lines}});
-    all.push_back(
-        {{"id", id.second}, {"advice", fix.advice()}, {"changes", std::move(changes)}, {"complete", fix.rest.empty()}});
+    all.push_back({{"id", id.second},
+                   {"advice", fix.advice()},
+                   {"changes", std::move(changes)},
+                   {"complete", fix.rest.empty() && fix.finding.empty()}});
   }
   return all;
 }

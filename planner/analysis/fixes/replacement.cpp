@@ -1,0 +1,149 @@
+#include "planner/analysis/fixes/replacement.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <set>
+#include <utility>
+
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/fitting_recipe.hpp"
+
+namespace planner::fixes {
+namespace {
+
+/// For the databases without a recipe.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kOwnReplication{{
+    {"MySQL", " with group replication"},
+    {"MariaDB", " with Galera"},
+    {"MongoDB", " as a replica set"},
+}};
+
+std::string_view own_replication(std::string_view product) {
+  for (const auto& [known, words] : kOwnReplication)
+    if (known == product) return words;
+  return "";
+}
+
+std::string_view engine_of(std::string_view product) {
+  for (const catalogue::DatabaseEngine& engine : catalogue::database_engines())
+    if (engine.product == product) return engine.name;
+  return "";
+}
+
+/// A later file may add keys to a service of an earlier one.
+void add_files_of(const yaml::YamlValue& value, std::set<int>& files) {
+  for (const yaml::YamlField& entry : value.entries) {
+    files.insert(entry.where.file);
+    files.insert(entry.value.where.file);
+    add_files_of(entry.value, files);
+  }
+  for (const yaml::YamlValue& item : value.items) files.insert(item.where.file);
+}
+
+std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service) {
+  std::set<int> indices{model::origin_of(cluster, service).file};
+  if (indices.contains(0)) return {};
+  add_files_of(*cluster.compose_source.root.get("services")->get(service.name), indices);
+  std::vector<std::string> files;
+  for (const int index : indices)
+    if (index > 0) files.push_back(cluster.compose_source.files[at(index)]);
+  return files;
+}
+
+/// With its final slash; empty for the working directory.
+std::string folder_of(const std::string& file) { return file.substr(0, file.rfind('/') + 1); }
+
+/// The recipe goes beside the spec, or else beside the first file with the service.
+void add_command(const model::Cluster& cluster, const stackfile::TestedRecipe& recipe, Replacement& replacement) {
+  const std::string key = model::origin_of(cluster, cluster.services[replacement.service]).key;
+  const auto fits_too = [&](const model::Service& other) { return stackfile::recipe_for(other) == &recipe; };
+  std::string folder = stackfile::default_folder(recipe);
+  if (std::ranges::count_if(cluster.services, fits_too) > 1) folder += "-" + cluster.services[replacement.service].name;
+
+  const std::vector<std::string>& sources = cluster.compose_source.files;
+  std::string beside;
+  if (cluster.as_written && !replacement.files.empty()) beside = folder_of(replacement.files.front());
+  if (!cluster.as_written && !sources.empty()) beside = folder_of(sources.front());
+  replacement.stack_file =
+      fmt::format("{}{}/{}", cluster.as_written ? beside : "", folder, stackfile::kRecipeStackFile);
+
+  std::vector<std::string> words{"swarmplan", "init", "--recipe", std::string(recipe.name), "--replace", key};
+  for (const std::string& file : replacement.files) words.insert(words.end(), {"--in", file == "<stdin>" ? "-" : file});
+  if (beside + folder != stackfile::default_folder(recipe)) words.push_back(beside + folder);
+  replacement.command = text::shell_command(words);
+}
+
+const stackfile::TestedRecipe* usable_recipe(const model::Cluster& cluster, const model::Service& service) {
+  const bool in_swarm = cluster.control == model::Control::centralized;
+  return in_swarm && !service.placeholder ? stackfile::recipe_for(service) : nullptr;
+}
+
+bool has_three_managers(const model::Cluster& cluster) {
+  return !cluster.has_layout() || model::managers_of(cluster.topology).size() >= 3;
+}
+
+/// As a clause; empty if it is not weak.
+std::string weakness_of_proxy(const Judged& judged, const application::Part& part, const Replacement& replacement) {
+  const auto is_fixed = [&](const model::Hazard& each) { return goes_with_proxy(judged.cluster, replacement, each); };
+  const auto has_rule = [&](std::string_view rule) {
+    return std::ranges::any_of(judged.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
+  };
+  const bool stops = !part.fatal_nodes.empty() && !part.hindered();
+  if (has_rule("proxy-sees-one-node")) return "sees only the containers of its own node";
+  if (has_rule("docker-socket-unpinned") && std::ranges::any_of(judged.cluster.hazards, is_fixed))
+    return "runs on one node, which may not be a manager";
+  if (stops) return "stops with its node";
+  if (judged.verdict.weakest == nullptr && application::interrupted_parts(judged.verdict).contains(&part))
+    return "is down while Swarm restarts its one task";
+  return "";
+}
+
+}  // namespace
+
+Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database) {
+  const model::Service& own = cluster.services[service];
+  const std::string_view product = stackfile::database_served(own);
+  Replacement replacement{.service = service, .engine = engine_of(product), .files = files_with(cluster, own)};
+  const stackfile::TestedRecipe* recipe = usable_recipe(cluster, own);
+  if (recipe != nullptr) add_command(cluster, *recipe, replacement);
+  const std::string otherwise = recipe == nullptr
+                                    ? fmt::format("replicate it{} on three nodes", own_replication(product))
+                                    : fmt::format("replace it with a tested {} for three nodes", recipe->product);
+  replacement.words = fmt::format("use a managed {}, or {}", database ? "database" : "service", otherwise);
+  return replacement;
+}
+
+std::optional<Replacement> replacement_of_proxy(const Judged& judged) {
+  const model::Cluster& cluster = judged.cluster;
+  if (!has_three_managers(cluster)) return std::nullopt;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+    const model::Service& service = cluster.services[i];
+    if (!cluster.roles[i].proxy || service.is_global() || service.count() != 1 || service.per_zone) continue;
+    const stackfile::TestedRecipe* recipe = usable_recipe(cluster, service);
+    const auto part = std::ranges::find_if(judged.application.parts, [&](const application::Part& each) {
+      return each.kind == application::Kind::service && each.id == service.name;
+    });
+    if (recipe == nullptr || part == judged.application.parts.end() || !part->required) continue;
+    Replacement replacement{.service = i, .files = files_with(cluster, service)};
+    const std::string weakness = weakness_of_proxy(judged, *part, replacement);
+    if (weakness.empty()) continue;
+    replacement.words = fmt::format("the proxy {} {}. Replace it with a tested Traefik that runs on every manager",
+                                    service.name, weakness);
+    add_command(cluster, *recipe, replacement);
+    return replacement;
+  }
+  return std::nullopt;
+}
+
+bool goes_with_proxy(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard) {
+  if (hazard.rule == "proxy-sees-one-node") return true;
+  return hazard.service == cluster.services[proxy.service].name &&
+         (hazard.rule == "docker-socket-unpinned" || hazard.rule == "client-too-old-for-engine");
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,32 @@
+#pragma once
+// What can take the place of a service that no other placement makes survive: a managed service, or a tested recipe.
+#include <cstddef>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/analysis/fixes/standing.hpp"
+
+namespace planner::fixes {
+
+/// It is not tried on the input, because it changes more than placement.
+struct Replacement {
+  std::size_t service = 0;              // index in Cluster::services
+  std::string words = {};               // the choices, in the form of the texts of a Fix
+  std::string_view engine = {};         // of [database], for a managed one; empty: it is not a known database
+  std::string command = {};             // that writes the recipe; empty: there is none
+  std::string stack_file = {};          // that the command writes, as the input has to name it
+  std::vector<std::string> files = {};  // the stack files or compose files that have the service
+};
+
+/// For a database, a cache or a queue that has one copy of its data.
+Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database);
+
+/// For the first Traefik that runs as one task, if that is a weakness of the application. Its words give the reason.
+std::optional<Replacement> replacement_of_proxy(const Judged& judged);
+
+/// True if the recipe for Traefik takes away the cause of this finding.
+bool goes_with_proxy(const model::Cluster& cluster, const Replacement& proxy, const model::Hazard& hazard);
+
+}  // namespace planner::fixes

@@ -1,0 +1,35 @@
+#pragma once
+// The steps of `init`: a spec to start from, or a recipe in place of one of the user's services.
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/text/finding.hpp"
+#include "planner/output/recipes/write_recipe.hpp"
+#include "planner/output/reference/starter_spec.hpp"
+
+namespace planner::pipeline {
+
+/// The names under which `init` looks for the user's application. The first one that exists is taken.
+std::span<const std::string_view> compose_file_names();
+
+struct RecipeOrder {
+  std::string recipe;
+  std::string service;                                     // to replace; empty: the only one that fits
+  std::vector<std::pair<std::string, std::string>> files;  // the user's: the name and the text
+  bool files_named = false;                                // by the user, so they must have the service
+};
+
+struct OrderedRecipe {
+  std::vector<text::Finding> findings;  // of files that are not YAML
+  std::string refusal;                  // why the order cannot be followed; empty: it can
+  std::string service;                  // the name that clients use
+  std::vector<std::string> found_in;    // the files that have the old service
+  recipes::WrittenRecipe written;
+};
+
+OrderedRecipe order_recipe(const RecipeOrder& order);
+
+}  // namespace planner::pipeline

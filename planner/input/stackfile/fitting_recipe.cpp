@@ -1,0 +1,48 @@
+#include "planner/input/stackfile/fitting_recipe.hpp"
+
+#include <algorithm>
+
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+constexpr TestedRecipe kTestedRecipes[] = {
+    {"postgres", "PostgreSQL", "db"},
+    {"redis", "Redis", "redis"},
+    {"traefik", "Traefik", "traefik"},
+};
+
+bool runs_redis_client(const model::Service& service) {
+  const auto is_client = [](const model::Text& word) { return word->ends_with("redis-cli"); };
+  const std::vector<model::Text>& words = service.entrypoint.empty() ? service.command : service.entrypoint;
+  return !words.empty() && is_client(words.front());
+}
+
+/// Later releases do not read its labels.
+bool is_traefik_1(const model::Service& service) {
+  const std::string image = plain_image(service);
+  return image.find("traefik:v1") != std::string::npos || image.find("traefik:1") != std::string::npos;
+}
+
+}  // namespace
+
+std::span<const TestedRecipe> tested_recipes() { return kTestedRecipes; }
+
+const TestedRecipe* find_recipe(std::string_view name) {
+  const TestedRecipe* found = std::ranges::find(kTestedRecipes, name, &TestedRecipe::name);
+  return found == std::ranges::end(kTestedRecipes) ? nullptr : found;
+}
+
+const TestedRecipe* recipe_for(const model::Service& service) {
+  const std::string image = image_word(service);
+  if (database_served(service) == "PostgreSQL") return find_recipe("postgres");
+  if (image == "redis" && !runs_redis_client(service)) return find_recipe("redis");
+  if (image == "traefik" && !is_traefik_1(service)) return find_recipe("traefik");
+  return nullptr;
+}
+
+std::string default_folder(const TestedRecipe& recipe) { return "recipes/" + std::string(recipe.name); }
+
+}  // namespace planner::stackfile

@@ -1,0 +1,30 @@
+#pragma once
+// The tested stacks that `init --recipe` writes, and which of them can take the place of a service.
+#include <span>
+#include <string>
+#include <string_view>
+
+#include "planner/base/model/service.hpp"
+
+namespace planner::stackfile {
+
+struct TestedRecipe {
+  std::string_view name;     // "postgres"
+  std::string_view product;  // "PostgreSQL"
+  std::string_view service;  // the name of the service that its clients use, unless it replaces one
+};
+
+std::span<const TestedRecipe> tested_recipes();
+
+/// Returns null for an unknown name.
+const TestedRecipe* find_recipe(std::string_view name);
+
+/// Returns null if no recipe runs the program of the service.
+const TestedRecipe* recipe_for(const model::Service& service);
+
+/// Where `init` writes it unless it is told otherwise: "recipes/postgres".
+std::string default_folder(const TestedRecipe& recipe);
+
+inline constexpr std::string_view kRecipeStackFile = "stack.yml";
+
+}  // namespace planner::stackfile

@@ -1,0 +1,179 @@
+// Gives the recipe for Traefik the entry points, resolvers, other flags, labels and files of the old one.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+#include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/traefik_flags.hpp"
+
+namespace planner::recipes {
+namespace {
+
+using Flags = std::vector<TraefikFlag>;
+
+constexpr std::string_view kChallengeMark = "# acme";  // of the recipe's lines for the HTTP challenge
+
+bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
+
+Flags flags_of_recipe(const Fitting& fitting) {
+  const yaml::YamlValue root = yaml::read_yaml(fitting.lines.text(), "").root.value_or(yaml::YamlValue());
+  return traefik_flags_in(OldService("traefik", {&root, 1}).take_command());
+}
+
+void add_flag(Fitting& fitting, const TraefikFlag& flag) {
+  fitting.lines.append({"services", "traefik", "command"}, yaml::new_text(flag.text()));
+}
+
+/// Removes the flags for which `wanted` holds, and returns them.
+template <typename Wanted>
+Flags take_flags(Flags& flags, Wanted wanted) {
+  Flags taken, others;
+  for (TraefikFlag& flag : flags) (wanted(flag) ? taken : others).push_back(std::move(flag));
+  flags = std::move(others);
+  return taken;
+}
+
+Flags take_under(Flags& flags, std::string_view pattern) {
+  return take_flags(flags, [&](const TraefikFlag& flag) { return flag.is_under(pattern); });
+}
+
+/// The options of the provider docker that the provider swarm has too are kept.
+void use_swarm_provider(Flags& flags) {
+  Flags provider = take_under(flags, "providers.docker");
+  for (TraefikFlag& flag : take_under(flags, "providers.swarm")) provider.push_back(std::move(flag));
+  for (const std::string_view option : {"exposedByDefault", "network", "constraints", "defaultRule"})
+    for (const TraefikFlag& flag : take_under(provider, fmt::format("providers.*.{}", option)))
+      flags.push_back({fmt::format("providers.swarm.{}", option), flag.value});
+  for (TraefikFlag& flag : flags) flag.value = replaced(flag.value, "@docker", "@swarm");
+}
+
+/// The name of the entry point behind the published port 80. Adds one if there is none.
+std::string entry_point_for_challenge(Fitting& fitting, Flags& flags) {
+  const model::Service service = stackfile::read_service({"traefik", {}, fitting.old.keys()});
+  const auto published = std::ranges::find_if(service.ports, [](const auto& port) { return port.published == 80; });
+  const std::string port = fmt::format(":{}", published == service.ports.end() ? 80 : *published->target);
+  if (published == service.ports.end())
+    fitting.notes.emplace_back("Certificates now come by the HTTP challenge, so publish port 80 too.");
+  for (const TraefikFlag& flag : flags)
+    if (flag.is_under("entrypoints.*.address") && (flag.value.ends_with(port) || flag.value.ends_with(port + "/tcp")))
+      return flag.subject();
+  flags.push_back({"entrypoints.http.address", port});
+  return "http";
+}
+
+/// Each task keeps the certificates of each resolver on its own node. Only a resolver with the DNS challenge keeps its
+/// own challenge, because the others would be answered by the wrong task.
+void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
+  std::map<std::string, bool> by_dns;
+  for (const TraefikFlag& flag : flags)
+    if (flag.is_under("certificatesresolvers.*.acme"))
+      by_dns[flag.subject()] |= flag.is_under("certificatesresolvers.*.acme.dnschallenge") && flag.value != "false";
+  for (const std::string_view part : {"tlschallenge", "httpchallenge", "storage"})
+    take_under(flags, fmt::format("certificatesresolvers.*.acme.{}", part));
+
+  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, "- --certificatesresolvers.le."); });
+  if (by_dns.empty()) return fitting.lines.remove_lines([](auto line) { return line.ends_with(kChallengeMark); });
+  for (const auto& [resolver, dns] : by_dns)
+    for (const TraefikFlag& flag : own) {
+      const bool storage = flag.is_under("certificatesresolvers.*.acme.storage");
+      if (storage || (!dns && flag.is_under("certificatesresolvers.*.acme.httpchallenge")))
+        add_flag(fitting, {replaced(flag.name, ".le.", "." + resolver + "."),
+                           replaced(flag.value, "/acme.json", "/" + resolver + ".json")});
+    }
+
+  const auto by_http = [](const auto& resolver) { return !resolver.second; };
+  if (std::ranges::none_of(by_dns, by_http))
+    return fitting.lines.remove_lines([](auto line) {
+      return line.ends_with(kChallengeMark) && !has_part(line, "-acme") && !line.starts_with("volumes:");
+    });
+  const std::string entry_point = entry_point_for_challenge(fitting, flags);
+  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, ".web.allowACMEByPass"); });
+  add_flag(fitting, {fmt::format("entrypoints.{}.allowACMEByPass", entry_point), "true"});
+  fitting.lines.set({"services", "traefik", "deploy", "labels"}, "traefik.http.routers.traefik-challenge.entrypoints",
+                    yaml::new_text(entry_point));
+}
+
+/// Every entry point of the user gets the recipe's middleware after its own.
+void fit_entry_points(Fitting& fitting, Flags& flags, const Flags& own) {
+  const auto retry =
+      std::ranges::find_if(own, [](const auto& flag) { return flag.is_under("entrypoints.*.http.middlewares"); });
+  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, ".http.middlewares="); });
+  if (std::ranges::none_of(flags, [](const TraefikFlag& flag) { return flag.is_under("entrypoints.*.address"); }))
+    flags.push_back({"entrypoints.http.address", ":80"});  // Traefik's default
+  Flags middlewares = take_under(flags, "entrypoints.*.http.middlewares");
+  for (const TraefikFlag& flag : flags) {
+    if (!flag.is_under("entrypoints.*.address") || flag.value.ends_with("/udp")) continue;
+    const std::string name = fmt::format("entrypoints.{}.http.middlewares", flag.subject());
+    const Flags first = take_under(middlewares, name);
+    add_flag(fitting, {name, first.empty() ? retry->value : first.back().value + "," + retry->value});
+  }
+}
+
+/// Traefik reads only one of a file, its flags and its variables.
+bool is_static_configuration(std::string_view target) {
+  const std::string_view name = target.substr(target.rfind('/') + 1);
+  return name == "traefik.yml" || name == "traefik.yaml" || name == "traefik.toml";
+}
+
+bool is_replaced_mount(std::string_view target) {
+  return target.ends_with("docker.sock") || has_part(target, "acme") || has_part(target, "letsencrypt");
+}
+
+void fit_files(Fitting& fitting) {
+  fitting.old.take_mounts(is_replaced_mount);
+  for (const yaml::YamlValue& mount :
+       fitting.old.take_mounts([](auto target) { return !is_static_configuration(target); })) {
+    fitting.lines.append({"services", "traefik", "volumes"}, mount);
+    copy_definition(fitting, "volumes", source_of(mount));
+  }
+  for (const char* key : {"secrets", "configs", "env_file", "environment"})
+    move_key(fitting, key, {"services", "traefik"});
+}
+
+void fit_labels(Fitting& fitting) {
+  for (const yaml::YamlField& label : fitting.old.take_labels().entries) {
+    const bool own = fitting.lines.has({"services", "traefik", "deploy", "labels"}, label.key);
+    if (own || label.key.starts_with("traefik.docker.")) continue;
+    fitting.lines.set({"services", "traefik", "deploy", "labels"}, label.key,
+                      yaml::new_text(replaced(label.value.text, "@docker", "@swarm")));
+  }
+}
+
+}  // namespace
+
+void fit_traefik(Fitting& fitting) {
+  Flags flags = traefik_flags_in(fitting.old.take_command());
+  take_under(flags, "configfile");
+  fit_files(fitting);
+  fit_labels(fitting);
+  if (flags.empty()) {
+    fitting.notes.push_back(
+        fmt::format("{} has its settings in a file or in variables. Write them as flags under \"Your own flags\", with "
+                    "the names that your routes use for entry points and resolvers.",
+                    fitting.old.name()));
+    return;
+  }
+  fitting.lines.set_first_group({"services", "traefik", "command"}, {});
+  const Flags own = flags_of_recipe(fitting);
+  use_swarm_provider(flags);
+  fit_resolvers(fitting, flags, own);
+  fit_entry_points(fitting, flags, own);
+
+  const Flags needed = flags_of_recipe(fitting);
+  std::vector<std::string> kept;
+  for (const TraefikFlag& flag : flags) {
+    const auto same = std::ranges::find_if(needed, [&](const TraefikFlag& each) { return each.is(flag.name); });
+    if (same == needed.end())
+      kept.push_back(flag.text());
+    else if (same->value != flag.value)
+      fitting.old.pass_over("the flag " + flag.text());
+  }
+  fitting.lines.set_first_group({"services", "traefik", "command"}, kept);
+}
+
+}  // namespace planner::recipes

@@ -1,0 +1,60 @@
+#pragma once
+// Changes the stack file of a recipe line by line, so that its comments and anchors stay. The file is our own: a key
+// that it lacks is a mistake of ours, and fails an assert.
+#include <cstddef>
+#include <functional>
+#include <initializer_list>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "planner/base/yaml/yaml_value.hpp"
+
+namespace planner::recipes {
+
+class RecipeLines {
+ public:
+  /// The keys from the top of the file to a mapping or a list in block style.
+  using Path = std::initializer_list<std::string_view>;
+
+  explicit RecipeLines(std::string_view text);
+
+  std::string text() const;
+
+  /// Replaces the entry with this key, or adds it to the end of the mapping.
+  void set(Path mapping, const std::string& key, const yaml::YamlValue& value);
+  /// Does nothing if the mapping lacks the key.
+  void remove(Path mapping, std::string_view key);
+  bool has(Path mapping, std::string_view key) const;
+  /// Gives an entry another key.
+  void rename(Path mapping, std::string_view key, const std::string& to);
+
+  /// Adds an item to the end of the list.
+  void append(Path list, const yaml::YamlValue& item);
+  /// Replaces the items that stand between the first two comments of the list.
+  void set_first_group(Path list, const std::vector<std::string>& items);
+
+  /// In every line.
+  void replace(std::string_view old, std::string_view fresh);
+  void remove_lines(const std::function<bool(std::string_view line)>& unwanted);
+
+ private:
+  /// The lines below a key.
+  struct Block {
+    std::size_t begin = 0, end = 0;
+    std::size_t indent = 0;
+  };
+
+  Block block_of(Path path) const;
+  /// The line of the key; Block::end if there is none.
+  std::size_t line_of(const Block& block, std::string_view key) const;
+  std::size_t end_of_entry(std::size_t line) const;
+  void put(std::size_t from, std::size_t to, std::size_t indent, std::string_view text);
+
+  std::vector<std::string> lines_;
+};
+
+/// Replaces each `old` in the text.
+std::string replaced(std::string text, std::string_view old, std::string_view fresh);
+
+}  // namespace planner::recipes

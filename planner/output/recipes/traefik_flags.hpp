@@ -1,0 +1,24 @@
+#pragma once
+// The flags of a Traefik, whose names ignore case.
+#include <string>
+#include <string_view>
+#include <vector>
+
+namespace planner::recipes {
+
+struct TraefikFlag {
+  std::string name;   // as written, without its dashes: "entryPoints.web.address"
+  std::string value;  // "true" if it has none
+
+  std::string text() const;
+  bool is(std::string_view other) const;
+  /// True for this name, and for those below it. A * stands for one word.
+  bool is_under(std::string_view pattern) const;
+  /// Its second word: the name of an entry point or of a resolver.
+  std::string subject() const;
+};
+
+/// Reads "--name", "--name=value" and "--name value". Words before the first flag are left out.
+std::vector<TraefikFlag> traefik_flags_in(const std::vector<std::string>& words);
+
+}  // namespace planner::recipes

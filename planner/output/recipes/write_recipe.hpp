@@ -1,0 +1,22 @@
+#pragma once
+// The files of a recipe: those of examples/recipes/NAME, under the name and with the settings of the user's service.
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "planner/input/stackfile/fitting_recipe.hpp"
+#include "planner/output/recipes/old_service.hpp"
+
+namespace planner::recipes {
+
+struct WrittenRecipe {
+  std::vector<std::pair<std::string, std::string>> files;  // the name and the text; the stack file is the first
+  std::vector<std::string> notes;                          // sentences on what differs from the old service
+};
+
+/// `service` is the name that clients use. Without an old service, the settings are those of the example.
+WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::string& service,
+                           std::optional<OldService> old);
+
+}  // namespace planner::recipes

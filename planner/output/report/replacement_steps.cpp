@@ -1,0 +1,136 @@
+#include "planner/output/report/replacement_steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/model/service_origin.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/base/toml_text/print_toml.hpp"
+#include "planner/base/yaml/print_yaml.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
+
+namespace planner::report {
+namespace {
+
+constexpr std::string_view kSharedFolder = "/mnt/shared";
+
+bool is_spec(const model::Cluster& cluster) { return cluster.has_layout() && !cluster.live; }
+
+std::string toml_text_of(std::string_view text) { return toml_text::TomlLanguage::quote(std::string(text)); }
+
+/// "take the service db out of compose.yml"
+std::string removal_words(const rules::Facts& facts, const fixes::Replacement& replacement) {
+  const model::Service& service = facts.cluster.services[replacement.service];
+  const std::string key = model::origin_of(facts.cluster, service).key;
+  if (replacement.files.empty() && !facts.cluster.live)
+    return fmt::format("take [services.{}] out of {}", toml_text::toml_key(key).text(), facts.file);
+  return fmt::format("take the service {} out of {}", key,
+                     replacement.files.empty() ? "your stack file" : text::enumerate(replacement.files));
+}
+
+/// The first and the last zone share the least. Empty if the layout has only one.
+std::vector<std::string> two_zones(const model::Topology& topology) {
+  std::vector<std::string> zones;
+  for (const model::Place& place : topology.places)
+    if (place.level == model::Level::zone && !place.edge) zones.push_back(toml_text_of(place.id));
+  if (zones.size() < 2) return {};
+  return {zones.front(), zones.back()};
+}
+
+void add_managed_step(const rules::Facts& facts, const fixes::Replacement& replacement, std::vector<FixLines>& steps) {
+  const std::vector<std::string> zones = two_zones(facts.cluster.topology);
+  if (!is_spec(facts.cluster) || facts.cluster.written.database || replacement.engine.empty() || zones.empty()) return;
+  steps.push_back({fmt::format("For a managed database, {}, and give its clients the new address. In {}, add this with "
+                               "the zones of its servers:",
+                               removal_words(facts, replacement), facts.file),
+                   facts.file,
+                   "toml",
+                   {"[database]", "engine   = " + toml_text_of(replacement.engine), "hosting  = \"managed\"",
+                    fmt::format("regions  = [{}]", fmt::join(zones, ", ")), "failover = \"automatic\""}});
+}
+
+/// "add "recipes/redis/stack.yml" to compose in [stack] of cluster.toml"
+std::string addition_words(const rules::Facts& facts, const fixes::Replacement& replacement) {
+  const model::Cluster& cluster = facts.cluster;
+  if (!cluster.as_written && !cluster.live)
+    return fmt::format("add {} to the list compose in [stack] of {}", toml_text_of(replacement.stack_file), facts.file);
+  if (!cluster.as_written) return fmt::format("deploy {} with it", text::shell_word(replacement.stack_file));
+  const std::string_view stack = cluster.services[replacement.service].stack();
+  const std::string file = text::shell_word(replacement.stack_file);
+  return fmt::format("give {} to swarmplan and to docker stack deploy after your own files{}", file,
+                     stack.empty() ? "" : fmt::format(", as a file of the stack {}", stack));
+}
+
+/// By the index of their file. Nullopt if a service has data that is not in a volume which a file defines.
+std::optional<std::map<int, std::set<std::string>>> local_volumes(const rules::Facts& facts,
+                                                                  const std::vector<std::string>& services) {
+  const yaml::YamlValue* defined = facts.cluster.compose_source.root.get("volumes");
+  const stackfile::DataPlaces places(facts.stack);
+  const std::set<std::string_view> wanted(services.begin(), services.end());
+  std::map<int, std::set<std::string>> volumes;
+  for (const model::Service& service : facts.cluster.services) {
+    if (!wanted.contains(service.name)) continue;
+    for (const model::Mount& mount : service.volumes) {
+      if (places.of(service, mount).reach <= stackfile::Reach::all) continue;
+      const yaml::YamlField* volume = defined == nullptr ? nullptr : defined->find(*mount.source);
+      const bool plain = volume != nullptr && volume->value.get("external") == nullptr &&
+                         volume->value.get("driver") == nullptr && volume->value.get("driver_opts") == nullptr;
+      if (!plain || !service.stack().empty()) return std::nullopt;
+      volumes[volume->where.file].insert(volume->key);
+    }
+  }
+  return volumes;
+}
+
+}  // namespace
+
+std::vector<FixLines> replacement_steps(const rules::Facts& facts, const fixes::Replacement& replacement) {
+  std::vector<FixLines> steps;
+  add_managed_step(facts, replacement, steps);
+  if (replacement.command.empty()) return steps;
+  steps.push_back({"For the tested recipe, which has the same name and port, run:", "", "sh", {replacement.command}});
+  steps.push_back(
+      {fmt::format("Then {}, and {}.", removal_words(facts, replacement), addition_words(facts, replacement)),
+       "",
+       "",
+       {}});
+  return steps;
+}
+
+std::vector<FixLines> shared_volume_steps(const rules::Facts& facts, const std::vector<std::string>& services) {
+  const model::Cluster& cluster = facts.cluster;
+  const auto volumes = local_volumes(facts, services);
+  if (!volumes || volumes->empty() || cluster.control != model::Control::centralized) return {};
+  const std::string root = cluster.shared.empty() ? std::string(kSharedFolder) : cluster.shared.front();
+  std::vector<FixLines> steps{
+      {fmt::format("For a file server, mount it at {} on every node, and copy each volume into a "
+                   "folder there. Remove the old volume from the nodes, because Docker never "
+                   "changes one that exists.",
+                   root),
+       "",
+       "",
+       {}}};
+  for (const auto& [index, names] : *volumes) {
+    const std::string& file = cluster.compose_source.files[at(index)];
+    std::vector<std::string> lines{"volumes:"};
+    for (const std::string& name : names)
+      lines.insert(lines.end(), {fmt::format("  {}:", yaml::yaml_quote(name)), "    driver_opts:", "      type: none",
+                                 "      o: bind", "      device: " + yaml::yaml_quote(root + "/" + name)});
+    steps.push_back({fmt::format("In {}, add or change these keys:", file), file, "yaml", std::move(lines)});
+  }
+  if (!cluster.shared.empty()) return steps;
+  if (is_spec(cluster))
+    steps.push_back({fmt::format("In {}, add or change these keys:", facts.file),
+                     facts.file,
+                     "toml",
+                     {"[stack]", fmt::format("shared = [{}]", toml_text_of(root))}});
+  else
+    steps.push_back({fmt::format("Then give swarmplan the option --shared {}.", root), "", "", {}});
+  return steps;
+}
+
+}  // namespace planner::report

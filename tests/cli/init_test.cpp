@@ -1,0 +1,247 @@
+// init: the spec for the user's folder, and the recipes in place of the user's services.
+#include <doctest/doctest.h>
+
+#include <filesystem>
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
+
+#include "planner/base/yaml/yaml_tree.hpp"
+#include "tests/cli/outcome.hpp"
+
+namespace cli::test::init_test {
+namespace {
+
+using nlohmann::json;
+using planner::yaml::YamlValue;
+
+bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+
+json as_json(const YamlValue& value) {
+  if (value.is_scalar()) return value.text;
+  json all = value.is_sequence() ? json::array() : json::object();
+  for (const YamlValue& item : value.items) all.push_back(as_json(item));
+  for (const auto& entry : value.entries) all[entry.key] = as_json(entry.value);
+  return all;
+}
+
+struct Fitted {
+  json stack;
+  std::string said;
+};
+
+/// The recipe in place of the only service of `file` that fits.
+Fitted fitted(const std::string& recipe, const std::string& file) {
+  const Outcome outcome = run({"init", "--recipe", recipe, "--in", "-", "-"}, file);
+  REQUIRE_MESSAGE(outcome.code == 0, outcome.err);
+  const planner::yaml::YamlReading reading = planner::yaml::read_yaml(outcome.out, "stack.yml");
+  REQUIRE_MESSAGE(reading.root.has_value(), outcome.out);
+  CHECK_MESSAGE(reading.refused.empty(), outcome.out);
+  return {as_json(reading.root.value_or(YamlValue())), outcome.err};
+}
+
+bool has_item(const json& list, const std::string& item) {
+  return std::find(list.begin(), list.end(), item) != list.end();
+}
+
+TEST_CASE("init names the compose file of the folder, with a goal for the application and a schema that exists") {
+  const TemporaryFolder folder;
+  std::filesystem::create_directory(folder.path / "My Shop");
+  folder.write("My Shop/docker-compose.yml",
+               "services: {db: {image: 'postgres:16', volumes: ['db:/data']}}\nvolumes: {db: {}}\n");
+  const std::string path = folder.file("My Shop/cluster.toml");
+  REQUIRE(run({"init", path}).code == 0);
+  const json report = json::parse(run({"report", path, "--format", "json"}).out);
+  CHECK(report["cluster"]["name"] == "myshop");
+  CHECK(report["application"]["weakest"] == "db");
+  CHECK(has(run({"lint", path}).out, "application-goal-missed"));
+  CHECK(read_file(path).starts_with("#:schema ./cluster.schema.json\n"));
+  CHECK(read_file(folder.file("My Shop/cluster.schema.json")) == run({"schema"}).out);
+  CHECK(run({"fmt", path}).out.starts_with("#:schema ./cluster.schema.json\n"));
+}
+
+TEST_CASE("init keeps a schema file that exists, and its folder lints clean") {
+  const TemporaryFolder folder;
+  REQUIRE(run({"init", folder.file("cluster.toml")}).code == 0);
+  const Outcome linted = run({"lint", folder.path.string(), "--fail-on", "info"});
+  CHECK_MESSAGE(linted.code == 0, linted.out, linted.err);
+  folder.write("cluster.schema.json", "mine");
+  CHECK(run({"init", folder.file("second.toml")}).code == 0);
+  CHECK(read_file(folder.file("cluster.schema.json")) == "mine");
+}
+
+TEST_CASE("the address pool of init leaves the usual private networks free") {
+  const std::string spec = run({"init", "-"}).out;
+  for (const std::string address : {"10.0.0.5", "10.1.2.3", "10.128.0.2", "172.31.4.5", "192.168.1.2", "100.64.0.9"}) {
+    const std::string node = "[fra.d]\nnodes = [{ hostname = 'x', role = 'worker', address = '" + address + "' }]\n";
+    CHECK_MESSAGE(run({"bootstrap", "-"}, spec + node).code == 0, address);
+  }
+  CHECK(has(run({"bootstrap", "-"}, spec).out, "10.77.0.0/16"));
+}
+
+TEST_CASE("each recipe is written as the example has it, lints clean, and survives a node and a zone") {
+  for (const std::string recipe : {"postgres", "redis", "traefik"}) {
+    CAPTURE(recipe);
+    const TemporaryFolder folder;
+    const WorkingFolder here(folder.path);
+    REQUIRE(run({"init", "--recipe", recipe}).code == 0);
+    for (const auto& file : std::filesystem::directory_iterator(repository("examples/recipes/" + recipe)))
+      CHECK(read_file(folder.file("recipes/" + recipe + "/" + file.path().filename().string())) ==
+            read_file(file.path().string()));
+    const std::string stack = "recipes/" + recipe + "/stack.yml";
+    const Outcome linted = run({"lint", stack, "--fail-on", "info"});
+    CHECK_MESSAGE(linted.code == 0, linted.out);
+    CHECK(json::parse(run({"report", stack, "--format", "json"}).out)["application"]["weakest"].is_null());
+
+    std::string spec = "[goals]\napplication = { zone = 1 }\n[stack]\ncompose = '" + stack + "'\n";
+    for (const std::string number : {"1", "2", "3"})
+      spec += "[eu.z" + number + "]\nmanagers = { count = 1, labels = { db-member = '" + number +
+              "', redis-member = '" + number + "' } }\n";
+    const Outcome judged = run({"lint", folder.write("cluster.toml", spec), "--fail-on", "warning"});
+    CHECK_MESSAGE(judged.code == 0, judged.out, judged.err);
+  }
+}
+
+TEST_CASE("a recipe overwrites nothing, and leaves nothing behind") {
+  const TemporaryFolder folder;
+  folder.write("README.md", "mine");
+  const Outcome outcome = run({"init", "--recipe", "redis", folder.path.string()});
+  CHECK(outcome.code == 3);
+  CHECK(has(outcome.err, "README.md: exists already"));
+  CHECK(read_file(folder.file("README.md")) == "mine");
+  CHECK_FALSE(std::filesystem::exists(folder.file("stack.yml")));
+}
+
+TEST_CASE("a recipe is refused if it is not clear which service it replaces") {
+  const auto refusal = [](const std::string& file, std::vector<std::string> words = {}) {
+    words.insert(words.begin(), {"init", "--recipe", "redis", "--in", "-", "-"});
+    const Outcome outcome = run(words, file);
+    CHECK(outcome.code == 2);
+    CHECK(outcome.out.empty());
+    return outcome.err;
+  };
+  CHECK(
+      has(refusal("services: {a: {image: redis}, b: {image: redis}}"), "a and b run Redis; choose one with --replace"));
+  CHECK(has(refusal("services: {a: {image: nginx}}"), "no service of <stdin> runs Redis"));
+  CHECK(has(refusal("services: {a: {image: redis}}", {"--replace", "b"}), "there is no service b"));
+  CHECK(has(refusal("services: {'a b': {image: redis}}"), "is not the name of a service"));
+  CHECK(has(refusal("services: [\n"), "invalid-syntax"));
+}
+
+TEST_CASE("the recipe for PostgreSQL takes the names, networks, port, credentials and version of the old service") {
+  const auto [stack, said] = fitted("postgres", R"(
+services:
+  main_db:
+    image: postgres:15.4-alpine
+    container_name: shop-database
+    command: postgres -p 5433 -c max_connections=300
+    environment: ["POSTGRES_USER=o'neil $$x", POSTGRES_PASSWORD_FILE=/run/secrets/pg, POSTGRES_DB, TZ=UTC]
+    secrets: [pg]
+    networks: {back: {aliases: [pg]}}
+    ports: ["15432:5433"]
+    volumes: ["${DATA:-./data}:/var/lib/postgresql/data", "./init.sql:/docker-entrypoint-initdb.d/init.sql"]
+networks: {back: {internal: true}}
+secrets: {pg: {external: true}}
+)");
+  const json &front = stack["services"]["main_db"], &member = stack["services"]["main-db-member1"];
+  CHECK(front["networks"] == json::parse(R"({"back": {"aliases": ["pg", "shop-database"]}, "main-db-cluster": {}})"));
+  CHECK(front["ports"] == json{"15432:5433"});
+  CHECK(has(front.dump(), "bind :5433"));
+  CHECK(stack["x-settings"] == json{{"POSTGRES_USER", "o'neil $$x"},
+                                    {"POSTGRES_PASSWORD_FILE", "/run/secrets/pg"},
+                                    {"POSTGRES_DB", "${POSTGRES_DB:-}"},
+                                    {"POSTGRES_MAJOR", "15"}});
+  CHECK(member["environment"]["POSTGRES_MAJOR"] == "15");
+  CHECK(member["secrets"] == json{"pg"});
+  CHECK(stack["secrets"]["pg"]["external"] == "true");
+  CHECK(stack["networks"]["back"]["internal"] == "true");
+  CHECK_FALSE(stack.contains("version"));
+  CHECK(has(said, "max_connections=300 of the command, the variable TZ and the mount at /docker-entrypoint-initdb.d"));
+}
+
+TEST_CASE("the recipe for PostgreSQL says what it cannot keep") {
+  const auto [stack, said] = fitted("postgres", "version: '3.3'\nservices: {db: {image: 'postgis/postgis:11-3.3'}}");
+  CHECK(has(said, "and you had 11"));
+  CHECK(has(said, "db had no password"));
+  CHECK(has(said, "does not use your image"));
+  CHECK(has(said, "Change it to \"3.8\""));
+  const Fitted from_file =
+      fitted("postgres", "version: '3.9'\nservices: {db: {image: 'postgres:16', env_file: db.env}}");
+  CHECK(from_file.stack["version"] == "3.9");
+  CHECK(from_file.stack["x-settings"] == json{{"POSTGRES_MAJOR", "16"}});
+  CHECK(from_file.stack["services"]["db-member2"]["env_file"] == "db.env");
+  CHECK(from_file.said.empty());
+}
+
+TEST_CASE("the recipe for Redis takes the password and the options, and asks for no password where there was none") {
+  const Fitted own = fitted("redis",
+                            "services: {cache: {image: 'redis:7', command: 'redis-server --appendonly yes "
+                            "--requirepass \"a b\" --port 7000 --maxmemory 1gb'}}");
+  CHECK(own.stack["x-settings"] == json{{"REDIS_PASSWORD", "a b"}, {"REDIS_OPTIONS", "--maxmemory 1gb"}});
+  CHECK(has(own.stack["services"]["cache"].dump(), "bind :7000"));
+  CHECK(own.stack["services"].contains("cache-member1"));
+  CHECK(fitted("redis", "services: {redis: {image: redis, environment: {REDIS_PASSWORD: x}}}")
+            .stack["x-settings"]["REDIS_PASSWORD"] == "");
+  const Fitted scripted = fitted("redis",
+                                 "services: {redis: {image: redis, environment: {REDIS_PASSWORD: x}, "
+                                 "command: [sh, -c, 'redis-server --requirepass $$REDIS_PASSWORD']}}");
+  CHECK(scripted.stack["x-settings"]["REDIS_PASSWORD"] == "x");
+  CHECK(has(scripted.said, "has its settings in a script or a file"));
+}
+
+TEST_CASE("two recipes of one kind share a stack") {
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  for (const std::string name : {"cache", "queue"})
+    REQUIRE(run({"init", "--recipe", "redis", "--replace", name, name}).code == 0);
+  const json cache = as_json(planner::yaml::read_yaml(read_file("cache/stack.yml"), "").root.value_or(YamlValue()));
+  const json queue = as_json(planner::yaml::read_yaml(read_file("queue/stack.yml"), "").root.value_or(YamlValue()));
+  for (const char* kind : {"services", "networks", "volumes"})
+    for (const auto& each : cache[kind].items()) CHECK_FALSE(queue[kind].contains(each.key()));
+  const Outcome report = run({"report", "cache/stack.yml", "queue/stack.yml", "--format", "json"});
+  CHECK(json::parse(report.out)["application"]["weakest"].is_null());
+}
+
+TEST_CASE("the recipe for Traefik keeps entry points, resolvers and routes, and changes provider and challenge") {
+  const auto [stack, said] = fitted("traefik", R"(
+services:
+  proxy:
+    image: traefik:v3.1
+    command: --providers.docker --providers.docker.exposedByDefault=false --entryPoints.plain.address=:8000
+      --entryPoints.tls.address=:8443 --entryPoints.tls.http.middlewares=headers@docker --log.level INFO
+      --certificatesResolvers.main.acme.tlsChallenge --certificatesResolvers.main.acme.storage=/le/acme.json
+    ports: ["80:8000", "443:8443"]
+    volumes: ["/var/run/docker.sock:/var/run/docker.sock", "le:/le", "./dynamic:/dynamic:ro"]
+    labels: [traefik.http.middlewares.headers.headers.frameDeny=true]
+volumes: {le: {}}
+)");
+  const json& proxy = stack["services"]["proxy"];
+  for (const char* flag : {"--providers.swarm.exposedByDefault=false", "--entryPoints.plain.address=:8000",
+                           "--log.level=INFO", "--entrypoints.plain.allowACMEByPass=true",
+                           "--entrypoints.tls.http.middlewares=headers@swarm,traefik-retry@swarm",
+                           "--certificatesresolvers.main.acme.httpChallenge.entryPoint=traefik-inner"})
+    CHECK_MESSAGE(has_item(proxy["command"], flag), flag);
+  for (const char* gone : {"docker", "tlsChallenge", "/le/", ".web.", ".le."})
+    CHECK_MESSAGE(!has(proxy["command"].dump(), gone), gone);
+  CHECK(proxy["ports"] == json{"80:8000", "443:8443"});
+  CHECK(has_item(proxy["volumes"], "./dynamic:/dynamic:ro"));
+  CHECK_FALSE(has_item(proxy["volumes"], "le:/le"));
+  CHECK(proxy["deploy"]["labels"]["traefik.http.routers.traefik-challenge.entrypoints"] == "plain");
+  CHECK(proxy["deploy"]["labels"]["traefik.http.middlewares.headers.headers.frameDeny"] == "true");
+}
+
+TEST_CASE("the recipe for Traefik has only the challenge that its resolvers need") {
+  const std::string head = "services: {traefik: {image: traefik, command: [--entrypoints.web.address=:80";
+  CHECK_FALSE(has(fitted("traefik", head + "]}}").stack.dump(), "acme"));
+  const json by_dns = fitted("traefik", head + ", --certificatesresolvers.r.acme.dnschallenge.provider=ovh]}}").stack;
+  CHECK(has_item(by_dns["services"]["traefik"]["command"], "--certificatesresolvers.r.acme.dnschallenge.provider=ovh"));
+  CHECK(by_dns["volumes"].contains("traefik-acme"));
+  CHECK_FALSE(has(by_dns.dump(), "httpChallenge"));
+  CHECK_FALSE(has(by_dns.dump(), "traefik-challenge"));
+  CHECK(has(
+      fitted("traefik", "services: {traefik: {image: traefik, volumes: ['./t.yml:/etc/traefik/traefik.yml']}}").said,
+      "has its settings in a file or in variables"));
+}
+
+}  // namespace
+}  // namespace cli::test::init_test

@@ -1,0 +1,147 @@
+"""follow_advice.py SWARMPLAN [FOLDER]: from a compose file to a stack that survives a zone, by the printed advice alone.
+
+It reads the report as a user does, and knows nothing of the application. It goes every way that the advice offers: with
+and without the step that holds services to their data, and with the recipe or a managed database. FOLDER gets the
+files of the way with the recipes, for a rehearsal. That way is also the one that docs/guide.md shows.
+"""
+import json
+import pathlib
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+import tempfile
+import tomllib
+
+import yaml
+
+TOP = pathlib.Path(__file__).resolve().parents[2]
+sys.path.insert(0, str(TOP / "tests/distribution"))
+from spec_files import toml_of  # noqa: E402
+
+SWARMPLAN = str(pathlib.Path(sys.argv[1]).resolve())
+MOST_ROUNDS = 3
+SURVIVES = "THE APPLICATION SURVIVES THE LOSS OF ANY ONE ZONE"
+
+
+def merge(into, changes):
+    for key, value in changes.items():
+        if isinstance(value, dict):
+            into[key] = merge(into.get(key) or {}, value)
+        else:
+            into[key] = value
+    return into
+
+
+def steps_of(report):
+    """Each numbered step of "What to change", as a list of its paragraphs with the listing below each."""
+    section = re.search(r"^#+ What to change\n(.*?)(?=^#+ |^Goals met|^Not checked)", report, re.M | re.S)
+    steps = []
+    for step in re.split(r"^\d+\. ", section.group(1), flags=re.M):
+        parts = re.findall(r"^ *([^\n`][^\n]*)\n(?:\n *```\w*\n(.*?)^ *```)?", step, re.M | re.S)
+        steps.append([(words.replace("\\", ""), listing) for words, listing in parts])
+    return [step for step in steps if step]
+
+
+class User:
+    def __init__(self, folder, holds, managed):
+        self.folder, self.holds, self.managed = folder, holds, managed
+        self.seen = []  # all that the user has read
+        shutil.copytree(TOP / "examples/django", folder, dirs_exist_ok=True)
+        self.run("report", "docker-compose.yml")
+        self.ask = shlex.split(re.search(r"then: swarmplan (.*)", self.run("init").stderr).group(1))
+        self.seen.append((folder / "cluster.toml").read_text(encoding="utf-8"))
+
+    def run(self, *words, code=0):
+        done = subprocess.run([SWARMPLAN, *words], cwd=self.folder, capture_output=True, text=True, check=False)
+        assert done.returncode == code, f"swarmplan {shlex.join(words)}:\n{done.stdout}{done.stderr}"
+        self.seen.append(f"$ swarmplan {shlex.join(words)}\n{done.stdout}{done.stderr}")
+        return done
+
+    def edit(self, name, change):
+        path = self.folder / name
+        is_spec = name.endswith(".toml")
+        content = (tomllib.loads if is_spec else yaml.safe_load)(path.read_text(encoding="utf-8"))
+        change(content)
+        path.write_text((toml_of if is_spec else yaml.safe_dump)(content), encoding="utf-8")
+
+    def follow_paragraph(self, words, listing):
+        if found := re.search(r"take the service (\S+) out of ([^\s,]+)", words):
+            self.edit(found[2], lambda stack: stack["services"].pop(found[1]))
+        if found := re.search(r'add "(.+)" to the list compose in \[stack\] of (\S+)\.$', words):
+            self.edit(found[2], lambda spec: spec["stack"]["compose"].append(found[1]))
+        if not listing:
+            return
+        if words.endswith("run:"):
+            self.run(*shlex.split(listing)[1:])
+            return
+        name = re.search(r"In (\S+), add ", words)[1]
+        changes = (tomllib.loads if name.endswith(".toml") else yaml.safe_load)(listing)
+        self.edit(name, lambda content: merge(content, changes))
+
+    def follow(self, step):
+        if "Skip this step" in step[0][0] and not self.holds:
+            return
+        offers = [paragraph for paragraph in step if paragraph[0].startswith("For a managed database")]
+        others = [paragraph for paragraph in step if paragraph not in offers]
+        for words, listing in offers if offers and self.managed else others:
+            self.follow_paragraph(words, listing)
+
+    def reach_survival(self):
+        """Returns the number of rounds of changes."""
+        reports = []
+        for rounds in range(MOST_ROUNDS + 1):
+            self.run(*self.ask)
+            reports.append(self.run(*self.ask, "--format", "markdown").stdout)
+            if SURVIVES in reports[-1]:
+                return rounds
+            for step in steps_of(reports[-1]):
+                self.follow(step)
+        raise AssertionError("the advice does not lead to survival:\n" + "\n".join(reports))
+
+    def check_result(self):
+        application = json.loads(self.run(*self.ask, "--format", "json").stdout)["application"]
+        assert application["verdict"] == {"node": "recovers", "zone": "recovers"}, application["verdict"]
+        conditions = {each["text"] for each in application["only_if"]}
+        assert "the storage behind /mnt/shared outlives the loss" in conditions, conditions
+        required = {part["id"] for part in application["parts"] if not part["optional"]}
+        assert required >= {"traefik", "web", "worker", "beat", "redis", "database" if self.managed else "db"}, required
+        self.run("lint", *self.ask[1:])
+        self.run("plan", *self.ask[1:])
+
+
+def shows(text, excerpt):
+    """A line with … stands for any lines."""
+    pieces = (re.escape(piece) for piece in excerpt.split("…\n"))
+    return re.search(".*".join(pieces), text, re.S) is not None
+
+
+def check_guide(user):
+    guide = (TOP / "docs/guide.md").read_text(encoding="utf-8")
+    excerpts = re.findall(r"^```\w+\n(.*?)^```", guide, re.M | re.S)
+    assert len(excerpts) >= 5, excerpts
+    for excerpt in excerpts:
+        assert any(shows(text, excerpt) for text in user.seen), f"the guide shows what was never printed:\n{excerpt}"
+    user.run("simulate", *user.ask[1:], "--fail", "fra.a")
+    for file in (user.folder / "plan").iterdir():
+        assert file.name.startswith(".") or f"`{file.name}`" in guide, f"the guide does not name {file.name}"
+
+
+def go(folder, holds=False, managed=False):
+    user = User(folder, holds, managed)
+    user.run("lint", *user.ask[1:], code=1)
+    rounds = user.reach_survival()
+    assert rounds > 0, "the application survived from the start"
+    user.check_result()
+    print(f"{rounds} rounds; holds the data first: {holds}; managed database: {managed}")
+    return user
+
+
+if len(sys.argv) > 2:
+    go(pathlib.Path(sys.argv[2]))
+else:
+    with tempfile.TemporaryDirectory() as temporary:
+        check_guide(go(pathlib.Path(temporary, "shop")))
+        go(pathlib.Path(temporary, "held"), holds=True)
+        go(pathlib.Path(temporary, "managed"), managed=True)
