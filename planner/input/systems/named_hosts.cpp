@@ -60,7 +60,7 @@ void remove_own_variables(const ProgramSettings& settings, std::vector<HostWord>
     if (!setting.is_flag() && contains_any(setting.key, {"_"})) variables.insert(setting.key);
   std::erase_if(words, [&](const HostWord& word) {
     const std::vector<std::string> parts = split_at(word.name, "${}:");
-    return !parts.empty() && variables.contains(parts.front());
+    return word.name.starts_with('$') && !parts.empty() && variables.contains(parts.front());
   });
 }
 
