@@ -13,9 +13,10 @@ constexpr std::size_t kMostCompared = 200;  // services with the same name
 
 /// The first constraint that no node meets, including drained ones.
 std::optional<std::size_t> first_unmet(stackfile::EligibleNodes& nodes, const model::Service& service) {
+  static const std::string kAnySystem = "node.platform.os != any";  // which nodes with Windows meet too
   model::Service alone;
   for (std::size_t i = 0; i < service.constraints.size(); ++i) {
-    alone.constraints = {service.constraints[i], "node.platform.os != any"};  // which nodes with Windows meet too
+    alone.constraints = {service.constraints[i], kAnySystem};
     if (nodes.of(alone).runs.empty()) return i;
   }
   return std::nullopt;
