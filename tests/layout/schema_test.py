@@ -36,6 +36,39 @@ BROKEN = {
     "p over one": "[availability]\nzone = { p = 2 }\n",
     "place inside a rack": "[fra.a.racks.r1.x]\nworkers = 1\n",
 }
+# By a spec with a misspelt key, the only message about it.
+MISSPELT = {
+    "[fra]\na = { managers = 1, worker = 2 }\n": "'worker'",
+    "[fra]\nworker = { count = 2 }\na = { managers = 1 }\n": "'worker'",
+    "[fra.a]\nmanagers = 1\nwokers = 2\n": "'wokers'",
+    "[fra]\nengin = '28'\na = { managers = 1 }\n": "'a known key, or a table with the nodes of a place' was expected",
+    "[goal]\nsurvive = { zone = 1 }\n" + GOOD: "'goal'",
+    "[service.web]\nimage = 'nginx'\nreplicas = 1\n" + GOOD: "'service'",
+    "[goals]\nsurvive = { zones = 1 }\n" + GOOD: "'zones'",
+    "[goals]\nsurvive_together = [{ zone = 1, nodes = 1 }]\n[domains]\npower = ['fra.a']\n" + GOOD: "'nodes'",
+}
+# These look like the mistakes above, and are none.
+UNUSUAL = [
+    "[service.web]\nmanagers = 1\n",
+    "[goal.node.a]\nmanagers = 1\n",
+    "[fra]\nworker = { managers = 1 }\nrack = { racks = { r1 = { workers = 1 } } }\n",
+    "[goals]\nsurvive = { zones = 1 }\n[domains.zones]\none = ['fra.a']\n" + GOOD,
+    "[goals]\nsurvive = { domain = 1 }\n[domains]\npower = ['fra.a']\n" + GOOD,
+]
+
+
+def is_refused(text):
+    return subprocess.run([BINARY, "report", "-"], input=text.encode(), capture_output=True).returncode == 2
+
+
+def wrong_messages(judge):
+    for text, expected in MISSPELT.items():
+        messages = [error.message for error in judge.iter_errors(tomllib.loads(text))]
+        if not is_refused(text) or len(messages) != 1 or expected not in messages[0]:
+            yield f"{text!r}: {messages}"
+    for text in UNUSUAL:
+        if is_refused(text) or not judge.is_valid(tomllib.loads(text)):
+            yield f"{text!r}: the program or the schema refuses it"
 
 
 def main():
@@ -56,14 +89,13 @@ def main():
     if list(judge.iter_errors(tomllib.loads(GOOD))):
         failed.append("a good spec fails")
     for what, text in BROKEN.items():
-        exit_code = subprocess.run([BINARY, "report", "-"], input=(GOOD if "fra.a" not in text else "") .encode() + text.encode(),
-                              capture_output=True).returncode
-        if exit_code != 2:
+        if not is_refused((GOOD if "fra.a" not in text else "") + text):
             failed.append(f"{what}: the program itself takes it")
         if judge.is_valid(tomllib.loads(text)):
             failed.append(f"{what}: passes the schema")
         else:
             passed += 1
+    failed += wrong_messages(judge)
     print(*failed, sep="\n", file=sys.stderr)
     print(f"{passed} passed, {len(failed)} failed")
     sys.exit(1 if failed or passed < 20 else 0)

@@ -199,6 +199,10 @@ void decode_record(Decoder& decoder, const Record& record, const toml::table& ta
       // The table may only hold numbers: the user forgot the quotes around an id with a dot.
       if (record.names_a_reference && item.value->is_table())
         report_unquoted(decoder, item, path);
+      else if (std::string fix = record.for_compose_key ? record.for_compose_key(item.key) : ""; !fix.empty())
+        decoder.error("unknown-key", item.where,
+                      fmt::format("unknown key {} in {}: it is a key of Compose", item.key, path.text()),
+                      std::move(fix));
       else
         report_unknown_key(decoder, item, path.text(), names_of(record));
       decoder.damaged.insert(where);

@@ -92,6 +92,8 @@ struct Record {
   /// Fills the structure from a shorthand. Returns the mistake, or an empty string.
   std::string (*shorthand)(void* object, const Decoded& value) = nullptr;
   bool names_a_reference = false;  // its key is an id; a table in it is then an id without quotes
+  /// Returns what to do about an unknown key that Compose has, or an empty string for any other.
+  std::string (*for_compose_key)(std::string_view key) = nullptr;
 };
 
 namespace field_detail {

@@ -4,6 +4,7 @@
 #include <charconv>
 #include <string>
 
+#include "planner/input/layout/compose_key_advice.hpp"
 #include "planner/input/layout/field.hpp"
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/layout/records.hpp"
@@ -282,7 +283,9 @@ const Field kServiceFields[] = {
 }  // namespace
 
 const Record kServiceRecord{
-    "service", "Set exactly one of replicas, per_zone and global; for a service from a compose file, at most one.",
-    kServiceFields};
+    .name = "service",
+    .doc = "Set exactly one of replicas, per_zone and global; for a service from a compose file, at most one.",
+    .fields = kServiceFields,
+    .for_compose_key = advice_on_compose_key};
 
 }  // namespace planner::layout

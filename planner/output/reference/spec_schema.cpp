@@ -7,6 +7,7 @@
 #include "planner/input/layout/records.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/reference/reference_texts.hpp"
+#include "planner/output/reference/schema_typos.hpp"
 
 namespace planner::reference {
 namespace {
@@ -161,6 +162,8 @@ std::string emit_spec_schema() {
   definitions.erase("spec");
   root["propertyNames"] = Json{{"pattern", layout::kPlaceName.pattern}};
   root["additionalProperties"] = Json{{"$ref", "#/definitions/place"}};
+  add_typos_of_places(root, definitions);
+  add_typos_of_levels(root);
   root["definitions"] = definitions;
   return json_text(root) + "\n";
 }
