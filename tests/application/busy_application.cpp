@@ -25,6 +25,10 @@ class BusyDrawer {
     drawn_.stack += volumes_.empty() ? "" : "volumes:\n" + volumes_;
     if (one_in(5)) add_to_both(fmt::format("[quorums.q]\nservices = [\"b\"]\n{}", one_in(3) ? "needs = 1\n" : ""));
     if (one_in(12)) add_to_both("[database]\nengine = \"postgresql\"\nregions = [\"r0\"]\n");
+    else if (zones_.size() == 5)
+      add_to_both(
+          fmt::format("[database]\nengine = \"postgresql\"\nregions = [\"r0\", \"{}\"]\nfailover = \"automatic\"\n",
+                      zones_.back()));
     if (drawn_.goal) add_to_both("[goals]\napplication = { zone = 1 }\n");
     add_to_both("[cluster]\nengine = \"28.5\"\n[stack]\ncompose = \"stack.yml\"\nshared = [\"/pool\"]\n");
     return std::move(drawn_);

@@ -47,7 +47,8 @@ driver = "<s3|r2|local>"
 <|[database]
 engine = "<postgresql|cockroachdb>"
 hosting = "<self|managed>"
-<|regions = ["<REGION>"]>
+<|regions = ["<REGION>"]|regions = ["<PLACE>", "<PLACE>"]>
+<|failover = "<automatic|manual>">
 <|backups = ["<REGION>"]>>
 )";
 

@@ -31,10 +31,12 @@ STATES = ["works", "recovers", "unknown", "may_stop", "stops"]
 CAUSES = ["no other node meets its constraints", "its data stays on the node", "whose data stays in its zone",
           "its restart condition is none", "Swarm restarts no task", "server of the network storage",
           "may have no room", "may have taken the room", "max_attempts", "network is partitioned", "largest side",
-          "does not know the driver", "may be a cluster", "no label says where", "in which zones it runs",
-          "may have no machine", "no service host is left", "no address left", "member is not known"]
+          "does not know the driver", "may be a cluster", "no label says where", "whether a standby takes over",
+          "may have no machine", "no service host is left", "no address left", "member is not known",
+          "how long that takes", "no standby takes over"]
 EXPECTED = {*CAUSES, *(f"{kind} {state}" for kind in ("application", "service", "quorum") for state in STATES),
             *(f"{kind} {state}" for kind in ("swarm", "entry", "database", "storage") for state in ("works", "stops")),
+            "database recovers", "database may_stop",
             "swarm unknown", "partition", "lost relay", "users", "served edge", "dark edge", "blocked",
             "may-be-blocked", "optional part stops alone", "entry stops with a service", "cache may be spared",
             "rows may be spared", "chain", "no layout", "graph"}
@@ -140,7 +142,9 @@ def compare_parts(shown, told, seen):
     because = [name.split(":")[-1] for name, state in states.items() if state == worst != "works"]
     application = told["application"]
     assert (worst, because) == (application["state"], application["because"]), (states, application)
-    if seconds := re.search(r"down for up to (\d+) s", shown["headline"]["words"]):
+    if "fails over" in shown["headline"]["words"]:
+        assert "seconds" not in application and "database" in because, (shown["headline"], application)
+    elif seconds := re.search(r"down for up to (\d+) s", shown["headline"]["words"]):
         assert int(seconds[1]) == application["seconds"], (shown["headline"], application)
     if not shown["edges"] and shown["users"] is None:  # otherwise users without an answer come first
         assert shown["headline"]["fate"].replace("-", "_") == worst, shown["headline"]

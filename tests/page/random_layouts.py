@@ -115,13 +115,18 @@ def add_quorums(chance, tables, services, places):
         tables["quorums.outside"] = {"members": chance.choices(places, k=chance.choice([3, 5]))}
 
 
-def add_stores(chance, tables, regions):
+def add_stores(chance, tables, regions, zones):
     def some():
         return chance.choice([["far-away"], *(chance.sample(regions, k=min(n, len(regions))) for n in (1, 1, 2, 3))])
     if chance.random() < 0.4:
         tables["database"] = {"engine": chance.choice(["postgresql", "cockroachdb"]), "regions": some()}
     if chance.random() < 0.3:
         tables["storage"] = {"driver": "s3", "regions": some()}
+    own = random.Random(toml_text(tables))
+    if own.random() < 0.4:
+        places = own.sample([*regions, *zones, "far-away"], k=own.randint(1, 3))
+        tables["database"] = {"engine": "postgresql", "regions": places,
+                              "failover": own.choice(["automatic", "automatic", "manual"])}
 
 
 def random_spec(chance, path):
@@ -143,7 +148,7 @@ def random_spec(chance, path):
         if host == "worker":
             tables[f"services.{name}"] = placed
     add_quorums(chance, tables, list(services), [*regions, *zones, "files"])
-    add_stores(chance, tables, regions)
+    add_stores(chance, tables, regions, zones)
     add_dependencies(random.Random(toml_text(tables)), services)
     compose.write_text(json.dumps({"services": services, "volumes": VOLUMES}), encoding="utf-8")
     path.write_text(toml_text(tables), encoding="utf-8")

@@ -249,7 +249,7 @@ std::vector<double> shape_of(const Part& part) {
   std::vector<double> shape;
   const auto add = [&](auto... numbers) { (shape.push_back(static_cast<double>(numbers)), ...); };
   add(part.kind, part.tie, part.gap, part.data.reach, part.members, part.up, part.needs, part.unseen);
-  add(part.needs_at_best);
+  add(part.needs_at_best, part.failover);
   for (const std::optional<Doubt>* doubt : {&part.if_lost, &part.if_restarted, &part.always})
     add(*doubt ? (*doubt)->cause : Cause::none);
   add(number(part.unsure));
@@ -289,12 +289,8 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
                           const AnyLoss& any, const Loss& before) {
   if (part.checked() && !part.includes.empty()) return outcome_of_entry(application, topology, part, any, before);
   if (part.checked()) return AnyJudge(application, topology, part, any, before).judge();
-  Loss loss = before;
-  if (std::ranges::any_of(any, [](const auto& each) { return each.first != model::name_of(model::Level::node); }))
-    loss.places.emplace_back();  // which one does not matter
-  const Outcome outcome = outcome_of(application, part, loss);
-  return {
-      outcome.stops() ? Often::always : outcome.promised() ? Often::never : Often::sometimes, outcome, {}, 0, 0, false};
+  const Outcome outcome = outcome_of(application, part, before);
+  return {outcome.stops() ? Often::always : Often::sometimes, outcome, {}, 0, 0, false};
 }
 
 std::vector<std::size_t> first_alike(const Application& application) {

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "planner/analysis/application/restart_waits.hpp"
+#include "planner/base/model/data_plane.hpp"
 #include "planner/base/model/service_role.hpp"
 #include "planner/base/model/topology.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
@@ -96,9 +97,8 @@ enum class Tie {
 /// Why nothing is known about a part.
 enum class Gap {
   none,
-  absent,   // the input does not describe it; the verdict leaves it out
+  absent,   // the input does not describe it, or not in terms of its own places; the verdict leaves it out
   idle,     // none of its members runs, or can run
-  place,    // it is outside the nodes of the layout, in a place that is not known
   unknown,  // it may be anywhere
 };
 
@@ -155,6 +155,7 @@ struct Part {
   std::string needs_all;  // of a quorum, as in model::DataQuorum
   int unseen = 0;         // of `up`, members of a quorum that are on no spot: if they decide, the outcome is unknown
   std::vector<Group> groups;
+  model::Failover failover = model::Failover::unknown;  // of the database
 
   // Each of these makes a loss that does not stop the part State::unknown.
   std::optional<SetIndex> unsure;     // if the loss takes one of these spots
@@ -199,6 +200,8 @@ struct Part {
   }
   /// The service hosts of a decentralized plan.
   bool is_hosts() const { return stands_for_all && tie == Tie::no_swarm; }
+  /// The loss of any member interrupts it, for a time that is not known: after one failover each may be the primary.
+  bool fails_over() const { return failover == model::Failover::automatic; }
   /// Its members need each other. Otherwise any one of them that the managers reach is enough.
   bool votes() const { return kind == Kind::swarm || (kind == Kind::quorum && needs > 1); }
 };

@@ -13,6 +13,7 @@
 #include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_hazards.hpp"
 #include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/store_parts.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
 #include "planner/base/text/wording.hpp"

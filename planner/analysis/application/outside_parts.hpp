@@ -1,11 +1,14 @@
 #pragma once
-// The parts that are not made of tasks: the managers, the entry, the service hosts, the database and the storage.
+// The parts that are not made of tasks: the managers, the entry and the service hosts. See also store_parts.hpp.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 
 namespace planner::application {
 
 Part new_part(std::string id, Kind kind);
+
+/// `why` is a clause. A part that is absent is not required.
+Part unchecked(Part part, Gap gap, std::string why);
 
 /// Adds members on known spots, which may be in any order. Those that are down count only in Part::members.
 void add_fixed(const Application& application, std::vector<SpotIndex> spots, Part& part);
@@ -19,7 +22,5 @@ Part unread_part();
 // These add the spots that they need to `application`.
 Part swarm_part(const model::Cluster& cluster, const Application& application);
 Part entry_part(const model::Cluster& cluster, Application& application);
-Part database_part(const model::Cluster& cluster, Application& application);
-Part storage_part(const model::Cluster& cluster, Application& application);
 
 }  // namespace planner::application

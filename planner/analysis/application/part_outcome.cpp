@@ -175,7 +175,8 @@ Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool
     return outcome;
   }
   outcome.cause = doubt_of(count, running, back, down);
-  outcome.state = outcome.cause != Cause::none ? State::unknown : running < part.needs ? State::recovers : State::works;
+  const bool interrupted = running < part.needs || (part.fails_over() && count.lost.at_worst > 0);
+  outcome.state = outcome.cause != Cause::none ? State::unknown : interrupted ? State::recovers : State::works;
   if (back > 0 && outcome.promised() && !part.if_restarted) outcome.seconds = *time + count.wait_s;
   if (part.kind == Kind::entry && outcome.left < part.up) outcome.seconds = application.failover_s;
   return outcome;
@@ -203,9 +204,14 @@ Outcome Judge::with_any_leader() const {
   for (const SpotRuns& unreached : loss.partition->unreached)
     views.push_back(without(united(loss.down, unreached), united(loss.without_tasks, unreached)));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
+  const Outcome in_doubt{State::unknown, Cause::partition, own.left, own.left_at_best};
   // The voters may go on by themselves, on a side that the services do not reach.
-  if (part.votes())
-    return worst.promised() ? own : Outcome{State::unknown, Cause::partition, own.left, own.left_at_best};
+  if (part.votes()) return worst.promised() ? own : in_doubt;
+  // So may a primary, which then has no reason to fail over.
+  const auto reaches_fewer = [&](const Outcome& view) {
+    return view.left < own.left || view.left_at_best < own.left_at_best;
+  };
+  if (part.fails_over() && worst.promised() && std::ranges::any_of(views, reaches_fewer)) return in_doubt;
   for (const Outcome& view : views) {
     worst.left_at_best = std::max(worst.left_at_best, view.left_at_best);
     if (worst.state == State::stops && view.state != State::stops) worst.state = State::may_stop;
@@ -242,7 +248,6 @@ std::string_view name_of(State state) {
 
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss) {
   if (part.gap == Gap::idle) return {State::stops, Cause::already};
-  if (part.gap == Gap::place && loss.places.empty()) return {};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
   Outcome outcome = Judge{application, part, loss}.with_unplaced_nodes();
   for (const std::size_t each : part.includes)

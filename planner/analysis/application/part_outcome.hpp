@@ -37,7 +37,7 @@ Loss loss_of(const Application& application, const model::Topology& topology,
 /// From the best to the worst. The first two are promises: they hold for every placement that Swarm may choose.
 enum class State {
   works,     // without interruption
-  recovers,  // it stops, and works again by itself after Outcome::seconds
+  recovers,  // it stops, and works again by itself: after Outcome::seconds, unless it fails over
   unknown,   // neither a promise nor a stop can be shown
   may_stop,  // with some placements
   stops,     // until what is lost is back

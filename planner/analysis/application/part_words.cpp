@@ -61,6 +61,17 @@ std::string why_a_service_stops(const Hit& hit) {
   }
 }
 
+std::string why_a_store_stops(const Hit& hit, std::string_view where) {
+  const Part& part = *hit.part;
+  if (part.failover == model::Failover::manual)
+    return fmt::format("its primary {} {}, and no standby takes over by itself",
+                       hit.outcome.by_choice() ? "may be" : "is", where);
+  if (part.fails_over())
+    return fmt::format("its primary and all its standbys {} {}", hit.outcome.by_choice() ? "may be" : "are", where);
+  if (part.members == 1) return "it has no copy in another place";
+  return left_and_needed(hit.outcome.left, part.members, part.needs, "places");
+}
+
 std::string why_it_is_unknown(const Hit& hit) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
@@ -70,7 +81,9 @@ std::string why_it_is_unknown(const Hit& hit) {
     case Cause::not_checked: return part.not_checked;
     case Cause::limit: return "there are too many such losses to try them all";
     case Cause::room: return "other tasks may have taken the room that its tasks need";
-    case Cause::partition: return "the network is partitioned, and the leader of the managers may not reach its nodes";
+    case Cause::partition:
+      if (part.fails_over()) return "the network is partitioned, and a primary that is only cut off does not fail over";
+      return "the network is partitioned, and the leader of the managers may not reach its nodes";
     default: return part.unsure || part.unseen > 0 ? part.note : "no label says where some of its nodes are";
   }
 }
@@ -137,9 +150,7 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
     case Kind::quorum: return why_a_quorum_stops(hit, where);
     case Kind::service: return why_a_service_stops(hit);
     case Kind::entry: return "no load balancer is left for the clients";
-    default:
-      return part.members == 1 ? "it has no copy in another region"
-                               : left_and_needed(hit.outcome.left, part.members, part.needs, "regions");
+    default: return why_a_store_stops(hit, where);
   }
 }
 

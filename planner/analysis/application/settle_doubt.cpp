@@ -49,11 +49,9 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
   });
 }
 
-std::string outside_words(const Part& part) {
-  if (part.kind == Kind::entry) return "give an autoscaled pool of load balancers a minimum of at least 1";
-  if (part.kind == Kind::storage) return "name places of the spec in the regions of [storage]";
-  return "name the regions or the zones of its servers in `regions` of [database], with the names that the spec gives "
-         "them. If one of the servers is a primary, also declare them with their places in [quorums.NAME]";
+/// True for a database with a primary, of which the spec does not say how it fails over.
+bool lacks_failover(const Part& part, Cause cause) {
+  return part.kind == Kind::database && cause == Cause::place && part.unsure && part.needs == 1;
 }
 
 }  // namespace
@@ -66,8 +64,14 @@ bool has_doubted_rule(const Part& part) {
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
   if (cause == Cause::settings && part.hazard && !part.hazard->fix.empty()) return part.hazard->fix;
-  if (part.kind == Kind::entry || part.kind == Kind::database || part.kind == Kind::storage)
-    return cause == Cause::place && !part.unsure ? "label every node with its zone" : outside_words(part);
+  if (part.kind == Kind::entry)
+    return cause == Cause::place ? "label every node with its zone"
+                                 : "give an autoscaled pool of load balancers a minimum of at least 1";
+  if (lacks_failover(part, cause))
+    return "add `failover = \"automatic\"` to [database] if a standby in another zone or region takes over by itself. "
+           "Otherwise the value is \"manual\"";
+  if (part.kind == Kind::database && cause == Cause::place)
+    return "name at least three zones or regions of its servers in `regions` of [database]";
   if (part.kind == Kind::swarm) return "add the whole output of docker node ls";
   if (part.stands_for_all) return part.is_hosts() ? "add a service host" : "fix the errors in the compose files";
   switch (cause) {
@@ -107,6 +111,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
 std::vector<std::string> lines_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::cluster || (cause == Cause::settings && has_doubted_rule(part)))
     return quorum_lines(cluster, part);
+  if (lacks_failover(part, cause)) return {"failover = \"automatic\"    # under [database]"};
   if (cause != Cause::storage || part.kind != Kind::service) return {};
   if (cluster.as_written) return {fmt::format("- {}=all", model::kDataLabel)};
   if (cluster.live) return {label_command(part.id, {fmt::format("{}=all", model::kDataLabel)})};

@@ -253,13 +253,21 @@ std::map<const Part*, double> interrupted_parts(const Verdict& verdict) {
   std::map<const Part*, double> parts;
   const auto collect = [&](const Hits& hits) {
     for (const Hit& hit : hits)
-      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr)
+      if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr && !hit.part->fails_over())
         parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
   };
   collect(verdict.any_node);
   for (const LevelLosses& level : verdict.levels)
     for (const auto& [domain, hits] : level.domains) collect(hits);
   return parts;
+}
+
+bool database_fails_over(const Verdict& verdict) {
+  for (const LevelLosses& level : verdict.levels)
+    for (const auto& [domain, hits] : level.domains)
+      for (const Hit& hit : hits)
+        if (hit.part->fails_over() && hit.outcome.state == State::recovers) return true;
+  return false;
 }
 
 ApplicationAfter application_after(const Application& application, std::span<const Outcome> outcomes) {

@@ -64,11 +64,6 @@ struct Verdict {
 
   std::vector<MissedGoal> missed_survival;     // by declared quorums
   std::vector<MissedGoal> missed_application;  // by required parts
-
-  /// True if some unchecked part may be on a node of the layout.
-  bool unknown_with_a_node() const {
-    return std::ranges::any_of(unchecked, [](const Part* part) { return part->gap != Gap::place; });
-  }
 };
 
 /// Also fills in Part::fatal and Part::fatal_nodes.
@@ -77,8 +72,11 @@ Verdict find_verdict(const model::Cluster& cluster, Application& application);
 /// The worst loss of any `count` domains of the level. A part that only some of them stop has State::may_stop.
 Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count);
 
-/// The parts that some single loss interrupts, each with the longest time.
+/// The parts that some single loss interrupts until Swarm has restarted them, each with the longest time.
 std::map<const Part*, double> interrupted_parts(const Verdict& verdict);
+
+/// True if some single loss interrupts the database until it has failed over. That time is not known.
+bool database_fails_over(const Verdict& verdict);
 
 /// What one loss does to the whole application.
 struct ApplicationAfter {

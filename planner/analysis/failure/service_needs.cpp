@@ -85,7 +85,8 @@ void ServiceNeeds::add_view(application::Placed placed) {
     if (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))) continue;
     const State now = part.gap == application::Gap::unknown ? State::works  // but it may be on any node
                                                             : state_of(outcome_of(view.parts, part, before));
-    const State wanted = part.kind == Kind::service && part.members == 1 ? State::recovers : State::works;
+    const bool may_pause = (part.kind == Kind::service && part.members == 1) || part.fails_over();
+    const State wanted = may_pause ? State::recovers : State::works;
     if (now > wanted && first)
       missed_.push_back((part.kind == Kind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
     if (now > State::unknown) continue;

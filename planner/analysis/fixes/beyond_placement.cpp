@@ -127,6 +127,9 @@ std::string reason_of(const Asked& asked) {
     return "it stops with the server of its storage. Use storage that does not depend on one node";
   if (asked.cause == Cause::volume)
     return "its members keep their cluster volumes on a lost node until you run `docker node rm --force NODE`";
+  if (part.kind == Kind::database && part.needs == 1)
+    return "it is outside the Swarm. Give it a standby that the same loss does not take and that takes over by itself. "
+           "Then name its place in `regions` of [database], and set `failover = \"automatic\"`";
   if (part.kind == Kind::database || part.kind == Kind::storage)
     return fmt::format("it is outside the Swarm. Replicate it to more places, and name them in `regions` of [{}]",
                        part.id);

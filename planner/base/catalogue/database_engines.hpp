@@ -11,11 +11,13 @@ struct DatabaseEngine {
   std::string_view name = {};  // in a spec: "cockroachdb"
   std::string_view product = {};
   bool region_free = false;
+  bool votes = false;             // it has no primary, and needs a majority of its places
   std::string_view adapter = {};  // of _APP_DB_ADAPTER
   int port = 0;                   // the default port
   std::string_view image = {};    // last part of the name of its image on Docker Hub; empty: none to run
   std::string_view since = {};    // first Appwrite version with the adapter; empty: any
   std::string_view note = {};
+  std::string_view appwrite_doubt = {};  // why Appwrite 1.9.6 does not work with it, or may not; empty: it is tested
 };
 
 std::span<const DatabaseEngine> database_engines();

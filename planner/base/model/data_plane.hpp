@@ -67,15 +67,19 @@ struct Storage {
 
 enum class Hosting { unknown, managed, self };
 
+/// Whether a standby takes over by itself when the primary is lost.
+enum class Failover { unknown, automatic, manual };
+
 struct Database {
   std::string engine;  // of the catalogue
   Hosting hosting = Hosting::unknown;
   std::string host;  // empty: set at deploy time
-  std::vector<std::string> regions;
+  std::vector<std::string> regions;  // zones or regions; the first has the primary
   std::vector<std::string> backups;  // regions that hold them
   text::SourceRange where;           // of the engine
   std::optional<int> port{};         // nullopt: the engine's usual one
   std::string user{};                // empty: set at deploy time
+  Failover failover = Failover::unknown;
 };
 
 }  // namespace planner::model

@@ -12,6 +12,7 @@ namespace {
 
 constexpr std::string_view kTopologies[] = {"centralized", "decentralized"};
 constexpr std::string_view kHostings[] = {"managed", "self"};
+constexpr std::string_view kFailovers[] = {"automatic", "manual"};
 constexpr std::string_view kUses[] = {"files", "builds", "deployments"};
 
 const Field kClusterFields[] = {
@@ -268,7 +269,13 @@ const Field kDatabaseFields[] = {
                                  {.fallback = "unset", .choices = catalogue::database_engine_names()}),
     field<&DatabaseSpec::hosting>("hosting", Shape::text, "managed: a provider runs it; self: you run it.",
                                   {.fallback = "unset", .choices = kHostings}),
-    field<&DatabaseSpec::regions>("regions", Shape::text_or_texts, "Regions that hold the data.", {.fallback = "one"}),
+    field<&DatabaseSpec::regions>("regions", Shape::text_or_texts,
+                                  "Zones or regions that hold the data; the first one has the primary.",
+                                  {.fallback = "one region, which is not checked"}),
+    field<&DatabaseSpec::failover>(
+        "failover", Shape::text,
+        "automatic: a standby takes over by itself when the primary is lost; manual: the database stops with it.",
+        {.fallback = "not known", .choices = kFailovers}),
     field<&DatabaseSpec::backups>("backups", Shape::text_or_texts, "Regions that hold its backups."),
     field<&DatabaseSpec::host>("host", Shape::text, "Address of the database.",
                                {.fallback = "a variable at deploy time"}),

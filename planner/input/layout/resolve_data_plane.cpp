@@ -38,6 +38,8 @@ void resolve_database(Resolver& resolver, const DatabaseSpec& spec) {
   model::Database database{spec.engine->value, model::Hosting::unknown, text_of(spec.host), values_of(spec.regions),
                            values_of(spec.backups), spec.engine->where};
   if (spec.hosting) database.hosting = spec.hosting->value == "self" ? model::Hosting::self : model::Hosting::managed;
+  if (spec.failover)
+    database.failover = spec.failover->value == "automatic" ? model::Failover::automatic : model::Failover::manual;
   if (spec.port) database.port = static_cast<int>(spec.port->value);
   database.user = text_of(spec.user);
   resolver.cluster.database = std::move(database);

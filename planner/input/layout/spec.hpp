@@ -152,7 +152,7 @@ struct StorageSpec {
 
 struct DatabaseSpec {
   text::SourceRange where;
-  Text engine, hosting, host, user;
+  Text engine, hosting, failover, host, user;
   Integer port;
   Texts regions, backups;
 };

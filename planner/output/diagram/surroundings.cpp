@@ -25,7 +25,10 @@ Station database_of(const model::Database& database) {
   const catalogue::DatabaseEngine* engine = catalogue::find_database_engine(database.engine);
   std::string words(engine == nullptr ? std::string_view(database.engine) : engine->product);
   if (database.hosting == model::Hosting::managed) words += ", managed";
-  return {"Database", details(words, engine != nullptr && engine->region_free, database.regions)};
+  words = details(words, engine != nullptr && engine->region_free, database.regions);
+  if (database.failover != model::Failover::unknown)
+    words += database.failover == model::Failover::automatic ? ", automatic failover" : ", manual failover";
+  return {"Database", words};
 }
 
 Station storage_of(const model::Storage& storage) {

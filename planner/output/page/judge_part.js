@@ -115,7 +115,8 @@ function outcomeWithout(facts, part, loss, restart) {
     return { part, state, cause, left, best, seconds: 0 };
   }
   const cause = doubtOf(facts, part, loss, count, running, back);
-  const state = cause ? "unknown" : running < part.needs ? "recovers" : "works";
+  const interrupted = running < part.needs || (part.failsOver && count.lost[0] > 0);
+  const state = cause ? "unknown" : interrupted ? "recovers" : "works";
   const seconds = part.kind === "entry" && left < part.up ? facts.failoverSeconds : back > 0 ? time + count.wait : 0;
   return { part, state, cause, left, best, seconds };
 }
@@ -152,7 +153,10 @@ function withAnyLeader(after, part, loss) {
     return outcomeWithout(facts, part, seen, restart);
   });
   const [worst] = [...views].sort((a, b) => gravityOf(b) - gravityOf(a) || a.left - b.left);
-  if (votes) return promised(worst) ? own : { ...own, state: "unknown", cause: "partition" };
+  const inDoubt = { ...own, state: "unknown", cause: "partition" };
+  if (votes) return promised(worst) ? own : inDoubt;
+  if (part.failsOver && promised(worst) && views.some((view) => view.left < own.left || view.best < own.best))
+    return inDoubt;
   return {
     ...worst,
     best: Math.max(...views.map((view) => view.best)),
@@ -175,7 +179,7 @@ function withUnplacedNodes(after, part, loss, unplaced) {
 /** @type {(after: After, part: Part, loss: Loss, unplaced: Loss) => Outcome} */
 function outcomeOf(after, part, loss, unplaced) {
   if (part.gap) {
-    const state = part.gap === "idle" ? "stops" : part.gap === "place" && loss.named.length === 0 ? "works" : "unknown";
+    const state = part.gap === "idle" ? "stops" : "unknown";
     return { part, state, cause: part.why, left: 0, best: 0, seconds: 0 };
   }
   let outcome = withUnplacedNodes(after, part, loss, unplaced);

@@ -33,6 +33,7 @@
  * @property {number} needsAtBest
  * @property {number} importance The lower, the more it matters.
  * @property {string} gap Empty if it is checked.
+ * @property {boolean} failsOver The loss of a member interrupts it, for a time that is not known.
  * @property {number} unseen
  * @property {string} always Why its state is not known; empty for no such doubt, as the next two.
  * @property {string} ifLost
@@ -40,7 +41,7 @@
  * @property {boolean} nearData Its data stays in a zone or region, where Swarm may happen to restart it.
  * @property {number} unsure A set.
  * @property {string} note
- * @property {string} why Why a service stays down although the managers work, or why the part is not checked.
+ * @property {string} why Why a service or the database stays down although the managers work, or why the part is not checked.
  * @property {Group[]} groups
  *
  * @typedef {object} Region As in edges::Network.

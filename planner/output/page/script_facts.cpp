@@ -46,6 +46,7 @@ Json group_facts(const application::Group& group) {
 /// The report's reason for the one cause that depends on the part. The script has the words for the others.
 std::string why_it_stays_down(const application::Part& part) {
   if (!part.checked()) return part.not_checked;
+  if (part.failover == model::Failover::manual) return "no standby takes over from its primary by itself";
   if (part.kind != application::Kind::service) return "";
   const bool movable =
       part.tie == application::Tie::none || part.tie == application::Tie::global || part.tie == application::Tie::label;
@@ -56,7 +57,7 @@ std::string why_it_stays_down(const application::Part& part) {
 }
 
 Json part_facts(const application::Part& part) {
-  constexpr const char* kGaps[] = {"", "absent", "idle", "place", "unknown"};
+  constexpr const char* kGaps[] = {"", "absent", "idle", "unknown"};
   constexpr const char* kOptional[] = {"", "tool", "job", "declared"};
   const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
@@ -76,6 +77,7 @@ Json part_facts(const application::Part& part) {
           {"up", part.up},
           {"needs", part.needs},
           {"needsAtBest", part.needs_at_best > 0 ? part.needs_at_best : part.needs},
+          {"failsOver", part.fails_over()},
           {"unseen", part.unseen},
           {"unsure", number_or_none(part.unsure)},
           {"always", why(part.always)},

@@ -66,10 +66,13 @@ const CAUSES = {
 
 /** @type {(facts: Facts, outcome: Outcome) => string} */
 function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
-  if (part.gap) return state === "works" ? "No place is down." : sentence(cause);
+  if (part.gap) return sentence(cause);
   if (part.kind === "entry" && (through || part.members === 0)) {
     const included = through ? [through] : part.includes.map((number) => facts.parts[number]);
     if (included.length > 0) return `Requests come in through ${listed(included.map(partName))}.`;
+  }
+  if (state === "recovers" && part.failsOver) {
+    return "If its primary is lost, a standby takes over by itself. It is not known how long that takes.";
   }
   if (state === "recovers") {
     return `Swarm restarts the tasks on other nodes within ${Math.ceil(seconds)} s. ${facts.heartbeatNote}`.trim();
@@ -78,10 +81,10 @@ function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
   const counts = cause === "partition" && part.kind === "quorum" && part.needs > 1;
   if (state === "unknown" || (CAUSES[cause] && !counts)) return sentence(CAUSES[cause] || cause);
   const task = facts.decentralized ? "service host" : "task";
-  const noun = { entry: "load balancer", quorum: "member", service: task }[part.kind] || "region";
+  const noun = { entry: "load balancer", quorum: "member", service: task }[part.kind] || "place";
   const count = (left < best ? "At worst " : "") + leftWords(left, part.members, noun);
   if (part.kind === "service" && cause === "already") return "No task is running.";
-  if (part.kind === "service" && state !== "works") return sentence(part.why);
+  if (part.why && state !== "works") return sentence(part.why);
   if (part.kind === "entry" && state === "works" && seconds > 0) {
     return `${count}. DNS leaves out the others within ${Math.ceil(seconds)} s.`;
   }
@@ -97,7 +100,7 @@ function partRows(facts, judged) {
   return judged.outcomes.flatMap((outcome, number) => {
     const { part, state, cutOff } = outcome;
     if (part.kind === "swarm" || part.member || !(part.required || part.optional)) return [];
-    const certain = state !== "recovers" || outcome.best < part.needs;
+    const certain = state !== "recovers" || outcome.best < part.needs || part.failsOver;
     const words = {
       works: part.kind === "quorum" ? "quorum kept" : "works",
       recovers: certain ? "recovers" : "works or recovers",

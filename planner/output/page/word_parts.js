@@ -60,6 +60,19 @@ function chainWords(parts, part) {
   return `${words}, and ${listed(further)} ${further.length === 1 ? "needs" : "need"} it through ${through}`;
 }
 
+/** @type {(recovering: Outcome[]) => string} As report/verdict.cpp. */
+function downWords(recovering) {
+  const restarted = recovering.filter((outcome) => !outcome.part.failsOver);
+  const clauses = [];
+  if (restarted.length < recovering.length) clauses.push("while the database fails over, for a time that is not known");
+  if (restarted.length > 0) {
+    const seconds = Math.ceil(Math.max(...restarted.map((outcome) => outcome.seconds)));
+    const names = listed(restarted.map((outcome) => partName(outcome.part)));
+    clauses.push(`for up to ${seconds} s while Swarm restarts ${names}`);
+  }
+  return clauses.join(", and ");
+}
+
 /** @type {(facts: Facts, judged: Judged) => string} Names the part that fares worst and matters most. */
 function applicationWords({ parts }, { outcomes, managers }) {
   const users = usedBy(parts).map((each) => requiredNames(parts, each).length);
@@ -89,8 +102,7 @@ function applicationWords({ parts }, { outcomes, managers }) {
   if (state === "works") return "The application keeps working.";
   const chain = same.length === 1 ? chainWords(parts, hit[0]) : "";
   if (state === "unknown") return `The application may or may not work: this is not known of ${listed(names)}${chain}.`;
-  const seconds = Math.ceil(Math.max(...same.map((part) => outcomes[part].seconds)));
-  return `The application may be down for up to ${seconds} s while Swarm restarts ${listed(names)}${chain}.`;
+  return `The application may be down ${downWords(same.map((part) => outcomes[part]))}${chain}.`;
 }
 
 /** @type {(judged: Judged) => string} Empty if no optional part stops. */

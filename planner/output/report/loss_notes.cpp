@@ -159,6 +159,10 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   notes.push_back(restarts);
   if (interrupts) notes.emplace_back(kTimeOnTop);
   if (interrupts || !restarts.empty()) notes.push_back(heartbeat_note(facts.cluster));
+  if (application::database_fails_over(survey.verdict))
+    notes.emplace_back(
+        "The time of a failover of the database depends on who runs it, and no figure here includes it. With "
+        "asynchronous replication, the last writes may be lost.");
   if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
     notes.push_back(
         fmt::format("DNS stops sending clients to a lost load balancer within {:g} s.", *facts.application.failover_s));

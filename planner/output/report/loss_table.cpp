@@ -226,9 +226,7 @@ Table loss_table(const Survey& survey) {
 void add_application_column(const application::Verdict& verdict, Table& table) {
   table.head.insert(table.head.begin() + 1, "application");
   for (std::size_t row = 0; row < table.rows.size(); ++row) {
-    State state = !verdict.stopped.empty()                                                  ? State::stops
-                  : (row == 0 ? verdict.unknown_with_a_node() : !verdict.unchecked.empty()) ? State::unknown
-                                                                                            : State::works;
+    State state = !verdict.stopped.empty() ? State::stops : !verdict.unchecked.empty() ? State::unknown : State::works;
     for (const State each : table.fates[row]) state = std::max(state, each);
     table.rows[row].emplace(table.rows[row].begin() + 1, word_for(state));
     table.fates[row].insert(table.fates[row].begin(), state);

@@ -118,7 +118,7 @@ void add_other_nodes(const Survey& survey, Table& table) {
   const std::string loss = table.rows.empty() ? "any one node" : "any other node";
   if (!survey.verdict.stopped.empty())
     add_row(loss, State::stops, "STOPS", survey.verdict.stopped.front()->id + " does not work even now", table);
-  else if (survey.verdict.unknown_with_a_node())
+  else if (!survey.verdict.unchecked.empty())
     add_row(loss, State::unknown, "not known", part_name(*survey.verdict.unchecked.front()) + " could not be checked",
             table);
   else if (names.empty())

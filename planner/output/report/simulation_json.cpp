@@ -216,7 +216,8 @@ JsonText emit_simulation_json(const Simulated& simulated) {
   json["application"] = {{"state", std::string(name_of(simulation.application.state))}, {"because", Json::array()}};
   for (const application::Part* part : simulation.application.because)
     json["application"]["because"].push_back(part->id);
-  if (simulation.application.state == application::State::recovers) {
+  if (simulation.application.state == application::State::recovers &&
+      std::ranges::none_of(simulation.application.because, &application::Part::fails_over)) {
     double seconds = 0;
     for (const application::Part* part : simulation.application.because) {
       const auto index = static_cast<std::size_t>(part - simulated.application.parts.data());

@@ -150,7 +150,7 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
   double seconds = 0;
   bool certain = true;
   for (const Hit& hit : hits) {
-    if (hit.outcome.state != State::recovers) continue;
+    if (hit.outcome.state != State::recovers || hit.part->fails_over()) continue;
     matters = names.empty() ? why_it_matters(simulated.application, *hit.part) : "";
     names.push_back(hit.part->id);
     seconds = std::max(seconds, hit.outcome.seconds.value_or(0));
@@ -166,6 +166,13 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
                      matters.empty() ? "" : "; " + matters));
 }
 
+void add_failover(const Hits& hits, std::vector<Block>& blocks) {
+  for (const Hit& hit : hits)
+    if (hit.part->fails_over() && hit.outcome.state == State::recovers)
+      tell(blocks, loud_name(*hit.part) + " MAY BE INTERRUPTED:",
+           "if its primary is lost, a standby takes over by itself. It is not known how long that takes");
+}
+
 /// If the application is not promised, only those of the restarts that are.
 void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
   std::vector<application::OnlyIf> conditions =
@@ -173,7 +180,7 @@ void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Bl
   const bool promised = simulated.simulation.application.state <= State::recovers;
   std::set<std::string_view> restarted;
   for (const Hit& hit : hits)
-    if (hit.outcome.state == State::recovers) restarted.insert(hit.part->id);
+    if (hit.outcome.state == State::recovers && !hit.part->fails_over()) restarted.insert(hit.part->id);
   std::erase_if(conditions,
                 [&](const application::OnlyIf& each) { return !promised && !restarted.contains(each.part); });
   std::ranges::move(
@@ -314,6 +321,7 @@ Section simulation_verdict(const Simulated& simulated) {
   add_application_stops(simulated, hits, blocks);
   if (simulated.simulation.application.state >= State::may_stop) add_blocked(simulated, blocks);
   add_unknown(hits, blocks);
+  add_failover(hits, blocks);
   add_interrupted(simulated, hits, blocks);
   add_running_twice(simulated, blocks);
   if (!managers && simulated.cluster.control == model::Control::centralized && blocks.empty())

@@ -16,6 +16,7 @@ namespace planner::report {
 namespace {
 
 constexpr std::size_t kHeadlinesAtMost = 3;
+constexpr std::string_view kWhileItFailsOver = "while the database fails over, for a time that is not known";
 
 void say(Section& section, std::string lead, const std::string& clause) {
   section.blocks.emplace_back(Paragraph{clause + ".", std::move(lead), "", 0});
@@ -157,21 +158,26 @@ std::string failover_words(const Survey& survey) {
   return names.empty() ? "" : fmt::format(". Writes pause if {} has to fail over", any_of_names(names, " or "));
 }
 
-/// No single loss stops any part.
-void add_all_clear(const Survey& survey, bool first, Section& section) {
-  const std::string loss = largest_losses(survey);
+/// "it may be down for up to 57 s while Swarm restarts web"; empty if no single loss interrupts a part.
+std::string interruption_words(const Survey& survey) {
   std::vector<const application::Part*> interrupted;
   double seconds = 0;
   for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
     interrupted.push_back(part);
     seconds = std::max(seconds, longest);
   }
+  const bool fails_over = application::database_fails_over(survey.verdict);
+  if (interrupted.empty()) return fails_over ? fmt::format("it may be down {}", kWhileItFailsOver) : "";
+  const std::string restarts = fmt::format("for up to {:.0f} s while Swarm restarts {}", std::ceil(seconds),
+                                           any_of_names(part_names(interrupted), " and "));
+  if (fails_over) return fmt::format("it may be down {}, and {}", kWhileItFailsOver, restarts);
   const std::string matters = interrupted.size() == 1 ? why_it_matters(survey.facts.application, *interrupted[0]) : "";
-  const std::string down =
-      interrupted.empty()
-          ? ""
-          : fmt::format("it may be down for up to {:.0f} s while Swarm restarts {}{}", std::ceil(seconds),
-                        any_of_names(part_names(interrupted), " and "), matters.empty() ? "" : "; " + matters);
+  return fmt::format("it may be down {}{}", restarts, matters.empty() ? "" : "; " + matters);
+}
+
+/// No single loss stops any part.
+void add_all_clear(const Survey& survey, bool first, Section& section) {
+  const std::string loss = largest_losses(survey), down = interruption_words(survey);
   const bool only_managers = survey.verdict.parts.size() == 1 && survey.managers;
   if (!first)
     say(section,
@@ -192,6 +198,8 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
       condition_blocks("This holds only if", condition_clauses(survey.facts.cluster, survey.facts.application)),
       std::back_inserter(section.blocks));
   if (!first && !down.empty() && survey.verdict.stopped.empty()) say(section, "After such a loss, " + down);
+  if (first && !down.empty() && !has_application(survey.facts.cluster))
+    say(section, fmt::format("After such a loss, requests may fail {}", kWhileItFailsOver));
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
     say(section, "The managers survive the loss of " + survived.words);
 }

@@ -168,8 +168,8 @@ void add_shared_question(const Survey& survey, Section& section) {
   for (const Weakness& weak : survey.verdict.weaknesses) names.push_back(weak.hit.part->id);
   for (const std::string& path : shared.paths) option.insert(option.end(), {"--shared", path});
   const bool one = names.size() == 1;
-  const std::string back =
-      shared.down_s > 0 ? fmt::format(", and is back within {:.0f} s", std::ceil(shared.down_s)) : "";
+  std::string back = shared.down_s > 0 ? fmt::format(", and is back within {:.0f} s", std::ceil(shared.down_s)) : "";
+  if (application::database_fails_over(survey.verdict)) back += ", apart from the time of a failover of the database";
   add_weak_line(
       section, fmt::format("IT DEPENDS ON WHETHER ALL NODES SHARE {}.", text::enumerate(shared.paths)),
       fmt::format(

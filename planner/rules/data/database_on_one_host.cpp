@@ -12,6 +12,7 @@ namespace {
 std::vector<text::Finding> check(const Facts& facts) {
   const std::optional<model::Database>& database = facts.cluster.database;
   if (!database || database->hosting != model::Hosting::self || database->regions.size() > 1) return {};
+  if (database->failover == model::Failover::automatic) return {};
   const TaskNodes nodes = task_nodes(facts.cluster);
   if (nodes.count < 2) return {};
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database->engine);
@@ -22,7 +23,7 @@ std::vector<text::Finding> check(const Facts& facts) {
                            text::counted(nodes.count, model::name_of(nodes.role))),
            .where = database->where,
            .help = "a managed one, or a cluster of it behind one address with what fails over; if that is what the "
-                   "address is, allow the rule here with that reason"}};
+                   "address is, name its places in `regions` and set failover = \"automatic\""}};
 }
 
 }  // namespace
