@@ -183,6 +183,24 @@ TEST_CASE("the report says what Appwrite cannot do on several machines") {
   CHECK_FALSE(has(output("report", kSwarm, "services:\n  a: {image: x}\n"), "Appwrite"));
 }
 
+TEST_CASE("lint and the report warn of a database on which Appwrite is not known to work") {
+  const std::string rule = "appwrite-database-unsupported",
+                    old = "services:\n  a: {image: 'appwrite/appwrite:1.8.1'}\n";
+  const auto with = [](const std::string& engine) { return "[database]\nengine = \"" + engine + "\"\n"; };
+  for (const std::string& spec : {kSwarm, kHosts}) {
+    for (const char* engine : {"mariadb", "mongodb", "postgresql"})
+      CHECK_FALSE(has(output("lint", spec + with(engine), kApi), rule));
+    for (const char* engine : {"mysql", "neon", "planetscale"})
+      CHECK(has(output("lint", spec + with(engine), kApi), "Appwrite is not known to work with"));
+    CHECK(has(output("lint", spec + with("cockroachdb"), kApi), "warning: Appwrite cannot create its tables"));
+    CHECK(has(output("report", spec + with("cockroachdb"), kApi), "- Appwrite cannot create its tables"));
+  }
+  CHECK(has(output("lint", kSwarm + with("postgresql"), old), "no adapter for PostgreSQL before release 1.9.0"));
+  CHECK_FALSE(has(output("lint", kSwarm + with("mariadb"), old), rule));
+  CHECK_FALSE(has(output("lint", kSwarm + with("cockroachdb"), "services:\n  a: {image: x}\n"), rule));
+  CHECK_FALSE(has(output("lint", kSwarm + with("postgresql"), kApi), "cockroachdb"));
+}
+
 TEST_CASE("both examples lint without a warning, and no zone, region or node stops a part of them") {
   for (const char* name : {"examples/appwrite/cluster.toml", "examples/appwrite/decentralized/cluster.toml"}) {
     CAPTURE(name);

@@ -92,7 +92,7 @@ has_variables() {
     _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7)
   endpoint=0123456789abcdef0123456789abcdef.eu.r2.cloudflarestorage.com
   of_appwrite=(_APP_DOMAIN=api.appwrite.example _APP_DB_ADAPTER=postgresql _APP_DB_HOST=db.provider.example
-    _APP_DB_PORT=26257 _APP_DB_USER=appwrite '_APP_DB_PASS=pa$s' _APP_DB_SCHEMA=appwrite _APP_STORAGE_DEVICE=s3
+    _APP_DB_PORT=5432 _APP_DB_USER=appwrite '_APP_DB_PASS=pa$s' _APP_DB_SCHEMA=appwrite _APP_STORAGE_DEVICE=s3
     _APP_STORAGE_S3_ACCESS_KEY=access _APP_STORAGE_S3_SECRET=5ec2e7 _APP_STORAGE_S3_BUCKET=appwrite-prod
     _APP_STORAGE_S3_REGION=auto "_APP_STORAGE_S3_ENDPOINT=https://$endpoint")
   of_executor="OPR_EXECUTOR_CONNECTION_STORAGE=s3://access:5ec2e7@localhost/appwrite-prod?region=auto&url=https%3A%2F%2F$endpoint"

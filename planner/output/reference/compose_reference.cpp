@@ -75,7 +75,8 @@ spec replaces the default of a variable, such as `${_APP_DB_HOST:-mariadb}`. A f
 - The executor gets the bucket as `OPR_EXECUTOR_CONNECTION_STORAGE`, or as `OPR_EXECUTOR_STORAGE_…` if its tag is older than 0.13.
   The first is a URL, so except with R2 you give the secret a second time, as `…_SECRET_IN_URL`, with `%2F` for / and `%2B` for +.
 - With a bucket, the volumes for uploads, imports, functions, sites and builds hold nothing, and no rule counts them as data.
-- swarmplan does not check whether your release of Appwrite works with the database. Before 1.9.0 it has only the adapter for MariaDB.
+- Appwrite 1.9.6 is tested with MariaDB, MongoDB and PostgreSQL, and before 1.9.0 it has only the adapter for MariaDB. `lint` and the
+  report warn of any other `engine` ([`appwrite-database-unsupported`](rules.md#appwrite-database-unsupported)).
 
 ## Every key
 

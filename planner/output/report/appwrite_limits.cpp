@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "planner/base/docker/image_name.hpp"
+#include "planner/input/stackfile/appwrite_database.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -44,6 +45,7 @@ Section appwrite_limits_section(const rules::Facts& facts) {
   if (appwrite == cluster.services.end() || rules::task_nodes(cluster).count < 2) return {};
   Section section{"Limits of Appwrite", {}};
   const auto add = [&](std::string words) { section.blocks.emplace_back(Paragraph{std::move(words), "", "-", 0}); };
+  if (const std::string doubt = stackfile::appwrite_database_doubt(cluster); !doubt.empty()) add(doubt + ".");
   if (has_schedulers_by_hand(cluster))
     add("Its schedulers run on one host and stop with it, until you start them on another. The table leaves them out.");
   if (std::ranges::any_of(cluster.services,

@@ -1,19 +1,24 @@
 // Records in one region of a plan that has several.
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/appwrite_services.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/sites.hpp"
 
 namespace planner::rules::database_not_region_free {
 namespace {
 
-std::string alternatives() {
+/// Appwrite is not known to work with any of them.
+std::string alternatives(const model::Cluster& cluster) {
+  if (std::ranges::any_of(cluster.services, stackfile::is_appwrite)) return "";
   std::vector<std::string> names;
   for (const catalogue::DatabaseEngine& engine : catalogue::database_engines())
     if (engine.region_free) names.emplace_back(engine.name);
-  return text::enumerate(names);
+  return ". Or use a region-free database: " + text::enumerate(names);
 }
 
 std::vector<text::Finding> check(const Facts& facts) {
@@ -27,9 +32,8 @@ std::vector<text::Finding> check(const Facts& facts) {
                                   "is down all of them are without their records",
                                   engine.product, data->region, data->regions, data->nodes),
            .where = database->where,
-           .help = fmt::format("use a region-free database: {}. Or one that is replicated to several regions and "
-                               "fails over: database.regions = [\"…\", \"…\"]",
-                               alternatives())}};
+           .help = "give it a standby in another region, name both in database.regions, and set database.failover" +
+                   alternatives(facts.cluster)}};
 }
 
 }  // namespace

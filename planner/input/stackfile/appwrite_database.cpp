@@ -1,0 +1,40 @@
+// Source: appwrite/appwrite 1.9.6, app/init/registers.php and .github/workflows/ci.yml; utopia-php/database 6.0.0,
+// src/Database/Adapter.
+#include "planner/input/stackfile/appwrite_database.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <charconv>
+
+#include "planner/base/catalogue/database_engines.hpp"
+#include "planner/base/docker/image_name.hpp"
+#include "planner/input/stackfile/appwrite_services.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+constexpr int kFirstMinorWithAdapters = 9;
+
+/// True if the tag of Appwrite's own image is a release before 1.9. Any other tag counts as a current release.
+bool knows_only_mariadb(const model::Service& service) {
+  const std::optional<docker::ImageName> image = docker::parse_image_name(*service.image);
+  if (!image || !image->path.ends_with("appwrite/appwrite")) return false;
+  if (!image->tag.starts_with("1.")) return image->tag.starts_with("0.");
+  int minor = kFirstMinorWithAdapters;
+  std::from_chars(image->tag.data() + 2, image->tag.data() + image->tag.size(), minor);
+  return minor < kFirstMinorWithAdapters;
+}
+
+}  // namespace
+
+std::string appwrite_database_doubt(const model::Cluster& cluster) {
+  if (!cluster.database || std::ranges::none_of(cluster.services, is_appwrite)) return "";
+  const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(cluster.database->engine);
+  if (!engine.since.empty() && std::ranges::any_of(cluster.services, knows_only_mariadb))
+    return fmt::format("Appwrite has no adapter for {} before release {}, but only one for MariaDB", engine.product,
+                       engine.since);
+  return std::string(engine.appwrite_doubt);
+}
+
+}  // namespace planner::stackfile
