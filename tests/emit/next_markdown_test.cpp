@@ -8,6 +8,7 @@
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/report/report_formats.hpp"
 #include "tests/report/report_fixture.hpp"
+#include "tests/rules/judge.hpp"
 
 namespace planner::test::next_markdown_test {
 
@@ -35,7 +36,38 @@ report::Report documents() {
   return report;
 }
 
+std::string next_for_image(const std::string& image, const std::string& more = "") {
+  const std::string compose = "services:\n  web:\n    image: " + image + "\n";
+  const std::vector<text::SourceFile> files{{"plans/c.yml", compose}};
+  const pipeline::Assessed assessed =
+      pipeline::assess("[fra.a]\nmanagers = 1\nworkers = 2\n[stack]\ncompose = \"c.yml\"\n" + more,
+                       "plans/my shop.toml", input_files_of(files));
+  REQUIRE(assessed.report);
+  return emit::emit_next_markdown(*assessed.report);
+}
+
 }  // namespace
+
+TEST_CASE("the deploy step passes the login on for every registry that lint warns of") {
+  for (const char* image : {"1.dkr.ecr.eu-west-1.amazonaws.com/app:${TAG:-1}", "shop.azurecr.io/app:1",
+                            "${ACCOUNT}.dkr.ecr.eu-west-1.amazonaws.com/app:${TAG}"}) {
+    const std::string text = next_for_image(image), name = image;
+    CHECK(contains(text, "docker stack deploy --with-registry-auth -c stack.yml"));
+    CHECK(contains(text, "`docker login` for `" + name.substr(0, name.find('/')) + "`"));
+    CHECK(contains(text, "ends after 12 hours") == contains(name, ".ecr."));
+  }
+  CHECK(contains(next_for_image("registry.example.com/app:${TAG}"), "If `registry.example.com` asks for a login"));
+  CHECK_FALSE(contains(next_for_image("nginx:1.27"), "--with-registry-auth"));
+}
+
+TEST_CASE("NEXT.md names the spec and what was added to the stack, and Appwrite only to its users") {
+  const std::string text = next_for_image("nginx:1.27", "[database]\nengine = \"postgresql\"\n");
+  CHECK(contains(text, "`swarmplan machines 'my shop.toml'`"));
+  CHECK(contains(text, "- `placement.constraints: node.labels.role == worker`, for every service"));
+  CHECK(contains(text, "failure_action: rollback"));
+  CHECK(contains(text, "Create the database in PostgreSQL"));
+  for (const char* word : {"SPEC", "Appwrite", "GeoDNS"}) CHECK_FALSE(contains(text, word));
+}
 
 TEST_CASE("NEXT.md lists the files in the order of use") {
   report::Report report = documents();
@@ -46,16 +78,16 @@ TEST_CASE("NEXT.md lists the files in the order of use") {
   for (const std::string step :
        {"1. Create the machines", "2. Make the Swarm", "./bootstrap.sh --dry-run --hosts hosts.txt",
         "3. Point `docker`", "./labels.sh --dry-run", "docker secret create db-password FILE",
-        "docker config create app.conf FILE",
-        "5. Deploy the stack", "APP_IMAGE=YOUR-IMAGE:TAG docker stack deploy -c stack.yml test", "6. Verify",
-        "docker stack services test", "`RUNBOOK.md`"}) {
+        "docker config create app.conf FILE", "5. Set up the database and the storage", "6. Deploy the stack",
+        "APP_IMAGE=YOUR-IMAGE:TAG docker stack deploy -c stack.yml test", "7. Verify", "docker stack services test",
+        "8. Publish the load balancers with GeoDNS", "`RUNBOOK.md`"}) {
     INFO(step);
     const std::size_t at = text.find(step);
     REQUIRE(at != std::string::npos);
     CHECK(at > before);
     before = at;
   }
-  CHECK(test::lines_of(text).size() < 60);
+  CHECK(test::lines_of(text).size() < 70);
   CHECK_FALSE(contains(text, "--force-new-cluster"));
 }
 

@@ -30,6 +30,21 @@ TEST_CASE("the last line has the counts, or reports no findings") {
   CHECK(findings::emit_lint_text({}, {}, false).text() == "no findings\n");
 }
 
+TEST_CASE("a long fix that several rules share is printed once") {
+  const auto printed = [](const std::vector<std::pair<std::string, std::string>>& fixes) {
+    std::vector<text::Finding> all;
+    all.reserve(fixes.size());
+    for (const auto& [rule, fix] : fixes)
+      all.push_back({rule, text::Severity::warning, "wrong", "a.toml", {}, "", fix});
+    return findings::emit_findings_text(all, {}, false).text();
+  };
+  const std::string fix(101, 'x');
+  CHECK(printed({{"one", fix}, {"two", fix}}).ends_with("[two]\n  fix: the same as for one above\n"));
+  CHECK(printed({{"one", fix}, {"one", "other"}, {"two", fix}}).ends_with("the same as for the first one above\n"));
+  CHECK(printed({{"one", "other"}, {"one", fix}, {"two", fix}}).ends_with(fix + "\n"));
+  CHECK(printed({{"one", "short"}, {"two", "short"}}).ends_with("[two]\n  fix: short\n"));
+}
+
 TEST_CASE("fixes that differ only in their place are printed once, unless they are commands") {
   const auto printed = [](const std::string& fix) {
     std::vector<text::Finding> all;

@@ -1,6 +1,7 @@
 #pragma once
 // Prints the YAML files that deploy the services, and describes how compose files were changed.
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "planner/base/model/compose.hpp"
@@ -21,8 +22,23 @@ yaml::YamlValue compose_tree(const rules::Facts& facts);
 /// Returns the reason why the plan has no edge.yml, or an empty string if it has one.
 std::string missing_edge_yaml(const model::Cluster& cluster);
 
-/// "12 rewritten, 3 left out"
-std::string changes_in_short(const std::vector<model::ComposeChange>& changes);
+/// What the stack has under `deploy` besides what the compose files say.
+struct AddedSetting {
+  std::string setting;   // "placement.constraints: node.labels.role == worker"
+  std::string services;  // "web, db", or "every service"
+};
+
+std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const stackfile::Stack& stack);
+
+/// "12 rewritten, 3 left out, 4 added"
+std::string changes_in_short(const model::Cluster& cluster, const stackfile::Stack& stack);
+
+/// " --with-registry-auth" if an image is in a registry that is known to ask for a login; otherwise empty.
+std::string_view login_option(const stackfile::Stack& stack);
+
+/// The name of the spec for a command in a file of the plan. It has no folder, so that a plan has the same bytes
+/// wherever it is. "SPEC" if the spec came from standard input.
+std::string spec_name(const rules::Facts& facts);
 
 /// Returns true if docker reads further files when it deploys the stack. Their paths are relative to the spec.
 bool reads_files(const stackfile::Stack& stack);

@@ -3,18 +3,35 @@
 
 #include <algorithm>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/own_registries.hpp"
 #include "planner/input/stackfile/update_policy.hpp"
 #include "planner/output/deployment/service_files.hpp"
 
 namespace planner::deployment {
 
-std::string changes_in_short(const std::vector<model::ComposeChange>& changes) {
+std::string changes_in_short(const model::Cluster& cluster, const stackfile::Stack& stack) {
+  const std::vector<model::ComposeChange>& changes = cluster.changes;
   const auto lost = std::ranges::count(changes, model::ComposeChange::Kind::left_out, &model::ComposeChange::kind);
-  return fmt::format("{} rewritten, {} left out", static_cast<std::ptrdiff_t>(changes.size()) - lost, lost);
+  return fmt::format("{} rewritten, {} left out, {} added", std::ssize(changes) - lost, lost,
+                     added_settings(cluster, stack).size());
+}
+
+std::string_view login_option(const stackfile::Stack& stack) {
+  const auto needs_login = [](const model::Service& service) {
+    const std::optional<docker::ImageName> image = stackfile::image_name_of(service);
+    return image && docker::asks_for_login(image->registry);
+  };
+  return std::ranges::any_of(stack.services, needs_login) ? " --with-registry-auth" : "";
+}
+
+std::string spec_name(const rules::Facts& facts) {
+  const bool named = !facts.file.empty() && facts.file != "<stdin>" && !facts.file.starts_with("/dev/");
+  return named ? text::visible_text(facts.file.substr(facts.file.rfind('/') + 1)) : "SPEC";
 }
 
 bool reads_files(const stackfile::Stack& stack) {
@@ -64,8 +81,23 @@ std::string filled_parts(const std::optional<model::UpdatePolicy>& written, cons
   return fmt::format("{}", fmt::join(parts, ", "));
 }
 
-/// What the stack has besides what the files say, and for which services.
 std::string additions(const model::Cluster& cluster, const stackfile::Stack& stack) {
+  const std::vector<AddedSetting> added = added_settings(cluster, stack);
+  if (added.empty()) return {};
+  std::string text = "\nAdded to deploy where the files say nothing of it:\n";
+  for (const auto& [setting, services] : added)
+    text += fmt::format("  {}: {}\n", services, text::visible_text(setting));
+  return text;
+}
+
+std::string with_notes(std::string text, const stackfile::Stack& stack) {
+  for (const std::string& note : stack.notes) text += fmt::format("\n{}\n", text::visible_text(note));
+  return text;
+}
+
+}  // namespace
+
+std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const stackfile::Stack& stack) {
   std::vector<std::pair<std::string, std::vector<std::string>>> added;
   const auto add = [&](std::string what, const std::string& service) {
     auto same = std::ranges::find(added, what, &std::pair<std::string, std::vector<std::string>>::first);
@@ -85,28 +117,20 @@ std::string additions(const model::Cluster& cluster, const stackfile::Stack& sta
     if (std::string parts = filled_parts(service.rollback, stackfile::rollback_policy(service)); !parts.empty())
       add("rollback_config: " + parts, each.name);
   }
-  if (added.empty()) return {};
-  std::string text = "\nAdded to deploy where the files say nothing of it:\n";
+  std::vector<AddedSetting> settings;
+  settings.reserve(added.size());
   for (const auto& [what, services] : added)
-    text += fmt::format("  {}: {}\n",
-                        services.size() == stack.services.size() ? "every service" : text::join(services, ", "),
-                        text::visible_text(what));
-  return text;
+    settings.push_back({what, services.size() == stack.services.size() ? "every service" : text::join(services, ", ")});
+  return settings;
 }
-
-std::string with_notes(std::string text, const stackfile::Stack& stack) {
-  for (const std::string& note : stack.notes) text += fmt::format("\n{}\n", text::visible_text(note));
-  return text;
-}
-
-}  // namespace
 
 Terminal emit_stack_changes(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.compose.empty())
     return terminal_lines(with_notes(
         "The spec defines all services and names no compose file, so there are no changes.\n", report.facts.stack));
-  std::string out = fmt::format("{}: {}\n", text::visible_text(report.facts.file), changes_in_short(cluster.changes));
+  std::string out =
+      fmt::format("{}: {}\n", text::visible_text(report.facts.file), changes_in_short(cluster, report.facts.stack));
   for (const model::ComposeChange& change : cluster.changes)
     out += fmt::format("\n{}:{}  {}\n  {}{}\n", text::visible_text(change.file), change.where.line,
                        text::visible_text(change.path),

@@ -26,16 +26,16 @@ std::vector<std::string> head(const rules::Facts& facts, const std::string& docu
   if (reads_files(facts.stack)) {
     lines.push_back(
         fmt::format("Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:"));
-    lines.push_back(
-        fmt::format("  docker stack deploy -c - {} < stack.yml, with the path of this file", facts.stack.name));
+    lines.push_back(fmt::format("  docker stack deploy{} -c - {} < stack.yml, with the path of this file",
+                                login_option(facts.stack), facts.stack.name));
   } else {
-    lines.push_back(
-        fmt::format("On a manager, once labels.sh has run: docker stack deploy -c stack.yml {}", facts.stack.name));
+    lines.push_back(fmt::format("On a manager, once labels.sh has run: docker stack deploy{} -c stack.yml {}",
+                                login_option(facts.stack), facts.stack.name));
   }
   if (!facts.cluster.compose.empty())
-    lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack SPEC --explain lists each with its line.",
+    lines.push_back(fmt::format("Taken from {}: {}; swarmplan stack {} --explain lists each.",
                                 fmt::join(names_of(facts.cluster.compose), ", "),
-                                changes_in_short(facts.cluster.changes)));
+                                changes_in_short(facts.cluster, facts.stack), spec_name(facts)));
   lines.emplace_back(
       "By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm");
   lines.emplace_back("watches each new task for 30s and rolls back if one fails.");

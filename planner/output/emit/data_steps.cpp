@@ -25,8 +25,12 @@ Markdown database_words(const model::Cluster& cluster) {
   if (!database.host.empty()) text += Markdown(" at {}", markdown_code(database.host));
   text += database.user.empty() ? Markdown(", and a user for it.")
                                 : Markdown(", and the user {} for it.", markdown_code(database.user));
+  if (database.failover == model::Failover::automatic)
+    text += " Turn on its automatic failover, because the report counts on it.";
   if (std::ranges::none_of(cluster.services, stackfile::reads_appwrite_database))
-    return text + " swarmplan knows the variables of Appwrite only, so give its address to your services yourself.";
+    return text + " Give its address and the password to your services, because the plan does not.";
+  if (database.engine == "postgresql")
+    text += " Create the extensions `postgis`, `vector` and `pg_trgm` in it, unless that user may do so.";
   return text +
          " Appwrite gets it as `_APP_DB_…`, and puts the password into a URL as it is: use only letters and digits.";
 }
@@ -54,6 +58,14 @@ Markdown data_step(const model::Cluster& cluster, int number) {
         cluster.storage->bucket.empty() ? Markdown("a bucket") : "the bucket " + markdown_code(cluster.storage->bucket),
         driver->company);
   return text + "\n\n";
+}
+
+Markdown unplanned_data_step(int number) {
+  return Markdown(
+      "{}. Set up the database and the storage for files first. They are outside this plan, and all machines use the "
+      "same ones, so both must outlive the loss of any place that the services survive. With `[database]` and "
+      "`[storage]` in the spec, the report checks that.\n\n",
+      number);
 }
 
 Markdown host_variables_note(const rules::Facts& facts) {

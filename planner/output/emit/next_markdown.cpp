@@ -3,14 +3,17 @@
 
 #include <algorithm>
 #include <set>
+#include <span>
 
 #include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/read_value.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
+#include "planner/input/stackfile/own_registries.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/data_steps.hpp"
@@ -29,18 +32,29 @@ bool has_placeholder(const std::vector<model::Service>& services) {
                      [](const model::Service& service) { return service.placeholder && service.image.has_variable(); });
 }
 
-Markdown machines_step(const model::Cluster& cluster) {
+/// A command of swarmplan on the spec, as code.
+Markdown command_on_spec(const rules::Facts& facts, std::string_view command, std::string_view option = {}) {
+  return markdown_code(
+      fmt::format("swarmplan {} {}{}", command, text::shell_word(deployment::spec_name(facts)), option));
+}
+
+Markdown machines_step(const rules::Facts& facts) {
+  const model::Network& network = facts.cluster.network;
   const Markdown login =
-      cluster.network.ssh_keys.empty()
+      network.ssh_keys.empty()
           ? Markdown("The spec has no `ssh_keys` under `[network]`, so give your key to the provider.")
-          : Markdown("It adds the user {} with your keys.", markdown_code(cluster.network.ssh_user));
+          : Markdown("It adds the user {} with your keys.", markdown_code(network.ssh_user));
   return Markdown(
-      "1. Create the machines, each with its planned name as its host name. `swarmplan machines SPEC` lists them, and "
-      "`machines.auto.tfvars.json` has them for OpenTofu or Terraform, with the ports to open. Give each "
-      "`cloud-init.yaml` as its user data: it installs Docker Engine on Debian or Ubuntu in a few minutes. {} "
-      "Add `--trust-new-hosts` to the first script that you run, and `--jump HOST` to each if the machines have no "
-      "public addresses.\n",
-      login);
+      "1. Create the machines:\n\n"
+      "   - {}, in the folder of the spec, lists them. `machines.auto.tfvars.json` has them for OpenTofu or Terraform, "
+      "with the ports to open.\n"
+      "   - Give each its planned name as its host name.\n"
+      "   - Give each `cloud-init.yaml` as its user data: it installs Docker Engine on Debian or Ubuntu in a few "
+      "minutes. {}\n"
+      "   - Add `--trust-new-hosts` to the first script that you run, and `--jump HOST` to each if the machines have "
+      "no "
+      "public addresses.\n\n",
+      command_on_spec(facts, "machines"), login);
 }
 
 Markdown review_words() {
@@ -139,14 +153,49 @@ Markdown variables_note(const rules::Facts& facts, std::vector<std::string> unse
 
 /// Nodes pull images by themselves, and have no login.
 Markdown login_note(const stackfile::Stack& stack) {
-  std::set<std::string> registries;
-  for (const model::Service& service : stack.services)
-    if (const auto image = docker::parse_image_name(docker::written_text(service.image));
-        image && docker::may_ask_for_login(image->registry))
-      registries.insert(image->registry);
-  if (registries.empty()) return {};
-  return Markdown("\n   If {} asks for a login: `docker login` first, and add `--with-registry-auth` to the command.\n",
-                  as_code({registries.begin(), registries.end()}));
+  std::set<std::string> certain, possible;
+  bool expires = false;
+  for (const model::Service& service : stack.services) {
+    const std::optional<docker::ImageName> image = stackfile::image_name_of(service);
+    if (!image || !docker::may_ask_for_login(image->registry)) continue;
+    const std::string written = docker::written_text(service.image);
+    (docker::asks_for_login(image->registry) ? certain : possible)
+        .insert(service.image ? image->registry : written.substr(0, written.find('/')));
+    expires = expires || docker::has_short_login(image->registry);
+  }
+  Markdown text;
+  if (!certain.empty())
+    text +=
+        Markdown("\n   First run `docker login` for {}. `--with-registry-auth` passes the login on to the nodes.{}\n",
+                 as_code({certain.begin(), certain.end()}),
+                 expires ? Markdown(" A login for ECR ends after 12 hours: `swarmplan explain "
+                                    "registry-login-missing` says how to renew it.")
+                         : Markdown());
+  if (!possible.empty())
+    text +=
+        Markdown("\n   If {} asks for a login: `docker login` first{}.\n", as_code({possible.begin(), possible.end()}),
+                 certain.empty() ? Markdown(", and add `--with-registry-auth` to the command") : Markdown());
+  return text;
+}
+
+/// How stack.yml differs from the compose files.
+Markdown changes_note(const rules::Facts& facts) {
+  constexpr std::size_t kMostListed = 6;
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.compose.empty()) return "";
+  Markdown text(
+      "\n   The `stack.yml` in this folder is made from your file {}, with some settings changed for Swarm ({}). {}, "
+      "in "
+      "the folder of the spec, lists each.\n",
+      cluster.compose.front().name + (cluster.compose.size() > 1 ? " and others" : ""),
+      deployment::changes_in_short(cluster, facts.stack), command_on_spec(facts, "stack", " --explain"));
+  const std::vector<deployment::AddedSetting> added = deployment::added_settings(cluster, facts.stack);
+  if (added.empty()) return text;
+  text += "\n   These were added under `deploy`:\n\n";
+  for (const auto& [setting, services] : std::span(added).first(std::min(added.size(), kMostListed)))
+    text += Markdown("   - {}, for {}\n", markdown_code(text::visible_text(setting)), services);
+  if (added.size() > kMostListed) text += Markdown("   - and {} more\n", added.size() - kMostListed);
+  return text + "\n";
 }
 
 Markdown deploy_step(const report::Report& report, int number) {
@@ -155,10 +204,12 @@ Markdown deploy_step(const report::Report& report, int number) {
   std::vector<std::string> unset = docker::variables_without_default(yaml::print_yaml(facts.stack.tree));
   if (placeholder) std::erase(unset, "APP_IMAGE");  // the command already sets it
   const std::string& name = facts.cluster.name;
-  const Shell command =
-      deployment::reads_files(facts.stack)
-          ? Shell("(cd {} && docker stack deploy -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), name)
-          : Shell("docker stack deploy -c stack.yml {}", name);
+  const Shell deploy = deployment::login_option(facts.stack).empty()
+                           ? Shell("docker stack deploy")
+                           : Shell("docker stack deploy --with-registry-auth");
+  const Shell command = deployment::reads_files(facts.stack)
+                            ? Shell("(cd {} && {} -c - {}) < stack.yml", Shell::of(facts.spec_from_plan), deploy, name)
+                            : Shell("{} -c stack.yml {}", deploy, name);
   const Shell commands = (placeholder ? "APP_IMAGE=YOUR-IMAGE:TAG " : Shell()) + command + "\n";
   Markdown text = Markdown("{}. Deploy the stack:\n\n{}", number, markdown_commands(commands, 1));
   if (deployment::reads_files(facts.stack))
@@ -170,11 +221,7 @@ Markdown deploy_step(const report::Report& report, int number) {
         fmt::to_string(fmt::join(each.ports, ", ")), Markdown::of(each.service), each.ports.size() == 1 ? "is" : "are");
   text += variables_note(facts, unset);
   text += login_note(facts.stack);
-  if (!facts.cluster.compose.empty())
-    text += Markdown("\n   The `stack.yml` in this folder is made from your file {}, with some settings changed for "
-                     "Swarm ({}). `swarmplan stack SPEC --explain` lists each with its line.\n",
-                     facts.cluster.compose.front().name + (facts.cluster.compose.size() > 1 ? " and others" : ""),
-                     deployment::changes_in_short(facts.cluster.changes));
+  text += changes_note(facts);
   if (placeholder)
     text +=
         "\n   The spec names no services: `stack.yml` holds placeholders, and `APP_IMAGE` is the image of yours. "
@@ -231,6 +278,16 @@ Markdown edge_services_step(const model::Cluster& cluster, int number) {
       number);
 }
 
+/// For a plan that has no files for DNS.
+Markdown unplanned_dns_step(int number) {
+  return Markdown(
+      "{}. Publish the load balancers with GeoDNS, which gives each client the nearest one that passes its health "
+      "check. "
+      "Clients may keep the address of a lost one for as long as the TTL. With `[dns]` in the spec, `plan` writes the "
+      "configuration for it.\n\n",
+      number);
+}
+
 Markdown mesh_section(const rules::Facts& facts) {
   Markdown rows;
   for (const edges::MeshTraffic& each : facts.mesh)
@@ -250,18 +307,24 @@ Markdown mesh_section(const rules::Facts& facts) {
 
 Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  Markdown text = review_words() + machines_step(facts.cluster) + bootstrap_step(facts.cluster) + labels_step();
+  Markdown text = review_words() + machines_step(facts) + bootstrap_step(facts.cluster) + labels_step();
   const Markdown grants = grants_step(facts.stack);
   text += grants;
   int number = grants.empty() ? 4 : 5;
-  if (const Markdown data = data_step(facts.cluster, number); !data.empty()) {
-    text += data;
-    ++number;
-  }
+  Markdown data = data_step(facts.cluster, number);
+  // Services of the spec may be a database and storage themselves.
+  if (data.empty() && has_placeholder(facts.cluster.services)) data = unplanned_data_step(number);
+  text += data;
+  if (!data.empty()) ++number;
   text += deploy_step(report, number) + verify_step(facts, number + 1);
   number += 2;
   const Markdown at_edges = edge_services_step(facts.cluster, number);
-  text += at_edges + load_balancer_step(facts.cluster, at_edges.empty() ? number : number + 1);
+  if (!at_edges.empty()) ++number;
+  const Markdown balance = load_balancer_step(facts.cluster, number);
+  if (!balance.empty()) ++number;
+  text += at_edges + balance;
+  if (!facts.cluster.dns && model::count_roles(facts.cluster.topology).loadbalancer > 1)
+    text += unplanned_dns_step(number);
   text += dns::dns_section(facts) + mesh_section(facts) + firewall_section(facts.cluster);
   return text +
          "## Before the first outage\n\nBack up the state of the Swarm as `RUNBOOK.md` describes, and keep that file "
@@ -270,12 +333,10 @@ Markdown centralized(const report::Report& report) {
 
 Markdown decentralized(const rules::Facts& facts) {
   const model::RoleCounts counts = model::count_roles(facts.cluster.topology);
-  Markdown text = "`report.txt` says what each loss leaves, and `diagram.svg` shows the layout.\n\n" +
-                  machines_step(facts.cluster);
+  Markdown text =
+      "`report.txt` says what each loss leaves, and `diagram.svg` shows the layout.\n\n" + machines_step(facts);
   const Markdown data = data_step(facts.cluster, 2);
-  text += !data.empty()
-              ? data
-              : "2. Set up database and storage first: they live outside this plan, and every host uses the same ones.\n";
+  text += data.empty() ? unplanned_data_step(2) : data;
   const bool placeholder = has_placeholder(facts.cluster.services);
   if (scripts::missing_services_script(facts.cluster).empty())
     text += Markdown(
@@ -298,10 +359,7 @@ Markdown decentralized(const rules::Facts& facts) {
                                  "`address` in the spec.\n",
                                  counts.loadbalancer);
   const Markdown dns = dns::dns_section(facts);
-  if (dns.empty())
-    text +=
-        "5. Publish the load balancers in DNS, the nearest for each client, with health checks and a TTL as long as "
-        "you can bear to be away. With `[dns]` in the spec `plan` writes the configuration for it.\n\n";
+  if (dns.empty()) text += unplanned_dns_step(5);
   text += dns + firewall_section(facts.cluster);
   return text + "`RUNBOOK.md` says what to do when a host or a zone is lost.\n";
 }

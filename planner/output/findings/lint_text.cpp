@@ -20,6 +20,7 @@ constexpr int kPageColumns = 118;
 constexpr std::size_t kMostOfText = 2000;  // of a name or a sentence: a hostile file may have endless words
 constexpr std::size_t kMostOfARule = 50;   // positions shown per rule
 constexpr std::size_t kMostExcerpts = 100;
+constexpr std::size_t kLongestFixRepeated = 100;  // bytes
 
 constexpr char kBoldType[] = "\x1b[1m";
 
@@ -113,6 +114,21 @@ std::vector<SameFix> hints_last(std::vector<SameFix> gathered) {
   return gathered;
 }
 
+/// A long fix that several rules share is printed once.
+struct FixesTold {
+  std::map<std::string, std::string_view> first_rule;  // by the fix
+  std::map<std::string_view, int> fixes_of_rule;
+
+  /// It refers only to the first fix of a rule, and says so if the rule has had others since.
+  std::string words_for(const std::string& fix, std::string_view rule) {
+    if (const auto told = first_rule.find(fix); told != first_rule.end())
+      return fmt::format("the same as for {}{} above", fixes_of_rule[told->second] > 1 ? "the first " : "",
+                         told->second);
+    if (++fixes_of_rule[rule] == 1 && fix.size() > kLongestFixRepeated) first_rule.emplace(fix, rule);
+    return fix;
+  }
+};
+
 /// Indexes each file when it is first needed.
 struct Indices {
   const text::Sources& sources;
@@ -136,6 +152,7 @@ Terminal emit_findings_text(std::span<const text::Finding> findings, const text:
   Indices indices{sources, {}};
   const Paint paint{colour};
   std::map<std::string_view, std::size_t> printed, left_out;  // by rule: positions, findings
+  FixesTold fixes;
   std::size_t excerpts = 0;
   Terminal text;
   for (const SameFix& positions : hints_last(gather_by_fix(findings))) {
@@ -154,7 +171,7 @@ Terminal emit_findings_text(std::span<const text::Finding> findings, const text:
           quoted && excerpts++ < kMostExcerpts ? indices.of(position.findings.front()->file) : nullptr;
       text += position_text(position, index, paint, columns);
     }
-    if (before < kMostOfARule) text += fix_line(fix_of(positions), paint, columns);
+    if (before < kMostOfARule) text += fix_line(fixes.words_for(fix_of(positions), first.rule), paint, columns);
     if (before == 0 && !hint) text += link_line(first.rule, paint);
   }
   for (const auto& [rule, count] : left_out)
