@@ -41,9 +41,9 @@ x-start-member: &start-member |
   printf '%s' "$$AFTER_CREATION" >/etc/patroni/after-creation
   printf '%s' "$$AFTER_PROMOTION" >/etc/patroni/after-promotion
 
-  # The members log in to each other with a hash of the password, so they need no secret of their own.
-  REPLICATOR_PASSWORD=$$(printf 'replicator %s' "$$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1)
-  export REPLICATOR_PASSWORD PATRONI_REPLICATION_PASSWORD=$$REPLICATOR_PASSWORD PATRONI_REWIND_PASSWORD=$$REPLICATOR_PASSWORD
+  # The members log in to each other as the role patroni. A hash of the password saves them a secret of their own.
+  MEMBER_PASSWORD=$$(printf 'patroni %s' "$$POSTGRES_PASSWORD" | sha256sum | cut -d ' ' -f 1)
+  export MEMBER_PASSWORD PATRONI_REPLICATION_PASSWORD=$$MEMBER_PASSWORD PATRONI_REWIND_PASSWORD=$$MEMBER_PASSWORD
   export PATRONI_SUPERUSER_USERNAME=$$POSTGRES_USER PATRONI_POSTGRESQL_BIN_DIR=$$programs PATRONI_POSTGRESQL_DATA_DIR=$$data
   export PATRONI_POSTGRESQL_CONNECT_ADDRESS=$$PATRONI_NAME:5432 PATRONI_RESTAPI_CONNECT_ADDRESS=$$PATRONI_NAME:8008
   export HOME=/var/lib/postgresql LC_ALL=C.UTF-8
@@ -99,8 +99,8 @@ x-member-environment: &member-environment
       pgpass: /var/run/postgresql/pgpass
       parameters: {unix_socket_directories: /var/run/postgresql, password_encryption: scram-sha-256}
       authentication:
-        replication: {username: replicator}
-        rewind: {username: replicator}
+        replication: {username: patroni}
+        rewind: {username: patroni}
       callbacks:
         on_start: bash /etc/patroni/after-promotion
         on_role_change: bash /etc/patroni/after-promotion
@@ -108,7 +108,7 @@ x-member-environment: &member-environment
       pg_hba:
         - local all all trust
         - local replication all trust
-        - host replication replicator all scram-sha-256
+        - host replication patroni all scram-sha-256
         - host all all all md5
 
   # Runs once, on the member that creates the cluster.
@@ -124,7 +124,7 @@ x-member-environment: &member-environment
     [ "$$2" = primary ] || [ "$$2" = master ] || exit 0
     sql() { PGOPTIONS='-c synchronous_commit=local' psql -X -q -At -U "$$POSTGRES_USER" -d postgres; }
     until [ "$$(echo 'SELECT pg_is_in_recovery()' | sql)" = f ]; do sleep 1; done
-    echo "ALTER ROLE replicator PASSWORD '$$REPLICATOR_PASSWORD'" | sql
+    echo "ALTER ROLE patroni PASSWORD '$$MEMBER_PASSWORD'" | sql
 
 # The image only supplies Patroni and PostgreSQL. None of its own scripts runs.
 x-member: &member
