@@ -197,6 +197,7 @@ services:
     stop_signal: SIGUSR1
     deploy:
       mode: global
+      labels: [swarmplan.uses=db-member]
 
   db-member1:
     <<: *member
@@ -207,6 +208,7 @@ services:
     volumes: ["db-member1:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
+      labels: [swarmplan.uses=db-etcd]
       placement: {constraints: [node.labels.db-member == 1]}
 
   db-member2:
@@ -218,6 +220,7 @@ services:
     volumes: ["db-member2:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
+      labels: [swarmplan.uses=db-etcd]
       placement: {constraints: [node.labels.db-member == 2]}
 
   db-member3:
@@ -229,6 +232,7 @@ services:
     volumes: ["db-member3:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
+      labels: [swarmplan.uses=db-etcd]
       placement: {constraints: [node.labels.db-member == 3]}
 
   db-etcd1:
