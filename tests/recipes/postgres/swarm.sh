@@ -89,7 +89,7 @@ start_writing() {
     number=$(($(tail -n 1 acknowledged | cut -d ' ' -f 1) + 1000))
     while [[ -e writing ]]; do
       number=$((number + 1))
-      ! get "${node_of[number % 3 + 1]}" "put/$number" || echo "$number ${EPOCHREALTIME/./}" >>acknowledged
+      ! get "${node_of[number % 3 + 1]}" "put/$number" >/dev/null || echo "$number ${EPOCHREALTIME/./}" >>acknowledged
       sleep 0.2 # keeps the writer from taking a whole processor
     done
   ) &

@@ -1,22 +1,34 @@
 """A client that knows nothing of failover. /put/N stores a number, /list prints all, and / asks whether it could write."""
 import http.server
+from typing import Any
 
 import psycopg2  # type: ignore
 
+idle: list[Any] = []
+
+
+def take_connection() -> Any:
+    """Reuses a connection, or connects as the PG variables say. A silent peer is given up after 3 s."""
+    try:
+        return idle.pop()
+    except IndexError:
+        connection = psycopg2.connect(connect_timeout=3, tcp_user_timeout=3000, keepalives_idle=1, keepalives_interval=1)
+        connection.autocommit = True
+        return connection
+
 
 def ask(path: str) -> str:
-    """Connects as the PG variables say."""
-    connection = psycopg2.connect(connect_timeout=2, tcp_user_timeout=3000, keepalives_idle=1, keepalives_interval=1)
-    try:
-        connection.autocommit = True
-        cursor = connection.cursor()
-        if path.startswith("/put/"):
-            cursor.execute("CREATE TABLE IF NOT EXISTS numbers (n bigint); INSERT INTO numbers VALUES (%s)", [int(path[5:])])
-            return ""
+    """A connection that raises an error does not return to the pool."""
+    connection = take_connection()
+    cursor = connection.cursor()
+    if path.startswith("/put/"):
+        cursor.execute("CREATE TABLE IF NOT EXISTS numbers (n bigint); INSERT INTO numbers VALUES (%s) RETURNING n", [path[5:]])
+    else:
         cursor.execute("SELECT n FROM numbers" if path == "/list" else "SELECT pg_current_wal_lsn()")
-        return "".join(f"{row[0]}\n" for row in cursor)
-    finally:
-        connection.close()
+    answer = "".join(f"{row[0]}\n" for row in cursor)
+    if len(idle) < 2:
+        idle.append(connection)
+    return answer
 
 
 class Handler(http.server.BaseHTTPRequestHandler):
