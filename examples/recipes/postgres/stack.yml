@@ -33,6 +33,9 @@ x-start-member: &start-member |
   if [ -s $$data/PG_VERSION ] && [ "$$(cat $$data/PG_VERSION)" != "$$major" ]; then
     refuse "its data needs POSTGRES_MAJOR=$$(cat $$data/PG_VERSION), not $$major."
   fi
+  case $$(patroni --version) in
+    'patroni '[123].*) refuse "it needs Patroni 4 or later. Older releases can lose writes after a network cut." ;;
+  esac
   ln -sf "$$programs"/* /usr/local/bin/  # so that `docker exec` finds the same version
 
   mkdir -p /var/run/postgresql /etc/patroni
@@ -121,7 +124,7 @@ x-member-environment: &member-environment
 
   # Lets the standbys log in after POSTGRES_PASSWORD has changed. Patroni calls it before a promotion is complete.
   AFTER_PROMOTION: |
-    [ "$$2" = primary ] || [ "$$2" = master ] || exit 0
+    [ "$$2" = primary ] || exit 0
     sql() { PGOPTIONS='-c synchronous_commit=local' psql -X -q -At -U "$$POSTGRES_USER" -d postgres; }
     until [ "$$(echo 'SELECT pg_is_in_recovery()' | sql)" = f ]; do sleep 1; done
     echo "ALTER ROLE patroni PASSWORD '$$MEMBER_PASSWORD'" | sql

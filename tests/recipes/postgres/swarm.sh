@@ -69,6 +69,9 @@ is_whole() {
     [[ $(sql "$(leader)" "SELECT count(*) FROM pg_stat_replication WHERE state = 'streaming'") == 2 ]]
 } 2>/dev/null
 
+# member_log NODE: of the present container and those before it, the newest first.
+member_log() { on "$1" docker ps -aq --filter name=shop_db-member | on "$1" xargs -r -n 1 docker logs 2>&1; }
+
 # eventually WHAT COMMAND...
 eventually() {
   wait_for 180 "${@:2}" && return
@@ -76,7 +79,7 @@ eventually() {
   list_members >&2 || true
   local node
   for node in "${node_of[@]:1}"; do
-    on "$node" docker ps -aq --filter name=shop_db- | on "$node" xargs -r -n 1 docker logs --tail 25 >&2 || true
+    member_log "$node" | grep -v 'no action' | sed -n "1,300s/^/$node: /p" >&2 || true
   done
   fail "this did not happen: $1"
 }
