@@ -32,6 +32,30 @@ TEST_CASE("a primary with standbys needs one member, and whatever elects it") {
   CHECK(GivenStack::part(after, "pg")["blocked_by"] == Names{"etcd"});
 }
 
+TEST_CASE("writes pause for a failover where the task of a Sentinel also runs a server") {
+  const auto pauses = [](const char* script) {
+    const GivenStack given(members("cache", kThree, fmt::format("image: redis, command: [sh, -c, '{}']", script)));
+    return has(GivenStack::words({"report", "stack.yml"}), "Writes pause if cache has to fail over");
+  };
+  CHECK(pauses("redis-server a.conf & redis-server b.conf --sentinel"));
+  CHECK(pauses("redis-server a.conf & redis-sentinel b.conf"));
+  CHECK_FALSE(pauses("redis-server b.conf --sentinel"));
+  CHECK_FALSE(pauses("redis-sentinel b.conf"));
+  const GivenStack declared(
+      "  cache: {image: redis, command: [sh, -c, 'redis-server & redis-sentinel b.conf'], "
+      "deploy: {mode: global, labels: [swarmplan.quorum=votes]}}\n");
+  CHECK(has(GivenStack::words({"report", "cluster.toml"}), "Writes pause if votes has to fail over"));
+}
+
+TEST_CASE("an equals sign between spaces in a script names no host") {
+  const auto uses = [](const char* script) {
+    const GivenStack given(fmt::format("  api: {{image: x}}\n  web: {{image: x, command: [sh, -c, '{}']}}\n", script));
+    return has(GivenStack::words({"report", "stack.yml"}), "web uses api");
+  };
+  CHECK(uses("HOST=api run"));
+  CHECK_FALSE(uses("test $$MODE = api && run"));
+}
+
 TEST_CASE("a client that names one member stops with it, unless it learns the others") {
   const std::string patroni = kEtcd + members("pg", kTwo, "image: patroni, environment: {PATRONI_SCOPE: shop}");
   const auto web = [](const char* url) {

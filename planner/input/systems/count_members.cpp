@@ -78,6 +78,7 @@ void count_votes(const System& system, const std::vector<Member>& group, Voting 
   for (const Member& member : group) {
     if (member.seat.at_least > quorum.at_least.value_or(0)) quorum.at_least = member.seat.at_least;
     if (member.seat.tolerates) tolerate_at_most(*member.seat.tolerates, quorum);
+    if (member.seat.beside_server) quorum.has_primary = true;
   }
   if (voting == Voting::majority) return count_majority(system, voters);
   if (voting == Voting::half) return count_half(voters);

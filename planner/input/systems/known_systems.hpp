@@ -47,6 +47,7 @@ struct Seat {
   std::vector<std::string> tiers = {};  // it holds only the data of these: "hot"; empty: any data
   bool may_lead = true;                 // false: it votes, but never becomes the primary
   bool may_confirm = true;              // false: it never becomes a synchronous standby
+  bool beside_server = false;           // its task also runs one of the servers among which it elects a primary
   int copies_needed = 0;                // for a write, if a setting raises that number
   bool named_by_host = false;           // its identity is its host name, unless a setting of System::identity says more
   bool silent_alone = false;            // it answers no request until it has found its peers

@@ -46,7 +46,7 @@ std::vector<std::string> add_flags(std::string_view line, std::vector<Setting>& 
   for (std::size_t i = 0; i < words.size(); ++i) {
     const std::string& word = words[i];
     const std::size_t equals = std::min(word.find('='), word.size());
-    if (!word.starts_with('-') && equals == word.size()) continue;
+    if (equals == 0 || (!word.starts_with('-') && equals == word.size())) continue;
     std::string value = word.substr(std::min(equals + 1, word.size()));
     if (value.empty() && i + 1 < words.size() && !words[i + 1].starts_with('-')) value = words[i + 1];
     if (value.ends_with(';')) value.pop_back();

@@ -211,6 +211,10 @@ Found sentinel(const ProgramSettings& in, std::string_view image, std::string_vi
             .peers = addresses_in(in.value({"master_host", "primary_host"})),
             .at_least = quorum == nullptr ? 0 : number_in(quorum->value)};
   seat.by_image = quorum == nullptr && !program;
+  const auto times = [&](std::string_view word) { return std::ranges::count(in.words, word); };
+  const auto sentinels = times("--sentinel");  // each of these makes one server a Sentinel
+  seat.beside_server = (sentinels > 0 || in.runs({"redis-sentinel", "valkey-sentinel"})) &&
+                       times("redis-server") + times("valkey-server") > sentinels;
   seat.needs_names = is_on(with_nested_settings(in).find({"announce_hostnames"}));  // else the primary tells addresses
   if (quorum != nullptr && quorum->value.starts_with('$')) seat.doubt = value_not_shown(*quorum);
   // sentinel monitor NAME HOST PORT QUORUM

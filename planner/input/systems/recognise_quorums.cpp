@@ -101,6 +101,7 @@ bool is_declared(const std::vector<Member>& group, const System& system,
   for (const Member& member : group)
     for (auto [at, end] = declared.equal_range(member.named->service->declared_name()); at != end; ++at) {
       at->second->system = system.name;
+      if (member.seat.beside_server) at->second->has_primary = true;
       found = true;
     }
   return found;
