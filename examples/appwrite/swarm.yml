@@ -1,24 +1,18 @@
-# What the Swarm adds to docker-compose.yml: three servers of Redis with Sentinel, and the certificate as Swarm secrets.
+# What the Swarm changes in docker-compose.yml and in the recipe for Redis.
+
+# Appwrite's queues send no password. Its cache must not fill the memory.
+x-redis: &redis
+  environment:
+    REDIS_PASSWORD: ""
+    REDIS_OPTIONS: --maxmemory 1gb --maxmemory-policy allkeys-lru
+
 services:
   redis:
-    environment: {REDIS_SERVERS: redis-server}
-
-  redis-server:
-    image: redis:7.4.7-alpine
-    entrypoint: [sh, /start-redis.sh]
-    environment: {NODE: "{{.Node.ID}}"}
-    networks: [appwrite]
-    configs:
-      - {source: start-redis, target: /start-redis.sh}
-    logging:
-      driver: json-file
-      options: {max-file: "5", max-size: 10m}
-    deploy:
-      endpoint_mode: dnsrr           # Sentinel needs the address of each server, not a virtual one
-      update_config: {delay: 1m}     # time to fail over, and to copy the data
-
-configs:
-  start-redis: {file: ./start-redis.sh}
+    <<: *redis
+    networks: !override [appwrite, redis-cluster]
+  redis-member1: *redis
+  redis-member2: *redis
+  redis-member3: *redis
 
 secrets:
   tls-chain: !override {external: true, name: appwrite-tls-chain-1}

@@ -28,6 +28,15 @@ with_libraries() {
   done
 }
 
+# with_redis_user ROOT: the user of the official image of Redis, and the folders that it writes to.
+with_redis_user() {
+  mkdir -p "$1"/{etc,data}
+  echo 'redis:x:999:1000::/home/redis:/sbin/nologin' >>"$1/etc/passwd"
+  echo 'redis:x:1000:' >>"$1/etc/group"
+  chown 999:1000 "$1/data"
+  chmod 1777 "$1/tmp"
+}
+
 # make_stand_ins FILE: plain.tar, haproxy.tar and redis.tar for the entry points of this stack or compose file.
 make_stand_ins() {
   local name root=$engines_home/plain
@@ -49,6 +58,7 @@ END
   for name in haproxy redis; do cp -a "$root" "$engines_home/$name"; done
   with_libraries "$engines_home/haproxy" haproxy
   ! grep -q 'image: "\?redis' "$1" || with_libraries "$engines_home/redis" redis-server redis-cli
+  with_redis_user "$engines_home/redis"
   for name in plain haproxy redis; do tar -C "$engines_home/$name" -cf "$engines_home/$name.tar" .; done
 }
 
@@ -60,10 +70,7 @@ load_stand_ins() {
   docker import -c 'ENTRYPOINT ["/bin/stand-in"]' "$engines_home/plain.tar" stand-in >/dev/null
   sed -n 's/^    image: "\?\([^"]*\)"\?$/\1/p' "$2" | sort -u | while read -r image; do
     case $image in
-      haproxy:*)
-        docker import -c 'CMD ["/bin/haproxy", "-f", "/usr/local/etc/haproxy/haproxy.cfg"]' \
-          "$engines_home/haproxy.tar" "$image" >/dev/null
-        ;;
+      haproxy:*) docker import "$engines_home/haproxy.tar" "$image" >/dev/null ;;
       redis:*) docker import "$engines_home/redis.tar" "$image" >/dev/null ;;
       *) docker tag stand-in "$image" ;;
     esac

@@ -1,8 +1,16 @@
-# What the service hosts add to ../docker-compose.yml.
+# What the service hosts change in ../docker-compose.yml and in the recipe for Redis.
 services:
+  # The servers of Redis are outside the plan, so only the proxy of the recipe runs here.
   redis:
-    environment:
-      REDIS_SERVERS: ${REDIS_SERVERS:?a DNS name with the addresses of all Redis servers}
+    restart: unless-stopped
+    networks: !override [appwrite]
+    environment: !override
+      REDIS_PASSWORD: ""  # Appwrite's queues send none
+      REDIS_SERVERS: ${REDIS_SERVERS:?HOST:PORT of each Redis server, with spaces between them}
+    deploy: !reset null
+  redis-member1: !reset null
+  redis-member2: !reset null
+  redis-member3: !reset null
 
   # Every host runs every service, but these must run once: services.sh --profile schedulers HOST starts them.
   appwrite-task-interval: {profiles: [schedulers]}
@@ -11,3 +19,8 @@ services:
   appwrite-task-scheduler-executions: {profiles: [schedulers]}
   appwrite-task-scheduler-functions: {profiles: [schedulers]}
   appwrite-task-scheduler-messages: {profiles: [schedulers]}
+
+networks:
+  redis-cluster: !reset null
+
+volumes: !reset null

@@ -88,7 +88,7 @@ x-member-script: &member-script |
       survey
       seen=$$(cut -d ' ' -f 3,4 /tmp/members | sort | xargs)
       if [ "$$seen" != "$$before" ]; then
-        echo "Members with their counts, newest data first: $$(cut -d ' ' -f 1,3,4 /tmp/members | xargs)"
+        awk '{ print "Found " $$4 " (" $$3 ") with the count " $$1 "." }' /tmp/members
         since=$$(date +%s) before=$$seen
       fi
       read -r count _ state newest primary </tmp/members || state=''
@@ -149,9 +149,11 @@ x-member-script: &member-script |
     echo 'This member has lost the others, and joins them anew.'
   }
 
+  # Redis refuses to stop while it writes its first append only file.
   stop() {
-    for process in $$server $$sentinel; do kill "$$process" 2>/dev/null || true; done
-    wait
+    for process in $$server $$sentinel; do
+      while kill "$$process" 2>/dev/null; do sleep 1; done
+    done
     server='' sentinel=''
   }
 
@@ -222,6 +224,8 @@ services:
       REDIS_SERVERS: redis-member1:6380 redis-member2:6380 redis-member3:6380
     networks: [default, redis-cluster]
     stop_signal: SIGUSR1
+    # HAProxy trusts each server until its first check. So a new task gets its clients only after 5 s.
+    healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
     deploy:
       mode: global
 
