@@ -45,7 +45,7 @@ run_script() {
   mkdir -p "$4"
   chown "$3" "$4"
   # shellcheck disable=SC2016  # for the inner shell
-  env REDIS_PASSWORD="$password" REDIS_OPTIONS="$options" "${@:5}" \
+  env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin REDIS_PASSWORD="$password" REDIS_OPTIONS="$options" "${@:5}" \
     nsenter --net="/run/netns/t$1" unshare --mount --pid --fork --kill-child sh -ec '
       mount -t tmpfs task "$1/tmp"
       mount -t proc task "$1/proc"

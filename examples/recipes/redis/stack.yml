@@ -113,6 +113,8 @@ x-member-script: &member-script |
   sentinel auth-pass main "$$password"
   sentinel down-after-milliseconds main 5000
   sentinel failover-timeout main 10000
+  # Tell all replicas of a new primary at once, or the address of a former task holds up the others.
+  sentinel parallel-syncs main 1000
   END
     if [ "$$newest" = "$$MEMBER" ]; then
       # This choice must win over that of a Sentinel which has been cut off since before it.
