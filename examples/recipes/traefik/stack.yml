@@ -1,0 +1,81 @@
+# Traefik on every manager, behind the routing mesh. Each task has its own certificates. See README.md.
+# Only the HTTP challenge and its certificates need the lines that end in the comment "acme".
+version: "3.8"
+
+services:
+  traefik:
+    image: traefik:v3.7.1
+    command:
+      # Your own flags.
+      - --providers.swarm.exposedByDefault=false
+      - --entrypoints.web.address=:80
+      - --entrypoints.websecure.address=:443
+      - --certificatesresolvers.le.acme.email=${ACME_EMAIL:-}  # acme
+      # The flags that the recipe needs.
+      # Swarm stops an old task 2 s after it has taken it out of service. Traefik must learn of that sooner.
+      - --providers.swarm.refreshSeconds=1s
+      - --providers.providersThrottleDuration=100ms
+      # A lost task refuses nothing, it is only silent. Give up on it soon, keep no old connection to it, and try another.
+      - --serversTransport.forwardingTimeouts.dialTimeout=500ms
+      - --serversTransport.forwardingTimeouts.idleConnTimeout=1s
+      - --entrypoints.web.http.middlewares=traefik-retry@swarm
+      - --entrypoints.websecure.http.middlewares=traefik-retry@swarm
+      # This entry point is not published. It closes each connection, so that the next attempt reaches another task.
+      - --entrypoints.traefik-inner.address=:8079
+      - --entrypoints.traefik-inner.transport.keepAliveMaxRequests=1
+      - --ping.entryPoint=traefik-inner
+      - --entrypoints.web.allowACMEByPass=true  # acme
+      - --certificatesresolvers.le.acme.storage=/traefik-acme/acme.json  # acme
+      - --certificatesresolvers.le.acme.httpChallenge.entryPoint=traefik-inner  # acme
+      - --certificatesresolvers.le.acme.httpChallenge.delay=20s  # acme
+    ports: ["80:80", "443:443"]
+    networks: [default, traefik-peers]
+    volumes:
+      - /var/run/docker.sock:/var/run/docker.sock:ro
+      - traefik-acme:/traefik-acme  # acme
+    # The route /ready comes from the labels below, so a task gets no requests before it has read the Swarm's routes.
+    healthcheck:
+      test: [CMD, wget, -q, -Y, "off", -O, /dev/null, "http://127.0.0.1:8079/ready"]
+      interval: 3s
+      timeout: 3s
+      retries: 10
+      start_period: 60s
+    stop_grace_period: 15s
+    deploy:
+      mode: global
+      placement:
+        constraints: [node.role == manager]
+      # Two tasks on one node would share acme.json. While one task is replaced, the routing mesh uses the others.
+      update_config:
+        order: stop-first
+        parallelism: 1
+        delay: 5s
+        monitor: 15s
+        failure_action: rollback
+      labels:
+        traefik.enable: "true"
+        # With lbswarm, Traefik reads these labels even while no task of this service is healthy.
+        traefik.swarm.lbswarm: "true"
+        traefik.swarm.network: traefik-peers
+        traefik.http.services.traefik-tasks.loadbalancer.server.port: "8079"
+        # This repeats only a request of which nothing was sent, which is safe for every method.
+        traefik.http.middlewares.traefik-retry.retry.attempts: "10"
+        traefik.http.routers.traefik-ready.rule: Path(`/ready`)
+        traefik.http.routers.traefik-ready.entrypoints: traefik-inner
+        traefik.http.routers.traefik-ready.priority: "1000000"
+        traefik.http.routers.traefik-ready.service: ping@internal
+        traefik.http.routers.traefik-challenge.rule: Method(`GET`) && PathPrefix(`/.well-known/acme-challenge/`)  # acme
+        traefik.http.routers.traefik-challenge.entrypoints: web  # acme
+        traefik.http.routers.traefik-challenge.priority: "1000000"  # acme
+        traefik.http.routers.traefik-challenge.middlewares: traefik-ask-each  # acme
+        traefik.http.routers.traefik-challenge.service: traefik-tasks  # acme
+        traefik.http.middlewares.traefik-ask-each.retry.status: "404"  # acme
+        traefik.http.middlewares.traefik-ask-each.retry.attempts: "30"  # acme
+
+networks:
+  # A label must name this network as the Swarm does, so its name does not depend on that of the stack.
+  traefik-peers:
+    name: traefik-peers
+
+volumes:  # acme
+  traefik-acme:  # acme
