@@ -6,7 +6,7 @@ services:
   traefik:
     image: traefik:v3.7.1
     command:
-      # Your own flags.
+      # Your own flags. Of a flag that is given twice, Traefik uses only the last.
       - --providers.swarm.exposedByDefault=false
       - --entrypoints.web.address=:80
       - --entrypoints.websecure.address=:443
@@ -15,15 +15,17 @@ services:
       # Swarm stops an old task 2 s after it has taken it out of service. Traefik must learn of that sooner.
       - --providers.swarm.refreshSeconds=1s
       - --providers.providersThrottleDuration=100ms
-      # A lost task refuses nothing, it is only silent. Give up on it soon, keep no old connection to it, and try another.
+      # A task on a lost node is silent. Traefik gives up on it soon, and keeps no old connection to it.
       - --serversTransport.forwardingTimeouts.dialTimeout=500ms
       - --serversTransport.forwardingTimeouts.idleConnTimeout=1s
+      # It then tries another task. Put your own middlewares of an entry point first in these lists, with commas.
       - --entrypoints.web.http.middlewares=traefik-retry@swarm
       - --entrypoints.websecure.http.middlewares=traefik-retry@swarm
       # This entry point is not published. It closes each connection, so that the next attempt reaches another task.
       - --entrypoints.traefik-inner.address=:8079
       - --entrypoints.traefik-inner.transport.keepAliveMaxRequests=1
       - --ping.entryPoint=traefik-inner
+      # A redirect must leave challenges alone. The delay lets a new task become healthy before it is asked.  # acme
       - --entrypoints.web.allowACMEByPass=true  # acme
       - --certificatesresolvers.le.acme.storage=/traefik-acme/acme.json  # acme
       - --certificatesresolvers.le.acme.httpChallenge.entryPoint=traefik-inner  # acme
@@ -64,6 +66,7 @@ services:
         traefik.http.routers.traefik-ready.entrypoints: traefik-inner
         traefik.http.routers.traefik-ready.priority: "1000000"
         traefik.http.routers.traefik-ready.service: ping@internal
+        # Only one task knows the answer to a challenge. The others say 404, so Traefik asks them in turn.  # acme
         traefik.http.routers.traefik-challenge.rule: Method(`GET`) && PathPrefix(`/.well-known/acme-challenge/`)  # acme
         traefik.http.routers.traefik-challenge.entrypoints: web  # acme
         traefik.http.routers.traefik-challenge.priority: "1000000"  # acme
