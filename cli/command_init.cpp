@@ -99,7 +99,7 @@ void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std:
   if (replaces)
     tell(streams, "Take the service {} out of {}.\n", ordered.service, planner::text::enumerate(ordered.found_in));
   tell(streams, "Add the new file after your own, in the spec or with -c, and ask swarmplan report again.\n");
-  tell(streams, "Read {} before you deploy: the recipe starts without the data of the old service.\n",
+  tell(streams, "Read {} before you deploy. It says how to move over from a service that already runs.\n",
        (folder / "README.md").string());
 }
 

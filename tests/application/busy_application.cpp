@@ -24,7 +24,8 @@ class BusyDrawer {
     for (int number = 1 + below(4); number > 0; --number) add_service(std::string(1, static_cast<char>('a' + number)));
     drawn_.stack += volumes_.empty() ? "" : "volumes:\n" + volumes_;
     if (one_in(5)) add_to_both(fmt::format("[quorums.q]\nservices = [\"b\"]\n{}", one_in(3) ? "needs = 1\n" : ""));
-    if (one_in(12)) add_to_both("[database]\nengine = \"postgresql\"\nregions = [\"r0\"]\n");
+    if (one_in(12))
+      add_to_both("[database]\nengine = \"postgresql\"\nregions = [\"r0\"]\n");
     else if (zones_.size() == 5)
       add_to_both(
           fmt::format("[database]\nengine = \"postgresql\"\nregions = [\"r0\", \"{}\"]\nfailover = \"automatic\"\n",

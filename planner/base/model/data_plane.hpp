@@ -73,7 +73,7 @@ enum class Failover { unknown, automatic, manual };
 struct Database {
   std::string engine;  // of the catalogue
   Hosting hosting = Hosting::unknown;
-  std::string host;  // empty: set at deploy time
+  std::string host;                  // empty: set at deploy time
   std::vector<std::string> regions;  // zones or regions; the first has the primary
   std::vector<std::string> backups;  // regions that hold them
   text::SourceRange where;           // of the engine

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <map>
 
-#include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/recipes/fitting.hpp"
 #include "planner/output/recipes/traefik_flags.hpp"
@@ -16,7 +16,7 @@ namespace {
 
 using Flags = std::vector<TraefikFlag>;
 
-constexpr std::string_view kChallengeMark = "# acme";  // of the recipe's lines for the HTTP challenge
+constexpr std::string_view kCertificateMark = "# acme";  // ends the lines that only certificates need
 
 bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
@@ -25,8 +25,11 @@ Flags flags_of_recipe(const Fitting& fitting) {
   return traefik_flags_in(OldService("traefik", {&root, 1}).take_command());
 }
 
-void add_flag(Fitting& fitting, const TraefikFlag& flag) {
-  fitting.lines.append({"services", "traefik", "command"}, yaml::new_text(flag.text()));
+void replace_flags(Fitting& fitting, std::string_view part, const Flags& flags) {
+  std::vector<std::string> texts;
+  texts.reserve(flags.size());
+  for (const TraefikFlag& flag : flags) texts.push_back(flag.text());
+  fitting.lines.replace_items({"services", "traefik", "command"}, part, texts);
 }
 
 /// Removes the flags for which `wanted` holds, and returns them.
@@ -66,52 +69,77 @@ std::string entry_point_for_challenge(Fitting& fitting, Flags& flags) {
   return "http";
 }
 
-/// Each task keeps the certificates of each resolver on its own node. Only a resolver with the DNS challenge keeps its
-/// own challenge, because the others would be answered by the wrong task.
-void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
+/// By the name of each resolver, whether it has the DNS challenge.
+std::map<std::string, bool> resolvers_in(const Flags& flags) {
   std::map<std::string, bool> by_dns;
   for (const TraefikFlag& flag : flags)
     if (flag.is_under("certificatesresolvers.*.acme"))
       by_dns[flag.subject()] |= flag.is_under("certificatesresolvers.*.acme.dnschallenge") && flag.value != "false";
+  return by_dns;
+}
+
+/// The flags of the recipe's resolver `le`, for a resolver of the user.
+void add_resolver(const Flags& own, const std::string& name, bool by_dns, Flags& flags) {
+  for (const TraefikFlag& flag : own) {
+    const bool storage = flag.is_under("certificatesresolvers.*.acme.storage");
+    if (storage || (!by_dns && flag.is_under("certificatesresolvers.*.acme.httpchallenge")))
+      flags.push_back(
+          {replaced(flag.name, ".le.", "." + name + "."), replaced(flag.value, "/acme.", "/" + name + ".")});
+  }
+}
+
+bool is_for_certificates(std::string_view line) { return line.ends_with(kCertificateMark); }
+
+bool is_for_challenge(std::string_view line) {
+  const bool for_volume = has_part(line, "traefik-acme") || line.starts_with("volumes:");
+  return is_for_certificates(line) && !for_volume;
+}
+
+/// Each task keeps the certificates of each resolver on its own node. Only a resolver with the DNS challenge keeps its
+/// own challenge, because the others would be answered by the wrong task.
+void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
+  const std::map<std::string, bool> resolvers = resolvers_in(flags);
   for (const std::string_view part : {"tlschallenge", "httpchallenge", "storage"})
     take_under(flags, fmt::format("certificatesresolvers.*.acme.{}", part));
+  Flags fitted;
+  for (const auto& [name, by_dns] : resolvers) add_resolver(own, name, by_dns, fitted);
+  replace_flags(fitting, "--certificatesresolvers.le.", fitted);
 
-  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, "- --certificatesresolvers.le."); });
-  if (by_dns.empty()) return fitting.lines.remove_lines([](auto line) { return line.ends_with(kChallengeMark); });
-  for (const auto& [resolver, dns] : by_dns)
-    for (const TraefikFlag& flag : own) {
-      const bool storage = flag.is_under("certificatesresolvers.*.acme.storage");
-      if (storage || (!dns && flag.is_under("certificatesresolvers.*.acme.httpchallenge")))
-        add_flag(fitting, {replaced(flag.name, ".le.", "." + resolver + "."),
-                           replaced(flag.value, "/acme.json", "/" + resolver + ".json")});
-    }
-
-  const auto by_http = [](const auto& resolver) { return !resolver.second; };
-  if (std::ranges::none_of(by_dns, by_http))
-    return fitting.lines.remove_lines([](auto line) {
-      return line.ends_with(kChallengeMark) && !has_part(line, "-acme") && !line.starts_with("volumes:");
-    });
+  if (std::ranges::all_of(resolvers, [](const auto& resolver) { return resolver.second; })) {
+    fitting.lines.remove_lines(resolvers.empty() ? is_for_certificates : is_for_challenge);
+    return;
+  }
   const std::string entry_point = entry_point_for_challenge(fitting, flags);
-  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, ".web.allowACMEByPass"); });
-  add_flag(fitting, {fmt::format("entrypoints.{}.allowACMEByPass", entry_point), "true"});
+  replace_flags(fitting, ".allowACMEByPass", {{fmt::format("entrypoints.{}.allowACMEByPass", entry_point), "true"}});
   fitting.lines.set({"services", "traefik", "deploy", "labels"}, "traefik.http.routers.traefik-challenge.entrypoints",
                     yaml::new_text(entry_point));
 }
 
 /// Every entry point of the user gets the recipe's middleware after its own.
-void fit_entry_points(Fitting& fitting, Flags& flags, const Flags& own) {
-  const auto retry =
-      std::ranges::find_if(own, [](const auto& flag) { return flag.is_under("entrypoints.*.http.middlewares"); });
-  fitting.lines.remove_lines([](std::string_view line) { return has_part(line, ".http.middlewares="); });
+void fit_entry_points(Fitting& fitting, Flags& flags, Flags own) {
+  const std::string retry = take_under(own, "entrypoints.*.http.middlewares").front().value;
   if (std::ranges::none_of(flags, [](const TraefikFlag& flag) { return flag.is_under("entrypoints.*.address"); }))
     flags.push_back({"entrypoints.http.address", ":80"});  // Traefik's default
   Flags middlewares = take_under(flags, "entrypoints.*.http.middlewares");
+  Flags fitted;
   for (const TraefikFlag& flag : flags) {
     if (!flag.is_under("entrypoints.*.address") || flag.value.ends_with("/udp")) continue;
     const std::string name = fmt::format("entrypoints.{}.http.middlewares", flag.subject());
     const Flags first = take_under(middlewares, name);
-    add_flag(fitting, {name, first.empty() ? retry->value : first.back().value + "," + retry->value});
+    fitted.push_back({name, first.empty() ? retry : first.back().value + "," + retry});
   }
+  replace_flags(fitting, ".http.middlewares=", fitted);
+}
+
+void note_changes_for_routes(Fitting& fitting, const Flags& flags) {
+  const std::string image = stackfile::plain_image(stackfile::read_service({"traefik", {}, fitting.old.keys()}));
+  if (has_part(image, "traefik:v2") || has_part(image, "traefik:2"))
+    fitting.notes.emplace_back(
+        "You had Traefik 2, and the recipe runs Traefik 3, which changed some flags and rules: "
+        "https://doc.traefik.io/traefik/migrate/v2-to-v3/");
+  if (std::ranges::any_of(flags, [](const TraefikFlag& flag) { return flag.is_under("providers.docker"); }))
+    fitting.notes.emplace_back(
+        "The provider is now called swarm. If a label of yours has @docker, change that to @swarm.");
 }
 
 /// Traefik reads only one of a file, its flags and its variables.
@@ -160,6 +188,7 @@ void fit_traefik(Fitting& fitting) {
   }
   fitting.lines.set_first_group({"services", "traefik", "command"}, {});
   const Flags own = flags_of_recipe(fitting);
+  note_changes_for_routes(fitting, flags);
   use_swarm_provider(flags);
   fit_resolvers(fitting, flags, own);
   fit_entry_points(fitting, flags, own);

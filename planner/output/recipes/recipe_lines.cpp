@@ -31,6 +31,13 @@ std::string printed_items(std::vector<yaml::YamlValue> items) {
   return list.items.empty() ? "" : yaml::print_yaml(list);
 }
 
+std::string printed_texts(const std::vector<std::string>& texts) {
+  std::vector<yaml::YamlValue> values;
+  values.reserve(texts.size());
+  for (const std::string& text : texts) values.push_back(yaml::new_text(text));
+  return printed_items(std::move(values));
+}
+
 }  // namespace
 
 std::string replaced(std::string text, std::string_view old, std::string_view fresh) {
@@ -118,10 +125,18 @@ void RecipeLines::set_first_group(Path list, const std::vector<std::string>& ite
   assert(is_comment(lines_[block.begin]));
   std::size_t end = block.begin + 1;
   while (end < block.end && !is_comment(lines_[end])) ++end;
-  std::vector<yaml::YamlValue> values;
-  values.reserve(items.size());
-  for (const std::string& item : items) values.push_back(yaml::new_text(item));
-  put(block.begin + 1, end, block.indent, printed_items(std::move(values)));
+  put(block.begin + 1, end, block.indent, printed_texts(items));
+}
+
+void RecipeLines::replace_items(Path list, std::string_view part, const std::vector<std::string>& items) {
+  const Block block = block_of(list);
+  const auto has_part = [&](std::size_t line) { return lines_[line].find(part) != std::string::npos; };
+  std::size_t first = block.begin;
+  while (first < block.end && !has_part(first)) ++first;
+  assert(first < block.end);
+  std::size_t end = first;
+  while (end < block.end && has_part(end)) ++end;
+  put(first, end, block.indent, printed_texts(items));
 }
 
 void RecipeLines::replace(std::string_view old, std::string_view fresh) {

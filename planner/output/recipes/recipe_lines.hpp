@@ -33,6 +33,8 @@ class RecipeLines {
   void append(Path list, const yaml::YamlValue& item);
   /// Replaces the items that stand between the first two comments of the list.
   void set_first_group(Path list, const std::vector<std::string>& items);
+  /// Replaces the items that have `part` in them, which are neighbours.
+  void replace_items(Path list, std::string_view part, const std::vector<std::string>& items);
 
   /// In every line.
   void replace(std::string_view old, std::string_view fresh);

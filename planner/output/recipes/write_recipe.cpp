@@ -24,7 +24,7 @@ struct RecipeSteps {
 const RecipeSteps& steps_of(const stackfile::TestedRecipe& recipe) {
   static const std::array<RecipeSteps, 3> kSteps{{
       {"postgres", fit_postgres, {"member", "etcd", "cluster"}},
-      {"redis", fit_redis, {"member", "cluster"}},
+      {"redis", fit_redis, {"member", "cluster", "disk"}},
       {"traefik", fit_traefik, {}},
   }};
   return *std::ranges::find(kSteps, recipe.name, &RecipeSteps::recipe);
