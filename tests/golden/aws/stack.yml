@@ -1,5 +1,5 @@
 # Printed by swarmplan from aws.toml: change the spec and print it again.
-# On a manager, once labels.sh has run: docker stack deploy -c stack.yml shop
+# On a manager, once labels.sh has run: docker stack deploy --with-registry-auth -c stack.yml shop
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 version: "3.8"

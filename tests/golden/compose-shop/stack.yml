@@ -1,7 +1,7 @@
 # Printed by swarmplan from shop.toml: change the spec and print it again.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - shop < stack.yml, with the path of this file
-# Taken from docker-compose.yml, docker-compose.prod.yml: 11 rewritten, 6 left out; swarmplan stack SPEC --explain lists each with its line.
+# Taken from docker-compose.yml, docker-compose.prod.yml: 11 rewritten, 6 left out, 9 added; swarmplan stack shop.toml --explain lists each.
 # By default an update replaces one task at a time, 10s apart, and stops the old task first. Swarm
 # watches each new task for 30s and rolls back if one fails.
 # The secrets and configs named at the end must exist before it is deployed.
