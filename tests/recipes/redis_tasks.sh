@@ -59,7 +59,7 @@ start() {
   plug_in "$1"
   echo "$(address "$1") redis-member$2" >"$engines_home/$2.host"
   cat "$engines_home"/*.host >"$engines_home/redis/etc/hosts"
-  run_script "$1" redis 999:1000 "$engines_home/disk$2" "MEMBER=redis-member$2"
+  run_script "$1" redis 999:1000 "$engines_home/disk$2" "OWN_NAME=redis-member$2"
   processes[$1]=$!
   disown
 }
@@ -83,6 +83,10 @@ power_off() {
 lose_disk() { rm -r "${engines_home:?}/disk$1"; }
 
 # redis_on TASK PORT ARGUMENT...
-redis_on() { on "$1" env ${password:+"REDISCLI_AUTH=$password"} redis-cli -p "${@:2}" 2>/dev/null; }
+redis_on() {
+  local variables=()
+  [[ -z $password ]] || variables=("REDISCLI_AUTH=$password")
+  on "$1" env "${variables[@]}" redis-cli -p "${@:2}" 2>/dev/null
+}
 
 show_logs() { tail -n 60 "$engines_home"/*.log >&2; }

@@ -95,7 +95,7 @@ x-member-script: &member-script |
       if [ "$$state" = primary ]; then
         ask 127.0.0.1 "$$waiting" replicaof "$$primary" "$$serving" >/dev/null
         if ask 127.0.0.1 "$$waiting" info replication | grep -q master_link_status:up; then return; fi
-      elif [ "$$state" = waiting ] && [ "$$newest" = "$$MEMBER" ] && enough_are_waiting; then
+      elif [ "$$state" = waiting ] && [ "$$newest" = "$$OWN_NAME" ] && enough_are_waiting; then
         if ask 127.0.0.1 "$$waiting" replicaof no one | grep -q OK; then return; fi
       fi
       sleep 1
@@ -108,7 +108,7 @@ x-member-script: &member-script |
     cat >/tmp/sentinel.conf <<END
   protected-mode no
   requirepass "$$password"
-  sentinel myid $$(echo "$$MEMBER" | sha1sum | cut -c 1-40)
+  sentinel myid $$(echo "$$OWN_NAME" | sha1sum | cut -c 1-40)
   sentinel monitor main $$primary $$serving 2
   sentinel auth-pass main "$$password"
   sentinel down-after-milliseconds main 5000
@@ -116,7 +116,7 @@ x-member-script: &member-script |
   # Tell all replicas of a new primary at once, or the address of a former task holds up the others.
   sentinel parallel-syncs main 1000
   END
-    if [ "$$newest" = "$$MEMBER" ]; then
+    if [ "$$newest" = "$$OWN_NAME" ]; then
       # This choice must win over that of a Sentinel which has been cut off since before it.
       printf '%s\n' "sentinel current-epoch $$count" "sentinel config-epoch main $$count"
     else
@@ -131,7 +131,7 @@ x-member-script: &member-script |
   add_to_count() {
     ask 127.0.0.1 "$$serving" eval '#!lua flags=allow-oom
       local count = math.max(redis.call("hget", KEYS[1], "count") or 0, ARGV[1]) + 1
-      redis.call("hset", KEYS[1], "count", count, "primary", ARGV[2])' 1 "$$key" "$$count" "$$MEMBER" >/dev/null
+      redis.call("hset", KEYS[1], "count", count, "primary", ARGV[2])' 1 "$$key" "$$count" "$$OWN_NAME" >/dev/null
   }
 
   # Returns when this server has been without the others for 30 s. Its data may be old by then.
@@ -233,21 +233,21 @@ services:
 
   redis-member1:
     <<: [*member, *server]
-    environment: {<<: *settings, MEMBER: redis-member1}
+    environment: {<<: *settings, OWN_NAME: redis-member1}
     deploy:
       endpoint_mode: dnsrr  # Sentinel needs the address of the task, not a virtual one
       placement: {constraints: [node.labels.redis-member == 1]}
 
   redis-member2:
     <<: [*member, *server]
-    environment: {<<: *settings, MEMBER: redis-member2}
+    environment: {<<: *settings, OWN_NAME: redis-member2}
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: [node.labels.redis-member == 2]}
 
   redis-member3:
     <<: [*member, *server]
-    environment: {<<: *settings, MEMBER: redis-member3}
+    environment: {<<: *settings, OWN_NAME: redis-member3}
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: [node.labels.redis-member == 3]}
