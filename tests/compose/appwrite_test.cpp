@@ -191,6 +191,7 @@ TEST_CASE("both examples lint without a warning, and no zone, region or node sto
     CHECK(report["application"]["not_checked"].empty());
     CHECK(report["application"]["parts"].size() > 20);
     for (const nlohmann::json& part : report["application"]["parts"]) {
+      if (part.contains("member_of")) continue;  // it waits for its node, and its quorum is a part too
       CAPTURE(part.dump());
       CHECK(part["fatal_nodes"].empty());
       for (const nlohmann::json& domain : part["fatal"]) CHECK(domain.get<std::string>() == "eu");
