@@ -144,6 +144,7 @@ foreach(case pinned_database unpinned_database traefik_providers traefik_update 
 endforeach()
 # The fixes need nodes that react within 2 s, which other engines would prevent.
 set_tests_properties(rehearsed_traefik_update rehearsed_traefik_update_on_newer_engines PROPERTIES RUN_SERIAL ON)
+include(tests/recipes/recipes.cmake)
 set(TIMES ${SWARM}/times_on_engines $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME times_on_engines ENGINE SLOW times COMMAND ${TIMES} 5 3)
 add_oracle_test(NAME times_on_newer_engines NEWER SLOW times COMMAND ${TIMES} 5 3 ${NEWER_ENGINE})
@@ -257,8 +258,6 @@ add_oracle_test(NAME report_schema COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/r
 # Diagrams before an XML parser, a real font's metrics, and Graphviz.
 add_oracle_test(NAME diagrams COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/diagram/diagrams_test.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
-add_oracle_test(NAME appwrite_redis_in_namespaces ENGINE
-  COMMAND ${SWARM}/appwrite_redis_in_namespaces ${CMAKE_SOURCE_DIR}/examples/appwrite/start-redis.sh)
 # The HTML report against simulate: its script under Node.js, and the whole page in Chromium.
 add_oracle_test(NAME page_under_node
   COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/page/page_under_node.py $<TARGET_FILE:swarmplan>)

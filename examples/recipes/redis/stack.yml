@@ -18,6 +18,7 @@ x-member-script: &member-script |
   key=swarmplan:writable-seconds
   server='' sentinel=''
 
+  REDIS_PASSWORD=$${REDIS_PASSWORD:-}
   [ -z "$${REDIS_PASSWORD_FILE:-}" ] || REDIS_PASSWORD=$$(cat "$$REDIS_PASSWORD_FILE")
   [ -z "$$REDIS_PASSWORD" ] || export REDISCLI_AUTH="$$REDIS_PASSWORD"
   # Each byte is written as \xNN, so that none has a meaning in a configuration.
@@ -148,7 +149,7 @@ x-member-script: &member-script |
       esac
       sleep 1
     done
-    echo 'This member has lost the others, and joins them anew.'
+    echo 'This member has lost the others, and joins them again.'
   }
 
   # Redis refuses to stop while it writes its first append only file.
@@ -173,6 +174,7 @@ x-member-script: &member-script |
 # A primary gets clients only while a replica follows it, so one that is cut off loses them.
 x-proxy-script: &proxy-script |
   set -eu
+  REDIS_PASSWORD=$${REDIS_PASSWORD:-}
   [ -z "$${REDIS_PASSWORD_FILE:-}" ] || REDIS_PASSWORD=$$(cat "$$REDIS_PASSWORD_FILE")
   password=$$(printf %s "$$REDIS_PASSWORD" | od -An -v -tx1 | tr -d '\n' | sed 's/ /\\x/g')
   cat >/tmp/haproxy.cfg <<END

@@ -230,7 +230,9 @@ void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Ad
     std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
     if (said.size() == kSettledAtMost || !said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
-    if (!lines.empty())
+    if (!lines.empty() && part.kind == application::Kind::database)
+      words += " Add this line to the spec:";
+    else if (!lines.empty())
       words += cluster.as_written ? " To declare it, adapt this and add it to deploy.labels of each of its services:"
                : cluster.live     ? " To declare it, adapt and run:"
                                   : " To declare it, adapt this and add it to the spec:";

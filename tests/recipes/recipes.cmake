@@ -1,0 +1,41 @@
+# The recipes and the journey of the guide on real engines, with stand-ins for their images. Each rehearsal runs alone,
+# because a busy machine makes the stores fail over.
+set(RECIPES ${CMAKE_SOURCE_DIR}/tests/recipes)
+set(RECIPE_IMAGES ${CMAKE_BINARY_DIR}/recipe_images)
+add_oracle_test(NAME recipe_images ENGINE COST 3000
+  COMMAND ${RECIPES}/save_all ${RECIPE_IMAGES} ${CMAKE_SOURCE_DIR}/build/traefik)
+set_tests_properties(recipe_images PROPERTIES FIXTURES_SETUP recipe_images)
+set_property(TEST recipe_images APPEND PROPERTY DEPENDS saved_images)  # both may install Traefik
+
+# add_recipe_test(NAME WORD…): the command on the system's engine, and with the folder of the newer one.
+function(add_recipe_test name)
+  add_oracle_test(NAME ${name} ENGINE SLOW recipes COMMAND ${ARGN})
+  add_oracle_test(NAME ${name}_on_newer_engines NEWER SLOW newer-recipes COMMAND ${ARGN} ${NEWER_ENGINE})
+  set_property(TEST ${name} ${name}_on_newer_engines APPEND PROPERTY FIXTURES_REQUIRED recipe_images)
+  set_tests_properties(${name} ${name}_on_newer_engines PROPERTIES RUN_SERIAL ON)
+endfunction()
+
+function(add_recipe_cases recipe)
+  foreach(case ${ARGN})
+    add_recipe_test(recipe_${recipe}_${case} ${RECIPES}/${recipe}_cases ${case} $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
+  endforeach()
+endfunction()
+
+add_recipe_cases(postgres power_cuts network_cuts data members reboots)
+add_recipe_cases(redis power_cuts network_cut)
+add_recipe_cases(traefik zones cuts updates certificates all_nodes renewal)
+add_recipe_test(recipe_redis_data ${RECIPES}/redis_on_engines ${RECIPE_IMAGES})
+add_recipe_test(journey ${CMAKE_SOURCE_DIR}/tests/journey/rehearse_journey $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
+
+# add_redis_order(CASE [SLOW PART]): members that fail and return in a given order, without an engine.
+function(add_redis_order case)
+  add_oracle_test(NAME recipe_redis_${case} ENGINE ${ARGN} COMMAND ${RECIPES}/redis_in_namespaces ${case} ${RECIPE_IMAGES})
+  set_property(TEST recipe_redis_${case} APPEND PROPERTY FIXTURES_REQUIRED recipe_images)
+endfunction()
+
+foreach(case late_replica no_known_replica absent_replica empty_primary passwords)
+  add_redis_order(${case})
+endforeach()
+foreach(case former_addresses stale_member stale_and_empty stale_survivor isolated_primary count_goes_on)
+  add_redis_order(${case} SLOW recipes)
+endforeach()
