@@ -34,6 +34,18 @@ TEST_CASE("the challenge may be given as an option or a variable") {
   CHECK(challenge("    command: [--certificatesresolvers.le.acme.dnschallenge.provider=bunny]\n" + twice).empty());
 }
 
+TEST_CASE("tasks that pass an HTTP challenge on after 404 find the one that knows it") {
+  const std::string http = "    command: [--certificatesResolvers.le.acme.httpChallenge.entryPoint=inner]\n";
+  const std::string tls = "    command: [--certificatesResolvers.le.acme.tlsChallenge=true]\n";
+  const std::string deploy = "    deploy:\n      mode: global\n      labels:\n";
+  const std::string route = "        traefik.http.routers.acme.rule: PathPrefix(`/.well-known/acme-challenge/`)\n";
+  const std::string retry = "        traefik.http.middlewares.each.retry.status: '404'\n";
+  CHECK(challenge(http + deploy + route + retry).empty());
+  CHECK(challenge(http + deploy + route).size() == 1);
+  CHECK(challenge(http + deploy + retry).size() == 1);
+  CHECK(challenge(tls + deploy + route + retry).size() == 1);
+}
+
 // From here on all load balancers have a name, an address and a location, so that only the case itself is found.
 std::string region(const std::string& id, const std::string& location, const std::string& address) {
   return "[" + id + "]\nlocation = { " + location + " }\na = { services = 1, nodes = [{ hostname = \"" + id +
