@@ -39,7 +39,7 @@ services:
     healthcheck:
       test: [CMD, wget, -q, -Y, "off", -O, /dev/null, "http://127.0.0.1:8079/ready"]
       interval: 3s
-      timeout: 3s
+      timeout: 10s
       retries: 10
       start_period: 60s
     stop_grace_period: 15s
