@@ -43,12 +43,12 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string_view challenge = challenge_of(in.service);
   if (challenge.empty()) return {};
   return {{.severity = text::Severity::error,
-           .message = fmt::format("services.{} runs {}, and each task requests certificates by {}: the certificate "
-                                  "authority then reaches another task, which does not know the answer",
-                                  in.service.name,
-                                  global ? "on each node that it may use"
-                                         : fmt::format("{} times", in.service.replicas.value_or(1)),
-                                  challenge),
+           .message = fmt::format(
+               "services.{} runs {}, and each task requests certificates by {}: the certificate "
+               "authority then reaches another task, which does not know the answer",
+               in.service.name,
+               global ? "on each node that it may use" : fmt::format("{} times", in.service.replicas.value_or(1)),
+               challenge),
            .where = in.service.where,
            .help = "use --certificatesresolvers.NAME.acme.dnschallenge.provider=…, or one replica that gets "
                    "all certificates"}};
