@@ -98,9 +98,11 @@ void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std:
   for (const std::string& note : ordered.written.notes) tell(streams, "{}\n", note);
   if (replaces)
     tell(streams, "Take the service {} out of {}.\n", ordered.service, planner::text::enumerate(ordered.found_in));
+  if (replaces)
+    tell(streams,
+         "If it already runs in a Swarm, save its data, and remove it with docker service rm before you deploy.\n");
   tell(streams, "Add the new file after your own, in the spec or with -c, and ask swarmplan report again.\n");
-  tell(streams, "Read {} before you deploy. It says how to move over from a service that already runs.\n",
-       (folder / "README.md").string());
+  tell(streams, "Read {} before you deploy: the recipe starts without data.\n", (folder / "README.md").string());
 }
 
 ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {

@@ -243,5 +243,24 @@ TEST_CASE("the recipe for Traefik has only the challenge that its resolvers need
       "has its settings in a file or in variables"));
 }
 
+TEST_CASE("the recipe for Traefik gets no file that would replace its flags, and passes the user's filter") {
+  const auto [stack, said] = fitted("traefik", R"(
+services:
+  traefik:
+    image: traefik:v2.11
+    command: ["--entrypoints.web.address=:80", "--providers.docker.constraints=Label(`a`,`b`)", --pilot.token=x]
+    configs: [{source: settings, target: /etc/traefik/traefik.yml}, {source: routes, target: /routes.yml}]
+configs: {settings: {external: true}, routes: {external: true}}
+)");
+  const json& traefik = stack["services"]["traefik"];
+  CHECK(traefik["configs"].size() == 1);
+  CHECK(stack["configs"].contains("routes"));
+  CHECK(has(traefik["command"].dump(),
+            "constraints=(Label(`a`,`b`)) || Label(`traefik.swarm.network`, `traefik-peers`)"));
+  CHECK(traefik["deploy"]["labels"]["traefik.swarm.network"] == "traefik-peers");
+  CHECK(has(said, "/etc/traefik/traefik.yml (where Traefik looks for its settings) and the flag --pilot.token"));
+  CHECK(has(said, "You had Traefik 2"));
+}
+
 }  // namespace
 }  // namespace cli::test::init_test

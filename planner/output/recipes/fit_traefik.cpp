@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
@@ -46,13 +47,26 @@ Flags take_under(Flags& flags, std::string_view pattern) {
 }
 
 /// The options of the provider docker that the provider swarm has too are kept.
-void use_swarm_provider(Flags& flags) {
+void use_swarm_provider(Fitting& fitting, Flags& flags) {
   Flags provider = take_under(flags, "providers.docker");
   for (TraefikFlag& flag : take_under(flags, "providers.swarm")) provider.push_back(std::move(flag));
-  for (const std::string_view option : {"exposedByDefault", "network", "constraints", "defaultRule"})
+  for (const std::string_view option : {"exposedByDefault", "network", "defaultRule", "allowEmptyServices"})
     for (const TraefikFlag& flag : take_under(provider, fmt::format("providers.*.{}", option)))
       flags.push_back({fmt::format("providers.swarm.{}", option), flag.value});
+  // The recipe has routes in its own labels, so its service must pass the filter too.
+  for (const TraefikFlag& flag : take_under(provider, "providers.*.constraints"))
+    flags.push_back({"providers.swarm.constraints",
+                     fmt::format("({}) || Label(`traefik.swarm.network`, `traefik-peers`)", flag.value)});
+  for (const TraefikFlag& flag : take_under(provider, "providers.*.endpoint"))
+    if (!flag.value.starts_with("unix:")) fitting.old.pass_over("the flag " + flag.text());
   for (TraefikFlag& flag : flags) flag.value = replaced(flag.value, "@docker", "@swarm");
+}
+
+/// Traefik 3 does not start with these.
+void remove_flags_of_version_2(Fitting& fitting, Flags& flags) {
+  for (const std::string_view name : {"pilot", "experimental.http3", "providers.marathon", "providers.rancher",
+                                      "tracing.jaeger", "tracing.zipkin", "tracing.datadog", "tracing.spanNameLimit"})
+    for (const TraefikFlag& flag : take_under(flags, name)) fitting.old.pass_over("the flag --" + flag.name);
 }
 
 /// The name of the entry point behind the published port 80. Adds one if there is none.
@@ -110,6 +124,12 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
     return;
   }
   const std::string entry_point = entry_point_for_challenge(fitting, flags);
+  const std::string middlewares = fmt::format("entrypoints.{}.http.middlewares", entry_point);
+  if (std::ranges::any_of(flags, [&](const TraefikFlag& flag) { return flag.is(middlewares); }))
+    fitting.notes.push_back(
+        fmt::format("The middlewares of the entry point {} must let /.well-known/acme-challenge/ pass, or no "
+                    "certificate is issued.",
+                    entry_point));
   replace_flags(fitting, ".allowACMEByPass", {{fmt::format("entrypoints.{}.allowACMEByPass", entry_point), "true"}});
   fitting.lines.set({"services", "traefik", "deploy", "labels"}, "traefik.http.routers.traefik-challenge.entrypoints",
                     yaml::new_text(entry_point));
@@ -142,31 +162,61 @@ void note_changes_for_routes(Fitting& fitting, const Flags& flags) {
         "The provider is now called swarm. If a label of yours has @docker, change that to @swarm.");
 }
 
-/// Traefik reads only one of a file, its flags and its variables.
+/// The file with the settings, or a folder in which Traefik looks for it. With such a file it ignores its flags.
 bool is_static_configuration(std::string_view target) {
-  const std::string_view name = target.substr(target.rfind('/') + 1);
-  return name == "traefik.yml" || name == "traefik.yaml" || name == "traefik.toml";
+  for (const std::string_view folder : {"", "/", "/etc/traefik/"})
+    for (const std::string_view name : {"traefik.yml", "traefik.yaml", "traefik.toml"})
+      if (target == fmt::format("{}{}", folder, name)) return true;
+  return target == "/etc/traefik" || target == "/etc/traefik/";
 }
 
-bool is_replaced_mount(std::string_view target) {
-  return target.ends_with("docker.sock") || has_part(target, "acme") || has_part(target, "letsencrypt");
+/// Removes the mounts and configs that may be such a file. Returns whether there was one.
+bool take_static_configuration(Fitting& fitting, Flags& flags) {
+  const Flags named = take_under(flags, "configfile");
+  const auto is_static = [&](std::string_view target) {
+    return is_static_configuration(target) || (!named.empty() && target == named.back().value);
+  };
+  std::vector<std::string> targets;
+  for (const yaml::YamlValue& mount : fitting.old.take_mounts(is_static)) targets.push_back(target_of(mount));
+  yaml::YamlValue configs = fitting.old.take("configs").value_or(yaml::new_sequence());
+  yaml::YamlValue others = yaml::new_sequence();
+  for (yaml::YamlValue& config : configs.items) {
+    if (is_static(target_of(config)))
+      targets.push_back(target_of(config));
+    else
+      others.items.push_back(std::move(config));
+  }
+  for (const yaml::YamlValue& config : others.items) copy_definition(fitting, "configs", source_of(config));
+  if (!others.items.empty()) fitting.lines.set({"services", "traefik"}, "configs", others);
+  for (const std::string& target : targets) fitting.old.pass_over(target + " (where Traefik looks for its settings)");
+  return !named.empty() || !targets.empty();
 }
 
-void fit_files(Fitting& fitting) {
-  fitting.old.take_mounts(is_replaced_mount);
-  for (const yaml::YamlValue& mount :
-       fitting.old.take_mounts([](auto target) { return !is_static_configuration(target); })) {
+/// The recipe has its own socket, and its own place for the certificates that it requests.
+bool is_replaced_mount(const Flags& flags, std::string_view target) {
+  const auto points_into_it = [&](const TraefikFlag& flag) {
+    return catalogue::lies_under(flag.value.starts_with('/') ? flag.value : "/" + flag.value, target);
+  };
+  const auto is_storage = [](const TraefikFlag& flag) { return flag.is_under("certificatesresolvers.*.acme.storage"); };
+  const auto users = std::ranges::count_if(flags, points_into_it);
+  const auto stores =
+      std::ranges::count_if(flags, [&](const auto& flag) { return is_storage(flag) && points_into_it(flag); });
+  return target.ends_with("docker.sock") || target.ends_with("acme.json") || (stores > 0 && stores == users);
+}
+
+void fit_files(Fitting& fitting, const Flags& flags) {
+  fitting.old.take_mounts([&](std::string_view target) { return is_replaced_mount(flags, target); });
+  for (const yaml::YamlValue& mount : fitting.old.take_mounts([](std::string_view) { return true; })) {
     fitting.lines.append({"services", "traefik", "volumes"}, mount);
     copy_definition(fitting, "volumes", source_of(mount));
   }
-  for (const char* key : {"secrets", "configs", "env_file", "environment"})
-    move_key(fitting, key, {"services", "traefik"});
+  for (const char* key : {"secrets", "env_file", "environment"}) move_key(fitting, key, {"services", "traefik"});
 }
 
 void fit_labels(Fitting& fitting) {
   for (const yaml::YamlField& label : fitting.old.take_labels().entries) {
     const bool own = fitting.lines.has({"services", "traefik", "deploy", "labels"}, label.key);
-    if (own || label.key.starts_with("traefik.docker.")) continue;
+    if (own || label.key.starts_with("traefik.docker.") || label.key.starts_with("traefik.swarm.")) continue;
     fitting.lines.set({"services", "traefik", "deploy", "labels"}, label.key,
                       yaml::new_text(replaced(label.value.text, "@docker", "@swarm")));
   }
@@ -176,10 +226,11 @@ void fit_labels(Fitting& fitting) {
 
 void fit_traefik(Fitting& fitting) {
   Flags flags = traefik_flags_in(fitting.old.take_command());
-  take_under(flags, "configfile");
-  fit_files(fitting);
+  const bool has_file = take_static_configuration(fitting, flags);
+  fit_files(fitting, flags);
   fit_labels(fitting);
-  if (flags.empty()) {
+  const auto is_entry_point = [](const TraefikFlag& flag) { return flag.is_under("entrypoints"); };
+  if (flags.empty() || (has_file && std::ranges::none_of(flags, is_entry_point))) {
     fitting.notes.push_back(
         fmt::format("{} has its settings in a file or in variables. Write them as flags under \"Your own flags\", with "
                     "the names that your routes use for entry points and resolvers.",
@@ -189,7 +240,8 @@ void fit_traefik(Fitting& fitting) {
   fitting.lines.set_first_group({"services", "traefik", "command"}, {});
   const Flags own = flags_of_recipe(fitting);
   note_changes_for_routes(fitting, flags);
-  use_swarm_provider(flags);
+  use_swarm_provider(fitting, flags);
+  remove_flags_of_version_2(fitting, flags);
   fit_resolvers(fitting, flags, own);
   fit_entry_points(fitting, flags, own);
 

@@ -96,8 +96,6 @@ std::optional<std::string> OldService::take_variable(std::string_view name) {
   return value->is_null() ? "${" + std::string(name) + ":-}" : value->text;  // a name alone asks the shell
 }
 
-YamlValue OldService::take_variables() { return take("environment").value_or(yaml::new_mapping()); }
-
 YamlValue OldService::take_labels() { return take("labels").value_or(yaml::new_mapping()); }
 
 std::vector<std::string> OldService::take_command() {
@@ -109,7 +107,7 @@ std::vector<std::string> OldService::take_command() {
   return words;
 }
 
-std::vector<YamlValue> OldService::take_mounts(bool (*wanted)(std::string_view target)) {
+std::vector<YamlValue> OldService::take_mounts(const std::function<bool(std::string_view target)>& wanted) {
   YamlValue* mounts = yaml::value_in(keys_, "volumes");
   if (mounts == nullptr) return {};
   std::vector<YamlValue> taken, others;

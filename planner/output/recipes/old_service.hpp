@@ -1,5 +1,6 @@
 #pragma once
 // The user's service that a recipe replaces. Its values stay as they are written, so variables stay variables.
+#include <functional>
 #include <optional>
 #include <span>
 #include <string>
@@ -22,11 +23,10 @@ class OldService {
   /// Each of these removes what it returns. Lists and mappings are empty if the service lacks them.
   std::optional<yaml::YamlValue> take(std::string_view key);
   std::optional<std::string> take_variable(std::string_view name);
-  yaml::YamlValue take_variables();
   yaml::YamlValue take_labels();  // of the container and of the service, as one mapping
   std::vector<std::string> take_command();
   /// The mounts for which `wanted` holds, given the path in the container.
-  std::vector<yaml::YamlValue> take_mounts(bool (*wanted)(std::string_view target));
+  std::vector<yaml::YamlValue> take_mounts(const std::function<bool(std::string_view target)>& wanted);
 
   /// Notes a setting that was taken and then found to be of no use: "the flag --bind".
   void pass_over(std::string what) { passed_over_.push_back(std::move(what)); }
