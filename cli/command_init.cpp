@@ -29,6 +29,13 @@ std::string compose_file_in(const std::filesystem::path& folder) {
   return "";
 }
 
+/// Compose adds such a file by itself, and `docker stack deploy` does not. It is often meant for development alone.
+void tell_of_override(const std::filesystem::path& compose_file, std::string_view how_to_add, Streams& streams) {
+  for (const char* ending : {".override.yml", ".override.yaml"})
+    if (const auto other = std::filesystem::path(compose_file).replace_extension() += ending; is_file_at(other))
+      tell(streams, "{} was left out. If production needs it, {}.\n", other.string(), how_to_add);
+}
+
 planner::reference::StarterFolder starter_folder(const std::filesystem::path& folder) {
   std::error_code unreadable;
   const std::filesystem::path whole = std::filesystem::canonical(folder.empty() ? "." : folder, unreadable);
@@ -55,6 +62,8 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
   else
     tell(streams, "wrote {}: {} on three zones of one region. Put your zones in, then: swarmplan report {}{}\n", path,
          found.compose_file, planner::text::shell_word(path), values);
+  if (!found.compose_file.empty())
+    tell_of_override(folder / found.compose_file, "add it to compose in the spec", streams);
   if (writes_schema) tell(streams, "wrote {}, with which an editor checks the spec as you type\n", schema.string());
   return ExitCode::done;
 }
@@ -62,7 +71,10 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
 planner::pipeline::RecipeOrder order_of(const InitArguments& arguments, Streams& streams) {
   planner::pipeline::RecipeOrder order{arguments.recipe, arguments.replace, {}, !arguments.in.empty()};
   std::vector<std::string> names = arguments.in;
-  if (const std::string found = compose_file_in(""); names.empty() && !found.empty()) names.push_back(found);
+  if (const std::string found = compose_file_in(""); names.empty() && !found.empty()) {
+    names.push_back(found);
+    tell_of_override(found, "name both files with --in", streams);
+  }
   for (const std::string& name : names) order.files.emplace_back(shown_name(name), read_text(name, streams));
   return order;
 }

@@ -1,6 +1,7 @@
 #include "planner/rules/sites.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "planner/base/text/wording.hpp"
 
@@ -12,6 +13,14 @@ bool outside_swarm(const model::Topology& topology, model::PlaceIndex index) {
   if (place.edge) return true;
   return place.level == model::Level::group &&
          std::ranges::all_of(place.children, [&](model::PlaceIndex child) { return outside_swarm(topology, child); });
+}
+
+/// The region of a zone of the layout; any other name stays as it is.
+std::string region_of_name(const model::Topology& topology, const std::string& name) {
+  const auto is_named = [&](const model::Place& place) { return place.id == name || place.id.ends_with("." + name); };
+  const auto found = std::ranges::find_if(topology.places, is_named);
+  const bool is_zone = found != topology.places.end() && found->level == model::Level::zone && found->parent;
+  return is_zone ? topology.places[*found->parent].id : name;
 }
 
 int count_of(const model::Topology& topology, const model::Place& place, model::Role role) {
@@ -63,11 +72,13 @@ TaskNodes task_nodes(const model::Cluster& cluster) {
   return nodes;
 }
 
-std::optional<InOneRegion> in_one_region(const model::Cluster& cluster, const std::vector<std::string>& regions) {
+std::optional<InOneRegion> in_one_region(const model::Cluster& cluster, const std::vector<std::string>& names) {
+  std::set<std::string> regions;
+  for (const std::string& name : names) regions.insert(region_of_name(cluster.topology, name));
   if (regions.size() > 1) return std::nullopt;
   const TaskNodes nodes = task_nodes(cluster);
   if (nodes.regions.size() < 2) return std::nullopt;
-  return InOneRegion{regions.empty() ? "" : ", " + regions.front(), text::enumerate(nodes.regions),
+  return InOneRegion{regions.empty() ? "" : ", " + *regions.begin(), text::enumerate(nodes.regions),
                      text::counted(nodes.count, model::name_of(nodes.role))};
 }
 

@@ -34,6 +34,6 @@ struct InOneRegion {
 };
 
 /// `regions`: the regions of the data in the spec. Returns nullopt if the data or the services do not match this case.
-std::optional<InOneRegion> in_one_region(const model::Cluster& cluster, const std::vector<std::string>& regions);
+std::optional<InOneRegion> in_one_region(const model::Cluster& cluster, const std::vector<std::string>& names);
 
 }  // namespace planner::rules

@@ -156,7 +156,8 @@ secrets: {pg: {external: true}}
   CHECK(stack["secrets"]["pg"]["external"] == "true");
   CHECK(stack["networks"]["back"]["internal"] == "true");
   CHECK_FALSE(stack.contains("version"));
-  CHECK(has(said, "max_connections=300 of the command, the variable TZ and the mount at /docker-entrypoint-initdb.d"));
+  CHECK(has(said, "max_connections=300 of the command and the variable TZ"));
+  CHECK(has(said, "runs no script of /docker-entrypoint-initdb.d"));
 }
 
 TEST_CASE("the recipe for PostgreSQL says what it cannot keep") {
@@ -260,6 +261,73 @@ configs: {settings: {external: true}, routes: {external: true}}
   CHECK(traefik["deploy"]["labels"]["traefik.swarm.network"] == "traefik-peers");
   CHECK(has(said, "/etc/traefik/traefik.yml (where Traefik looks for its settings) and the flag --pilot.token"));
   CHECK(has(said, "You had Traefik 2"));
+}
+
+TEST_CASE("the recipe for Traefik defines the user's volumes, and turns on no route that was off") {
+  const auto [stack, said] = fitted("traefik", R"(
+services:
+  traefik:
+    image: traefik
+    command: ["--entrypoints.web.address=:80"]
+    volumes: ["logs:/logs", "/etc/letsencrypt:/etc/letsencrypt:ro"]
+    labels: [traefik.enable=false, traefik.http.routers.api.service=api@internal]
+volumes: {logs: {}}
+)");
+  CHECK(stack["volumes"] == json::parse(R"({"logs": {}})"));
+  CHECK(has_item(stack["services"]["traefik"]["volumes"], "/etc/letsencrypt:/etc/letsencrypt:ro"));
+  CHECK_FALSE(has(stack.dump(), "api@internal"));
+  CHECK(has(said, "the label traefik.http.routers.api.service"));
+}
+
+TEST_CASE("a variable in a port of Traefik adds no second entry point") {
+  const json stack = fitted("traefik", R"(
+services:
+  traefik:
+    image: traefik
+    command: ["--entrypoints.web.address=:${PORT:-80}", --certificatesresolvers.r.acme.tlschallenge]
+    ports: ["80:${PORT:-80}"]
+)")
+                         .stack;
+  CHECK(has_item(stack["services"]["traefik"]["command"], "--entrypoints.web.allowACMEByPass=true"));
+  CHECK_FALSE(has(stack.dump(), "entrypoints.challenge"));
+}
+
+TEST_CASE("the recipe for Redis keeps a variable whole, and names the options that its members cannot have") {
+  const auto [stack, said] = fitted("redis", R"yaml(
+services:
+  redis:
+    image: redis:8
+    command: redis-server --requirepass ${SECRET:?set a password} --databases 4 --port "$$(touch x)"
+)yaml");
+  CHECK(stack["x-settings"] == json{{"REDIS_PASSWORD", "${SECRET:?set a password}"}, {"REDIS_OPTIONS", ""}});
+  CHECK_FALSE(has(stack.dump(), "touch"));
+  CHECK(has(said, "the option --databases and the port"));
+  CHECK(has(said, "yours may be later"));
+  const Fitted hidden = fitted("redis", "services: {redis: {image: redis, command: [redis-server, /redis.conf]}}");
+  CHECK(has(hidden.stack["x-settings"]["REDIS_PASSWORD"], "${REDIS_PASSWORD?"));
+}
+
+TEST_CASE("the recipe for PostgreSQL reads the version of a derived image, and cannot be deployed without a password") {
+  const auto [stack, said] = fitted("postgres",
+                                    "services: {db: {image: 'photos/postgres:14-pgvectors0.2@sha256:ab', "
+                                    "environment: [POSTGRES_PASSWORD=]}}");
+  CHECK(stack["x-settings"]["POSTGRES_MAJOR"] == "14");
+  CHECK(has(stack["x-settings"]["POSTGRES_PASSWORD"], "${POSTGRES_PASSWORD:?"));
+  CHECK(has(said, "may lack extensions"));
+}
+
+TEST_CASE("the pages of a recipe name the user's service, and init names an override file that it leaves out") {
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  folder.write("compose.yaml", "services: {pg-master: {image: 'postgres:16', environment: {POSTGRES_PASSWORD: x}}}\n");
+  folder.write("compose.override.yaml", "services: {}\n");
+  CHECK(has(run({"init"}).err, "compose.override.yaml was left out"));
+  CHECK(has(run({"init", "--recipe", "postgres"}).err, "compose.override.yaml was left out"));
+  const std::string pages = read_file("recipes/postgres/README.md") + read_file("recipes/postgres/OPERATIONS.md");
+  CHECK(has(pages, " service=pg-master "));
+  for (const char* old : {"`db`", "_db", "db-member"}) CHECK_MESSAGE(!has(pages, old), old);
+  const Outcome report = run({"report", "recipes/postgres/stack.yml", "--format", "json"});
+  CHECK(json::parse(report.out)["application"]["weakest"].is_null());
 }
 
 }  // namespace

@@ -101,5 +101,35 @@ TEST_CASE("a script that reads its variable POSTGRES_DB does not use the service
     if (part["id"] == "web") CHECK(part["uses"].empty());
 }
 
+TEST_CASE("a service with keys in the spec is taken out of the spec too") {
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  folder.write("a.yml", "services:\n" + with_volume("db", "postgres:16"));
+  folder.write("c.toml",
+               kThreeZones + "[stack]\ncompose = 'a.yml'\n[services.db]\nwhere = 'node.hostname == eu-a-worker-1'\n");
+  CHECK(has(advice({"c.toml"}), "take the service db out of a.yml and out of c.toml"));
+}
+
+TEST_CASE("a misspelt place of a managed database does not meet the goal") {
+  const auto code_with = [](const std::string& regions) {
+    return run({"lint", "-"}, kThreeZones + "[goals]\napplication = { zone = 1 }\n[services.web]\nimage = 'web:1'\n" +
+                                  "[database]\nengine = 'postgresql'\nhosting = 'managed'\nfailover = 'automatic'\n" +
+                                  "regions = " + regions + "\n")
+        .code;
+  };
+  CHECK(code_with("['eu.a', 'eu.b']") == 0);
+  CHECK(code_with("['us-east-1']") == 0);
+  CHECK(code_with("['eu.aa']") == 1);
+  CHECK(code_with("['eu.a', 'eu-b']") == 1);
+}
+
+TEST_CASE("two zones of one region do not make a database region-free") {
+  const std::string spec =
+      "[ams.a]\nworkers = 1\nmanagers = 1\n[ams.b]\nworkers = 1\n[fra.a]\nworkers = 1\n[database]\n"
+      "engine = 'postgresql'\nhosting = 'managed'\nregions = ";
+  CHECK(has(run({"lint", "-"}, spec + "['ams.a', 'ams.b']\n").out, "database-not-region-free"));
+  CHECK_FALSE(has(run({"lint", "-"}, spec + "['ams.a', 'fra.a']\n").out, "database-not-region-free"));
+}
+
 }  // namespace
 }  // namespace cli::test::replacement_test

@@ -14,6 +14,7 @@ x-settings: &settings
 x-start-member: &start-member |
   set -eu
   refuse() { echo "This member cannot start: $$*" >&2; exit 1; }
+  unset PGHOST PGHOSTADDR PGPORT PGSERVICE  # an env file may have them for the clients
 
   for name in POSTGRES_USER POSTGRES_PASSWORD POSTGRES_DB; do
     file=$${name}_FILE
@@ -198,9 +199,10 @@ services:
       MEMBER_3: db-member3
     networks: [default, db-cluster]
     stop_signal: SIGUSR1
+    healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
     deploy:
       mode: global
-      labels: [swarmplan.uses=db-member]
+      labels: ["swarmplan.uses=db-member1,db-member2,db-member3"]
 
   db-member1:
     <<: *member
@@ -211,7 +213,7 @@ services:
     volumes: ["db-member1:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
-      labels: [swarmplan.uses=db-etcd]
+      labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
       placement: {constraints: [node.labels.db-member == 1]}
 
   db-member2:
@@ -223,7 +225,7 @@ services:
     volumes: ["db-member2:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
-      labels: [swarmplan.uses=db-etcd]
+      labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
       placement: {constraints: [node.labels.db-member == 2]}
 
   db-member3:
@@ -235,7 +237,7 @@ services:
     volumes: ["db-member3:/var/lib/postgresql", *shared-memory]
     deploy:
       endpoint_mode: dnsrr
-      labels: [swarmplan.uses=db-etcd]
+      labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
       placement: {constraints: [node.labels.db-member == 3]}
 
   db-etcd1:

@@ -76,7 +76,7 @@ x-member-script: &member-script |
     done | sort -k1,1nr -k2,2nr -k4,4 >/tmp/members
   }
 
-  # Each write is on two members, so two with data include the newest. They give the third 10 s. An empty one proves nothing.
+  # Of two members with data, one has all but the last writes. They give the third 10 s. An empty one proves nothing.
   enough_are_waiting() {
     [ "$$(grep -c ' waiting ' /tmp/members)" -lt 3 ] || return 0
     [ "$$(grep -c '^[1-9].* waiting ' /tmp/members)" -ge 2 ] && [ "$$(($$(date +%s) - since))" -ge 10 ]
@@ -232,6 +232,7 @@ services:
     healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
     deploy:
       mode: global
+      labels: ["swarmplan.uses=redis-member1,redis-member2,redis-member3"]
 
   redis-member1:
     <<: [*member, *server]

@@ -70,6 +70,8 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
   if (lacks_failover(part, cause))
     return "add `failover = \"automatic\"` to [database] if a standby in another zone or region takes over by itself. "
            "Otherwise the value is \"manual\"";
+  if ((part.kind == Kind::database || part.kind == Kind::storage) && !part.checked())
+    return fmt::format("in `regions` of [{}], write the names that the spec gives its zones or regions", part.id);
   if (part.kind == Kind::database && cause == Cause::place)
     return "name at least three zones or regions of its servers in `regions` of [database]";
   if (part.kind == Kind::swarm) return "add the whole output of docker node ls";

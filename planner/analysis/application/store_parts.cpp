@@ -1,11 +1,12 @@
 // A database or a bucket counts only for the losses that take a place which its `regions` name. If they name no place
 // of the spec, it is not checked, as if the spec did not mention it. So saying more makes a verdict worse only where
-// the spec puts data into a place that is lost.
+// the spec puts data into a place that is lost, or misspells one.
 #include "planner/analysis/application/store_parts.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/spots.hpp"
@@ -13,6 +14,7 @@
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/catalogue/storage_drivers.hpp"
 #include "planner/base/model/reference_names.hpp"
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 
 namespace planner::application {
@@ -23,9 +25,24 @@ struct Copies {
   std::vector<model::PlaceIndex> places;
   std::vector<std::string> elsewhere;  // names that are not places of the spec
   std::string hint;                    // "; did you mean eu.a?" for the first of these; may be empty
+  std::vector<std::string> mistyped;   // of `elsewhere`, those that were meant to be places of the spec
 
   int count() const { return static_cast<int>(places.size() + elsewhere.size()); }
 };
+
+std::string letters_of(std::string_view name) {
+  std::string letters = text::lower_case(name);
+  std::erase_if(letters, std::not_fn(text::is_ascii_alnum));
+  return letters;
+}
+
+/// The regions of a provider have no dots, and do not differ from a place of the spec in punctuation alone.
+bool is_mistyped(const model::Topology& topology, const std::string& name) {
+  const auto is_alike = [letters = letters_of(name)](const model::Place& place) {
+    return letters_of(place.id) == letters;
+  };
+  return name.find('.') != std::string::npos || std::ranges::any_of(topology.places, is_alike);
+}
 
 Copies copies_in(const model::Topology& topology, const std::vector<std::string>& regions) {
   Copies copies;
@@ -40,6 +57,9 @@ Copies copies_in(const model::Topology& topology, const std::vector<std::string>
       copies.elsewhere.push_back(region);
     if (found != topology.places.end() && std::ranges::count(copies.places, place) == 0) copies.places.push_back(place);
   }
+  for (const std::string& name : copies.elsewhere)
+    if (is_mistyped(topology, name)) copies.mistyped.push_back(name);
+  if (!copies.mistyped.empty()) copies.elsewhere = copies.mistyped;
   if (!copies.elsewhere.empty()) copies.hint = names.hint(copies.elsewhere.front());
   return copies;
 }
@@ -57,7 +77,7 @@ Part without_places(Part part, const Copies& copies) {
     why = fmt::format("{} in the regions of [{}] {} of the spec", text::enumerate(copies.elsewhere), part.id,
                       copies.elsewhere.size() == 1 ? "is not a place" : "are not places");
   if (!copies.hint.empty()) why += fmt::format(" ({})", copies.hint.substr(2));
-  return unchecked(std::move(part), Gap::absent, std::move(why));
+  return unchecked(std::move(part), copies.mistyped.empty() ? Gap::absent : Gap::unknown, std::move(why));
 }
 
 /// No loss takes these, which the input cannot show.
@@ -153,12 +173,10 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   // Without a failover only the primary counts.
   const Copies copies = copies_in(
       cluster.topology, manual && !database.regions.empty() ? std::vector{database.regions.front()} : database.regions);
+  if (!copies.mistyped.empty()) return without_places(std::move(part), copies);
   if (copies.places.empty()) {
-    // The regions of a provider have no dots, so such a name was meant to be a place of the spec.
-    const bool mistaken =
-        std::ranges::any_of(database.regions, [](const std::string& name) { return name.find('.') != name.npos; });
     const bool everywhere =
-        engine.region_free && database.hosting != model::Hosting::self && !manual && copies.count() != 1 && !mistaken;
+        engine.region_free && database.hosting != model::Hosting::self && !manual && copies.count() != 1;
     return everywhere ? out_of_reach(std::move(part), engine.product) : without_places(std::move(part), copies);
   }
   if (manual) {
@@ -186,7 +204,7 @@ Part storage_part(const model::Cluster& cluster, Application& application) {
     return unchecked(std::move(part), Gap::absent, "the files are in volumes, which are judged with their services");
   if (driver != nullptr && driver->region_free) return out_of_reach(std::move(part), driver->company);
   const Copies copies = copies_in(cluster.topology, cluster.storage->regions);
-  if (copies.places.empty()) return without_places(std::move(part), copies);
+  if (copies.places.empty() || !copies.mistyped.empty()) return without_places(std::move(part), copies);
   add_copies(copies, application, part);
   part.note = copies.count() == 1 ? "the bucket survives the loss of a zone of its region"
                                   : "each region of [storage] has a full copy that the application can use";

@@ -17,7 +17,7 @@ using application::Kind;
 
 std::string how_to_declare(const model::Cluster& cluster, std::string_view value) {
   return cluster.live || cluster.as_written ? fmt::format("the label swarmplan.data={}", value)
-                                            : fmt::format("`data = \"{}\"`", value);
+                                            : fmt::format("`data = \"{}\"` in [services.NAME] of the spec", value);
 }
 
 std::string on_store(const Asked& asked, Fix& fix) {
@@ -113,8 +113,9 @@ std::string reason_of(const Asked& asked) {
   if (asked.cause == Cause::volume)
     return "its members keep their cluster volumes on a lost node until you run `docker node rm --force NODE`";
   if (part.kind == Kind::database && part.needs == 1)
-    return "it is outside the Swarm. Give it a standby that the same loss does not take and that takes over by itself. "
-           "Then name its place in `regions` of [database], and set `failover = \"automatic\"`";
+    return "it is outside the Swarm. It needs a standby that the same loss does not take and that takes over by "
+           "itself. "
+           "In [database], `regions` must name its place, and `failover` must be \"automatic\"";
   if (part.kind == Kind::database || part.kind == Kind::storage)
     return fmt::format("it is outside the Swarm. Replicate it to more places, and name them in `regions` of [{}]",
                        part.id);

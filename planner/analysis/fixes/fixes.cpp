@@ -253,7 +253,7 @@ class FixSearch {
     std::ranges::set_difference(first_.losses_of(id), base().losses_of(id), std::back_inserter(gained));
     const std::string name = application::part_name(first_.ask(id).part);
     const bool job = std::ranges::any_of(fix.edit.services, [](const auto& each) { return each.second.job; });
-    if (fix.words.empty() && !gained.empty()) fix.words = "make the changes for the other parts";
+    if (fix.words.empty() && !gained.empty()) fix.words = kAsOtherParts;
     const std::size_t stopped = gained.size();
     if (!job)
       std::erase_if(gained, [&](const auto& loss) { return base().standing().parts.at(id).unknown.contains(loss); });

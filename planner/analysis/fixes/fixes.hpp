@@ -28,6 +28,9 @@ struct Fix {
   std::string advice() const;
 };
 
+/// Fix::words of a part that needs no change of its own.
+inline constexpr std::string_view kAsOtherParts = "make the changes for the other parts";
+
 using Fixes = std::map<PartId, Fix>;
 using MakeUpNodes = void (*)(model::Cluster& cluster);
 

@@ -14,6 +14,14 @@ constexpr TestedRecipe kTestedRecipes[] = {
     {"traefik", "Traefik", "traefik"},
 };
 
+/// A replica has no data of its own, and a Sentinel none at all.
+bool follows_another_redis(const model::Service& service) {
+  return std::ranges::any_of(service.command, [](const model::Text& word) {
+    return word->find("--replicaof") != std::string::npos || word->find("--slaveof") != std::string::npos ||
+           word->find("sentinel") != std::string::npos;
+  });
+}
+
 bool runs_redis_client(const model::Service& service) {
   const auto is_client = [](const model::Text& word) { return word->ends_with("redis-cli"); };
   const std::vector<model::Text>& words = service.entrypoint.empty() ? service.command : service.entrypoint;
@@ -38,7 +46,7 @@ const TestedRecipe* find_recipe(std::string_view name) {
 const TestedRecipe* recipe_for(const model::Service& service) {
   const std::string image = image_word(service);
   if (database_served(service) == "PostgreSQL") return find_recipe("postgres");
-  if (image == "redis" && !runs_redis_client(service)) return find_recipe("redis");
+  if (image == "redis" && !runs_redis_client(service) && !follows_another_redis(service)) return find_recipe("redis");
   if (image == "traefik" && !is_traefik_1(service)) return find_recipe("traefik");
   return nullptr;
 }

@@ -6,8 +6,6 @@
 #include <charconv>
 
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/stackfile/plain_image.hpp"
-#include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
@@ -37,7 +35,7 @@ bool fit_credential(Fitting& fitting, const Credential& credential) {
       fitting.lines.set({"x-settings"}, name, yaml::new_text(*value));
     else
       fitting.lines.remove({"x-settings"}, name);  // so that an env file or the default decides, as before
-    found = found || value;
+    found = found || !value.value_or("").empty();
   }
   return found;
 }
@@ -47,29 +45,31 @@ void fit_credentials(Fitting& fitting) {
   move_key(fitting, "secrets", {"x-member"});
   for (const Credential& credential : kCredentials) {
     if (fit_credential(fitting, credential) || env_file || credential.name != "POSTGRES_PASSWORD") continue;
-    fitting.lines.set({"x-settings"}, "POSTGRES_PASSWORD", yaml::new_text("${POSTGRES_PASSWORD:-}"));
-    fitting.notes.push_back(
-        fmt::format("{} had no password, and the recipe needs one. Set POSTGRES_PASSWORD when you deploy, and give it "
-                    "to the clients.",
-                    fitting.old.name()));
+    fitting.lines.set({"x-settings"}, "POSTGRES_PASSWORD",
+                      yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
+    fitting.notes.push_back(fmt::format(
+        "{} had no password, and the recipe needs one. Set POSTGRES_PASSWORD in your variables, and give it "
+        "to the clients.",
+        fitting.old.name()));
   }
 }
 
-/// 16 for "postgres:16.4-alpine", "postgis:16-3.4" and "timescaledb:2.17-pg16"; 0 if the tag does not say.
-int major_in(const std::string& image) {
-  const std::size_t colon = image.find(':', image.rfind('/') + 1);
-  if (colon == std::string::npos) return 0;
-  std::string_view tag = std::string_view(image).substr(colon + 1);
-  if (const std::size_t marked = tag.find("pg"); marked != std::string_view::npos) tag.remove_prefix(marked + 2);
-  int major = 0;
-  std::from_chars(tag.data(), tag.data() + tag.size(), major);
-  return major;
+int number_at(std::string_view text) {
+  int number = 0;
+  std::from_chars(text.data(), text.data() + text.size(), number);
+  return number;
+}
+
+/// 16 for "16.4-alpine", "16-pgvectors0.2" and "2.17-pg16"; 0 if the tag does not say.
+int major_in(std::string_view tag) {
+  for (std::size_t at = tag.find("pg"); at != std::string_view::npos; at = tag.find("pg", at + 1))
+    if (const int marked = number_at(tag.substr(at + 2)); marked > 0) return marked;
+  return number_at(tag);
 }
 
 /// The version is always written, because a later image has another newest one, which cannot read the data.
 void fit_image(Fitting& fitting) {
-  const model::Service service = stackfile::read_service({fitting.old.name(), {}, fitting.old.keys()});
-  const int written = major_in(stackfile::plain_image(service));
+  const int written = major_in(tag_of(fitting.old));
   const int major = written == 0 ? kNewestMajor : std::clamp(written, kOldestMajor, kNewestMajor);
   fitting.lines.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(std::to_string(major)));
   if (major != written)
@@ -77,9 +77,7 @@ void fit_image(Fitting& fitting) {
         "The recipe runs PostgreSQL {}, {}. POSTGRES_MAJOR chooses one from {} to {}.", major,
         written == 0 ? "because your image does not show its version" : fmt::format("and you had {}", written),
         kOldestMajor, kNewestMajor));
-  if (const std::string image = stackfile::image_word(service); image != "postgres" && image != "postgresql")
-    fitting.notes.emplace_back(
-        "The recipe does not use your image. Check that its own has the extensions that you need.");
+  note_other_image(fitting, "it may lack extensions that you need. It has PostGIS and pgvector");
 }
 
 void fit_port(Fitting& fitting) {
@@ -110,6 +108,10 @@ void fit_postgres(Fitting& fitting) {
   fit_port(fitting);
   fitting.old.take_variable("PGDATA");
   fitting.old.take_mounts(is_postgres_data);
+  if (!fitting.old.take_mounts([](auto target) { return target.starts_with("/docker-entrypoint-initdb.d"); }).empty())
+    fitting.notes.emplace_back(
+        "The recipe runs no script of /docker-entrypoint-initdb.d. The users, databases and tables that yours create "
+        "will be missing until you restore a dump or run the scripts with psql.");
 }
 
 }  // namespace planner::recipes

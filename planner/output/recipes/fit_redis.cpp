@@ -6,16 +6,19 @@
 
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
-#include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
 namespace {
 
-/// The recipe sets these itself.
-constexpr std::array<std::string_view, 9> kOwnOptions{"--appendonly", "--save",      "--dir",
-                                                      "--bind",       "--slaveof",   "--replicaof",
-                                                      "--masterauth", "--daemonize", "--protected-mode"};
+/// The recipe sets these itself, to the same effect for a client.
+constexpr std::array<std::string_view, 6> kOwnOptions{"--appendonly", "--save",      "--dir",
+                                                      "--bind",       "--daemonize", "--protected-mode"};
+
+/// The members cannot work with these: they replicate each other without TLS, and need CONFIG and database 15.
+constexpr std::array<std::string_view, 10> kRefusedOptions{
+    "--replicaof", "--slaveof",        "--masterauth", "--requirepass", "--port",
+    "--databases", "--rename-command", "--tls-",       "--cluster-",    "--loadmodule"};
 
 struct RedisOption {
   std::string name;
@@ -58,6 +61,8 @@ void fit_options(Fitting& fitting, const std::vector<RedisOption>& options) {
       password = option.values.front();
     else if (option.name == "--port" && option.values.size() == 1)
       listen_on(fitting, "6379", option.values.front());
+    else if (std::ranges::any_of(kRefusedOptions, [&](auto start) { return option.name.starts_with(start); }))
+      fitting.old.pass_over("the option " + option.name);
     else if (std::ranges::count(kOwnOptions, option.name) == 0)
       kept.push_back(option_text(option));
   }
@@ -77,23 +82,39 @@ bool fit_password_variable(Fitting& fitting) {
   return value || file || env_file;
 }
 
+/// Redis cannot read the files of a later release.
+void note_release(Fitting& fitting) {
+  const std::string tag = tag_of(fitting.old);
+  const bool known_older = !tag.empty() && tag.front() >= '2' && tag.front() <= '7';
+  if (!known_older)
+    fitting.notes.emplace_back(
+        "The recipe runs Redis 7.4, and yours may be later. If it is, write your release in place of 7.4.7 in both "
+        "files.");
+  note_other_image(fitting, "it lacks the modules that yours may have");
+}
+
 bool is_redis_data(std::string_view target) { return target == "/data" || target.starts_with("/bitnami"); }
 
 }  // namespace
 
 void fit_redis(Fitting& fitting) {
-  const model::Service service = stackfile::read_service({fitting.old.name(), {}, fitting.old.keys()});
+  const model::Service service = fitting.old.service();
   const bool reads_variables = stackfile::plain_image(service).find("bitnami") != std::string::npos;
   const std::optional<std::vector<RedisOption>> options = redis_options_in(fitting.old.take_command());
   fitting.old.take_mounts(is_redis_data);
+  note_release(fitting);
   if (options) fit_options(fitting, *options);
   if (options && !reads_variables) {
     fitting.old.take_variable("REDIS_PASSWORD");  // the official image does not read it
     return;
   }
   fitting.old.take_variable("ALLOW_EMPTY_PASSWORD");
+  if (const std::optional<std::string> port = fitting.old.take_variable("REDIS_PORT_NUMBER"))
+    listen_on(fitting, "6379", *port);
   const bool has_password = fit_password_variable(fitting);
   if (options) return;
+  // Without this, a server that had a password in its script would be deployed with none.
+  if (!has_password) set_setting(fitting, "REDIS_PASSWORD", "${REDIS_PASSWORD?set it to the password, or to nothing}");
   fitting.notes.push_back(fmt::format(
       "{} has its settings in a script or a file. Write its options into REDIS_OPTIONS, and {} REDIS_PASSWORD.",
       fitting.old.name(), has_password ? "check that its password is in" : "its password, if it has one, into"));

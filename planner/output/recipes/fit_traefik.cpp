@@ -7,8 +7,6 @@
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "planner/input/stackfile/plain_image.hpp"
-#include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/recipes/fitting.hpp"
 #include "planner/output/recipes/traefik_flags.hpp"
 
@@ -69,18 +67,33 @@ void remove_flags_of_version_2(Fitting& fitting, Flags& flags) {
     for (const TraefikFlag& flag : take_under(flags, name)) fitting.old.pass_over("the flag --" + flag.name);
 }
 
-/// The name of the entry point behind the published port 80. Adds one if there is none.
+/// The port in the container behind the published port 80; nullopt if a variable hides it.
+std::optional<int> port_for_challenge(Fitting& fitting) {
+  const std::vector<model::PortMapping> ports = fitting.old.service().ports;
+  const auto published = std::ranges::find_if(ports, [](const auto& port) { return port.published == 80; });
+  if (published != ports.end()) return published->target ? std::optional(*published->target) : std::nullopt;
+  if (std::ranges::any_of(ports, &model::PortMapping::has_variable)) return std::nullopt;
+  fitting.notes.emplace_back("Certificates now come by the HTTP challenge, so publish port 80 too.");
+  return 80;
+}
+
+/// The name of the entry point behind the published port 80. Adds one if there is certainly none.
 std::string entry_point_for_challenge(Fitting& fitting, Flags& flags) {
-  const model::Service service = stackfile::read_service({"traefik", {}, fitting.old.keys()});
-  const auto published = std::ranges::find_if(service.ports, [](const auto& port) { return port.published == 80; });
-  const std::string port = fmt::format(":{}", published == service.ports.end() ? 80 : *published->target);
-  if (published == service.ports.end())
-    fitting.notes.emplace_back("Certificates now come by the HTTP challenge, so publish port 80 too.");
-  for (const TraefikFlag& flag : flags)
-    if (flag.is_under("entrypoints.*.address") && (flag.value.ends_with(port) || flag.value.ends_with(port + "/tcp")))
-      return flag.subject();
-  flags.push_back({"entrypoints.http.address", port});
-  return "http";
+  const std::optional<int> target = port_for_challenge(fitting);
+  const std::string port = fmt::format(":{}", target.value_or(80));
+  const TraefikFlag* open = nullptr;
+  for (const TraefikFlag& flag : flags) {
+    if (!flag.is_under("entrypoints.*.address")) continue;
+    if (flag.value.ends_with(port) || flag.value.ends_with(port + "/tcp")) return flag.subject();
+    if (open == nullptr && (!target || has_part(flag.value, "$"))) open = &flag;
+  }
+  if (open == nullptr) {
+    flags.push_back({"entrypoints.challenge.address", port});
+    return "challenge";
+  }
+  fitting.notes.push_back(
+      fmt::format("The recipe expects port 80 to lead to the entry point {}. Check that.", open->subject()));
+  return open->subject();
 }
 
 /// By the name of each resolver, whether it has the DNS challenge.
@@ -113,6 +126,7 @@ bool is_for_challenge(std::string_view line) {
 /// own challenge, because the others would be answered by the wrong task.
 void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
   const std::map<std::string, bool> resolvers = resolvers_in(flags);
+  const Flags named = take_under(flags, "certificatesresolvers.*.acme.httpchallenge.entrypoint");
   for (const std::string_view part : {"tlschallenge", "httpchallenge", "storage"})
     take_under(flags, fmt::format("certificatesresolvers.*.acme.{}", part));
   Flags fitted;
@@ -123,7 +137,7 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
     fitting.lines.remove_lines(resolvers.empty() ? is_for_certificates : is_for_challenge);
     return;
   }
-  const std::string entry_point = entry_point_for_challenge(fitting, flags);
+  const std::string entry_point = named.empty() ? entry_point_for_challenge(fitting, flags) : named.back().value;
   const std::string middlewares = fmt::format("entrypoints.{}.http.middlewares", entry_point);
   if (std::ranges::any_of(flags, [&](const TraefikFlag& flag) { return flag.is(middlewares); }))
     fitting.notes.push_back(
@@ -152,8 +166,8 @@ void fit_entry_points(Fitting& fitting, Flags& flags, Flags own) {
 }
 
 void note_changes_for_routes(Fitting& fitting, const Flags& flags) {
-  const std::string image = stackfile::plain_image(stackfile::read_service({"traefik", {}, fitting.old.keys()}));
-  if (has_part(image, "traefik:v2") || has_part(image, "traefik:2"))
+  const std::string tag = tag_of(fitting.old);
+  if (tag.starts_with("v2") || tag.starts_with('2'))
     fitting.notes.emplace_back(
         "You had Traefik 2, and the recipe runs Traefik 3, which changed some flags and rules: "
         "https://doc.traefik.io/traefik/migrate/v2-to-v3/");
@@ -213,8 +227,19 @@ void fit_files(Fitting& fitting, const Flags& flags) {
   for (const char* key : {"secrets", "env_file", "environment"}) move_key(fitting, key, {"services", "traefik"});
 }
 
-void fit_labels(Fitting& fitting) {
-  for (const yaml::YamlField& label : fitting.old.take_labels().entries) {
+void fit_labels(Fitting& fitting, const Flags& flags) {
+  const bool exposed_by_default = std::ranges::none_of(flags, [](const TraefikFlag& flag) {
+    return flag.is_under("providers.*.exposedByDefault") && flag.value != "true";
+  });
+  const yaml::YamlValue labels = fitting.old.take_labels();
+  const yaml::YamlValue* enabled = labels.get("traefik.enable");
+  // The recipe needs its own labels to be read, which would turn on routes that were off.
+  const bool routes_off = enabled != nullptr ? enabled->text != "true" : !exposed_by_default;
+  for (const yaml::YamlField& label : labels.entries) {
+    if (routes_off && label.key.starts_with("traefik.") && label.key != "traefik.enable") {
+      fitting.old.pass_over("the label " + label.key);
+      continue;
+    }
     const bool own = fitting.lines.has({"services", "traefik", "deploy", "labels"}, label.key);
     if (own || label.key.starts_with("traefik.docker.") || label.key.starts_with("traefik.swarm.")) continue;
     fitting.lines.set({"services", "traefik", "deploy", "labels"}, label.key,
@@ -222,24 +247,9 @@ void fit_labels(Fitting& fitting) {
   }
 }
 
-}  // namespace
-
-void fit_traefik(Fitting& fitting) {
-  Flags flags = traefik_flags_in(fitting.old.take_command());
-  const bool has_file = take_static_configuration(fitting, flags);
-  fit_files(fitting, flags);
-  fit_labels(fitting);
-  const auto is_entry_point = [](const TraefikFlag& flag) { return flag.is_under("entrypoints"); };
-  if (flags.empty() || (has_file && std::ranges::none_of(flags, is_entry_point))) {
-    fitting.notes.push_back(
-        fmt::format("{} has its settings in a file or in variables. Write them as flags under \"Your own flags\", with "
-                    "the names that your routes use for entry points and resolvers.",
-                    fitting.old.name()));
-    return;
-  }
+void fit_flags(Fitting& fitting, Flags flags) {
   fitting.lines.set_first_group({"services", "traefik", "command"}, {});
   const Flags own = flags_of_recipe(fitting);
-  note_changes_for_routes(fitting, flags);
   use_swarm_provider(fitting, flags);
   remove_flags_of_version_2(fitting, flags);
   fit_resolvers(fitting, flags, own);
@@ -255,6 +265,26 @@ void fit_traefik(Fitting& fitting) {
       fitting.old.pass_over("the flag " + flag.text());
   }
   fitting.lines.set_first_group({"services", "traefik", "command"}, kept);
+}
+
+}  // namespace
+
+void fit_traefik(Fitting& fitting) {
+  Flags flags = traefik_flags_in(fitting.old.take_command());
+  const bool has_file = take_static_configuration(fitting, flags);
+  const Flags written = flags;
+  note_changes_for_routes(fitting, flags);
+  fit_labels(fitting, flags);
+  const auto is_entry_point = [](const TraefikFlag& flag) { return flag.is_under("entrypoints"); };
+  if (flags.empty() || (has_file && std::ranges::none_of(flags, is_entry_point))) {
+    fitting.notes.push_back(
+        fmt::format("{} has its settings in a file or in variables. Write them as flags under \"Your own flags\", with "
+                    "the names that your routes use for entry points and resolvers.",
+                    fitting.old.name()));
+  } else {
+    fit_flags(fitting, std::move(flags));
+  }
+  fit_files(fitting, written);  // last, because a recipe without certificates has lost its key `volumes` by now
 }
 
 }  // namespace planner::recipes

@@ -5,7 +5,10 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -56,7 +59,30 @@ void fit_networks(Fitting& fitting, const YamlValue& own_networks) {
   fitting.lines.set({"services", fitting.recipe.service}, "networks", networks);
 }
 
+/// A number, or a variable that Docker replaces. It becomes part of a script.
+bool is_port_text(std::string_view port) {
+  const auto is_of_variable = [](char c) { return text::is_ascii_alnum(c) || c == '_' || c == ':' || c == '-'; };
+  if (port.starts_with("${") && port.ends_with('}'))
+    return std::ranges::all_of(port.substr(2, port.size() - 3), is_of_variable);
+  return !port.empty() && !port.starts_with('0') && std::ranges::all_of(port, text::is_digit);
+}
+
 }  // namespace
+
+std::string tag_of(const OldService& old) {
+  const std::string image = stackfile::plain_image(old.service());
+  const std::size_t colon = image.substr(0, image.find('@')).find(':', image.rfind('/') + 1);
+  return colon == std::string::npos ? "" : image.substr(colon + 1, image.find('@') - colon - 1);
+}
+
+void note_other_image(Fitting& fitting, std::string_view consequence) {
+  const std::string image = stackfile::plain_image(fitting.old.service());
+  std::string name = image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));
+  for (const std::string_view start : {"docker.io/", "library/", "bitnami/", "bitnamilegacy/"})
+    if (name.starts_with(start)) name.erase(0, start.size());
+  if (name != fitting.recipe.name && name != text::lower_case(fitting.recipe.product))
+    fitting.notes.push_back(fmt::format("The recipe does not use your image, so {}.", consequence));
+}
 
 void copy_definition(Fitting& fitting, const std::string& kind, const std::string& name) {
   const YamlValue* written = fitting.old.definition(kind, name);
@@ -78,7 +104,10 @@ bool move_key(Fitting& fitting, const std::string& key, RecipeLines::Path to) {
 }
 
 void listen_on(Fitting& fitting, std::string_view usual, const std::string& port) {
-  fitting.lines.replace(fmt::format("bind :{}", usual), "bind :" + replaced(port, "\n", " "));
+  if (is_port_text(port))
+    fitting.lines.replace(fmt::format("bind :{}", usual), "bind :" + port);
+  else
+    fitting.old.pass_over(fmt::format("the port {} (it listens on {})", text::shortened(port), usual));
 }
 
 void fit_access(Fitting& fitting, const YamlValue& own_networks) {

@@ -32,6 +32,12 @@ void copy_definition(Fitting& fitting, const std::string& kind, const std::strin
 /// Moves a key of the old service to this mapping, with the definitions that it names. Returns false if it has none.
 bool move_key(Fitting& fitting, const std::string& key, RecipeLines::Path to);
 
+/// Of the old image: "16-alpine"; empty if it has none.
+std::string tag_of(const OldService& old);
+
+/// Says what follows if the old image has more than the program of the recipe.
+void note_other_image(Fitting& fitting, std::string_view consequence);
+
 /// Lets the proxy listen on `port` in place of `usual`.
 void listen_on(Fitting& fitting, std::string_view usual, const std::string& port);
 

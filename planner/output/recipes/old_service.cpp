@@ -5,6 +5,7 @@
 
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -12,9 +13,9 @@ namespace {
 using yaml::YamlValue;
 
 /// The recipe has its own, or Swarm ignores them.
-constexpr std::array<std::string_view, 11> kReplacedKeys{
-    "image",  "restart",  "depends_on",  "healthcheck",       "expose",     "profiles",
-    "deploy", "shm_size", "pull_policy", "stop_grace_period", "stop_signal"};
+constexpr std::array<std::string_view, 10> kReplacedKeys{
+    "image",    "restart",  "depends_on",  "healthcheck",       "expose",
+    "profiles", "shm_size", "pull_policy", "stop_grace_period", "stop_signal"};
 
 /// "NAME=value" becomes an entry, and a name alone one without a value.
 YamlValue as_mapping(const YamlValue& value) {
@@ -56,6 +57,21 @@ std::vector<std::string> colon_parts(std::string_view text) {
   return parts;
 }
 
+/// Docker replaces variables before it splits a command, so the spaces in ${NAME:?a message} separate nothing.
+std::vector<std::string> words_of_command(const std::string& command) {
+  constexpr char kKeptSpace = '\x01';
+  std::string masked;
+  int depth = 0;
+  for (const char c : command) {
+    if (c == '{' && (depth > 0 || masked.ends_with('$'))) ++depth;
+    if (c == '}' && depth > 0) --depth;
+    masked += c == ' ' && depth > 0 ? kKeptSpace : c;
+  }
+  std::vector<std::string> words = docker::split_words(masked).value_or(std::vector<std::string>{masked});
+  for (std::string& word : words) std::ranges::replace(word, kKeptSpace, ' ');
+  return words;
+}
+
 std::string text_in(const YamlValue& entry, std::string_view key) {
   const YamlValue* value = entry.get(key);
   return value == nullptr ? "" : value->text;
@@ -87,6 +103,8 @@ OldService::OldService(std::string name, std::span<const YamlValue> files)
   }
 }
 
+model::Service OldService::service() const { return stackfile::read_service({name_, {}, keys_}); }
+
 std::optional<YamlValue> OldService::take(std::string_view key) { return yaml::take(keys_, key); }
 
 std::optional<std::string> OldService::take_variable(std::string_view name) {
@@ -100,7 +118,7 @@ YamlValue OldService::take_labels() { return take("labels").value_or(yaml::new_m
 
 std::vector<std::string> OldService::take_command() {
   const YamlValue command = take("command").value_or(YamlValue());
-  if (command.is_scalar()) return docker::split_words(command.text).value_or(std::vector<std::string>{command.text});
+  if (command.is_scalar()) return words_of_command(command.text);
   std::vector<std::string> words;
   words.reserve(command.items.size());
   for (const YamlValue& item : command.items) words.push_back(item.text);
@@ -123,8 +141,9 @@ std::vector<std::string> OldService::left_over() const {
       for (const yaml::YamlField& variable : entry.value.entries) left.push_back("the variable " + variable.key);
     } else if (entry.key == "volumes") {
       for (const YamlValue& mount : entry.value.items) left.push_back("the mount at " + target_of(mount));
-    } else if (entry.key == "deploy" && entry.value.get("resources") != nullptr) {
-      left.emplace_back("the key deploy.resources");
+    } else if (entry.key == "deploy") {
+      for (const std::string key : {"placement", "resources"})
+        if (entry.value.get(key) != nullptr) left.push_back("the key deploy." + key);
     } else if (std::ranges::count(kReplacedKeys, entry.key) == 0) {
       left.push_back("the key " + entry.key);
     }

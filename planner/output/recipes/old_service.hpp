@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/service.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
 
 namespace planner::recipes {
@@ -18,7 +19,8 @@ class OldService {
   OldService(std::string name, std::span<const yaml::YamlValue> files);
 
   const std::string& name() const { return name_; }
-  const yaml::YamlValue& keys() const { return keys_; }
+  /// With the keys that are not taken yet.
+  model::Service service() const;
 
   /// Each of these removes what it returns. Lists and mappings are empty if the service lacks them.
   std::optional<yaml::YamlValue> take(std::string_view key);

@@ -45,6 +45,12 @@ std::string with_own_names(std::string text, const stackfile::TestedRecipe& reci
   return text;
 }
 
+/// A page names the service as a word in backticks, and in commands by the variable `service`.
+std::string fitted_page(const stackfile::TestedRecipe& recipe, const std::string& text, const std::string& service) {
+  return replaced(replaced(text, fmt::format("`{}`", recipe.service), fmt::format("`{}`", service)),
+                  fmt::format(" service={} ", recipe.service), fmt::format(" service={} ", service));
+}
+
 std::string fitted_stack(const stackfile::TestedRecipe& recipe, const std::string& text, const std::string& service,
                          std::optional<OldService>& old, std::vector<std::string>& notes) {
   RecipeLines lines(text);
@@ -71,7 +77,7 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
     if (file.name == stackfile::kRecipeStackFile)
       written.files.emplace(written.files.begin(), file.name, fitted_stack(recipe, text, service, old, written.notes));
     else
-      written.files.emplace_back(file.name, text);
+      written.files.emplace_back(file.name, fitted_page(recipe, text, service));
   }
   return written;
 }

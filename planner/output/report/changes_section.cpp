@@ -189,6 +189,7 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& prox
     if (fix->only_copy && !finding.empty()) advice.push_back({as_sentence(finding)});
     if (fix->only_copy && part->id != only_copies.front()) continue;
     const bool follows_others = !fix->gain.empty() && lines_of(facts, fix->edit).empty();
+    if (follows_others && fix->rest.empty() && fix->words == fixes::kAsOtherParts) continue;
     if (!all && advice.size() + following.size() >= kFixesAtMost)
       left_out.push_back(part->id);
     else if (fix->only_copy)

@@ -28,6 +28,13 @@ std::string removal_words(const rules::Facts& facts, const fixes::Replacement& r
   const std::string key = model::origin_of(facts.cluster, service).key;
   if (replacement.files.empty() && !facts.cluster.live)
     return fmt::format("take [services.{}] out of {}", toml_text::toml_key(key).text(), facts.file);
+  const auto is_in_spec = [](const model::Text& each) { return each.where.file == 0 && each.where.line > 0; };
+  const bool has_table = is_spec(facts.cluster) && !facts.cluster.as_written &&
+                         (service.on_written || std::ranges::any_of(service.constraints, is_in_spec) ||
+                          (service.replicas.where.file == 0 && service.replicas.where.line > 0));
+  if (has_table)
+    return fmt::format("take the service {} out of {} and out of {}", key, text::enumerate(replacement.files),
+                       facts.file);
   return fmt::format("take the service {} out of {}", key,
                      replacement.files.empty() ? "your stack file" : text::enumerate(replacement.files));
 }
@@ -65,6 +72,12 @@ std::string addition_words(const rules::Facts& facts, const fixes::Replacement& 
                      stack.empty() ? "" : fmt::format(", as a file of the stack {}", stack));
 }
 
+bool is_plain_volume(const yaml::YamlValue& definition) {
+  const yaml::YamlValue* driver = definition.get("driver");
+  return (driver == nullptr || driver->text == "local") && definition.get("external") == nullptr &&
+         definition.get("driver_opts") == nullptr;
+}
+
 /// By the index of their file. Nullopt if a service has data that is not in a volume which a file defines.
 std::optional<std::map<int, std::set<std::string>>> local_volumes(const rules::Facts& facts,
                                                                   const std::vector<std::string>& services) {
@@ -77,9 +90,7 @@ std::optional<std::map<int, std::set<std::string>>> local_volumes(const rules::F
     for (const model::Mount& mount : service.volumes) {
       if (places.of(service, mount).reach <= stackfile::Reach::all) continue;
       const yaml::YamlField* volume = defined == nullptr ? nullptr : defined->find(*mount.source);
-      const bool plain = volume != nullptr && volume->value.get("external") == nullptr &&
-                         volume->value.get("driver") == nullptr && volume->value.get("driver_opts") == nullptr;
-      if (!plain || !service.stack().empty()) return std::nullopt;
+      if (volume == nullptr || !is_plain_volume(volume->value) || !service.stack().empty()) return std::nullopt;
       volumes[volume->where.file].insert(volume->key);
     }
   }
@@ -92,7 +103,14 @@ std::vector<FixLines> replacement_steps(const rules::Facts& facts, const fixes::
   std::vector<FixLines> steps;
   add_managed_step(facts, replacement, steps);
   if (replacement.command.empty()) return steps;
-  steps.push_back({"For the tested recipe, which has the same name and port, run:", "", "sh", {replacement.command}});
+  steps.push_back(
+      {replacement.files.empty()
+           ? "For the tested recipe, run this, and copy the passwords, the version, the networks and the ports "
+             "of your service into its stack file:"
+           : "For the tested recipe, which has the same name and port, run:",
+       "",
+       "sh",
+       {replacement.command}});
   steps.push_back(
       {fmt::format("Then {}, and {}.", removal_words(facts, replacement), addition_words(facts, replacement)),
        "",

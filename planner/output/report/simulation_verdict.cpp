@@ -280,13 +280,18 @@ void add_running_twice(const Simulated& simulated, std::vector<Block>& blocks) {
          "the old task goes on behind the cut. If it still reaches the shared storage, two tasks write the same files");
 }
 
-void add_working(const Hits& hits, std::vector<Block>& blocks) {
-  for (const Hit& hit : hits)
+void add_working(const model::Cluster& cluster, const Hits& hits, std::vector<Block>& blocks) {
+  for (const Hit& hit : hits) {
     if (hit.part->votes() && hit.outcome.state == State::works)
       tell(blocks, "",
            fmt::format("{} keeps its quorum: {}{}", hit.part->id,
                        hit.outcome.left < hit.outcome.left_at_best ? "at least " : "",
                        left_and_needed(hit.outcome.left, hit.part->members, hit.part->needs, "members")));
+    const bool has_primary =
+        hit.part->kind == application::Kind::quorum && cluster.quorums[*hit.part->quorum].has_primary;
+    if (has_primary && hit.outcome.state == State::works && hit.outcome.left < hit.part->up)
+      tell(blocks, "", fmt::format("Writes pause if {} has to fail over", hit.part->id));
+  }
 }
 
 }  // namespace
@@ -340,7 +345,7 @@ Section simulation_verdict(const Simulated& simulated) {
   if (simulated.simulation.application.state < State::may_stop) add_blocked(simulated, blocks);
   if (managers && !managers->kept) add_quorum_lost(*managers, simulated.cluster.autolock, blocks);
   if (managers && managers->kept && !doubt && simulated.cluster.has_layout()) add_quorum_kept(simulated, blocks);
-  add_working(hits, blocks);
+  add_working(simulated.cluster, hits, blocks);
   return {"", std::move(blocks), Purpose::verdict};
 }
 

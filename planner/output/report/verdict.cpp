@@ -190,14 +190,15 @@ void add_all_clear(const Survey& survey, bool first, Section& section) {
     say(section, fmt::format("THE APPLICATION SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         down.empty()
             ? "it keeps working. This was checked for " + parts_in_short(survey.verdict.parts) + failover_words(survey)
-            : down);
+            : down + failover_words(survey));
   else
     say(section, fmt::format("EVERY CHECKED PART SURVIVES THE LOSS OF ANY {}:", text::upper(loss)),
         parts_in_short(survey.verdict.parts));
   std::ranges::move(
       condition_blocks("This holds only if", condition_clauses(survey.facts.cluster, survey.facts.application)),
       std::back_inserter(section.blocks));
-  if (!first && !down.empty() && survey.verdict.stopped.empty()) say(section, "After such a loss, " + down);
+  if (!first && !down.empty() && survey.verdict.stopped.empty())
+    say(section, "After such a loss, " + down + failover_words(survey));
   if (first && !down.empty() && !has_application(survey.facts.cluster))
     say(section, fmt::format("After such a loss, requests may fail {}", kWhileItFailsOver));
   if (const Survived survived = survey.managers ? managers_survive(*survey.managers) : Survived(); survived.most > 1)
