@@ -448,9 +448,11 @@ void add_rebalance(Options& options, Arguments& arguments) {
 
 void add_init(Options& options, Arguments& arguments) {
   InitArguments& init = std::get<InitArguments>(arguments);
-  options.push_back({"PATH", &init.path, "",
-                     "File to write, by default cluster.toml; - prints it. For a recipe a folder, by default "
-                     "recipes/NAME"});
+  options.push_back({"PATH",
+                     &init.path,
+                     "",
+                     "File to write; - prints it. With --recipe a folder, and recipes/NAME by default",
+                     {.preset = kDefaultSpec}});
   std::vector<std::string> recipes;
   for (const auto& recipe : planner::stackfile::tested_recipes()) recipes.emplace_back(recipe.name);
   options.push_back({"--recipe",

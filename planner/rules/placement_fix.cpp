@@ -34,7 +34,7 @@ const fixes::Fix* fix_of(const Facts& facts, const application::Part& part) {
 
 std::string part_fix_words(const Facts& facts, const application::Part& part) {
   const fixes::Fix* fix = fix_of(facts, part);
-  return fix == nullptr ? "" : fix->advice();
+  return fix == nullptr ? "" : fix->advice(facts.cluster);
 }
 
 std::string hit_fix_words(const Facts& facts, const application::Hit& hit) {

@@ -190,7 +190,7 @@ TEST_CASE("with a manual failover the database stops with its first place") {
   CHECK(after(spec, "fra.b")["state"] == "stops");
   CHECK(after(spec, "fra.a")["state"] == "works");
   CHECK(has(told({"lint", "-"}, spec), "losing fra.b stops the database: its primary is there"));
-  CHECK(has(told({"report", "-"}, spec), "set `failover = \"automatic\"`"));
+  CHECK(has(told({"report", "-"}, spec), "`failover` must be \"automatic\""));
 }
 
 TEST_CASE("without the key the advice is the line that settles it") {
@@ -219,10 +219,10 @@ TEST_CASE("what the promise of a failover depends on is a condition") {
   CHECK(has(far["only_if"].dump(), "the loss spares the database in us-east-1"));
 }
 
-TEST_CASE("a misspelt place leaves the database unchecked, with a hint") {
+TEST_CASE("a misspelt place makes the verdict not known, with a hint") {
   CHECK(has(told({"report", "-"}, kManaged + "regions = [\"frq.a\"]\n"),
-            "Not checked: the database, because frq.a in the regions of [database] is not a place of the spec (did you "
-            "mean fra.a?)."));
+            "IT IS NOT KNOWN WHAT THE DATABASE SURVIVES: frq.a in the regions of [database] is not a place of the spec "
+            "(did you mean fra.a?)."));
 }
 
 TEST_CASE("a primary that is only cut off is not promised to fail over") {

@@ -213,7 +213,7 @@ services:
       --certificatesResolvers.main.acme.tlsChallenge --certificatesResolvers.main.acme.storage=/le/acme.json
     ports: ["80:8000", "443:8443"]
     volumes: ["/var/run/docker.sock:/var/run/docker.sock", "le:/le", "./dynamic:/dynamic:ro"]
-    labels: [traefik.http.middlewares.headers.headers.frameDeny=true]
+    labels: [traefik.enable=true, traefik.http.middlewares.headers.headers.frameDeny=true]
 volumes: {le: {}}
 )");
   const json& proxy = stack["services"]["proxy"];
@@ -245,14 +245,14 @@ TEST_CASE("the recipe for Traefik has only the challenge that its resolvers need
 }
 
 TEST_CASE("the recipe for Traefik gets no file that would replace its flags, and passes the user's filter") {
-  const auto [stack, said] = fitted("traefik", R"(
+  const auto [stack, said] = fitted("traefik", R"yaml(
 services:
   traefik:
     image: traefik:v2.11
     command: ["--entrypoints.web.address=:80", "--providers.docker.constraints=Label(`a`,`b`)", --pilot.token=x]
     configs: [{source: settings, target: /etc/traefik/traefik.yml}, {source: routes, target: /routes.yml}]
 configs: {settings: {external: true}, routes: {external: true}}
-)");
+)yaml");
   const json& traefik = stack["services"]["traefik"];
   CHECK(traefik["configs"].size() == 1);
   CHECK(stack["configs"].contains("routes"));

@@ -112,9 +112,10 @@ TEST_CASE("a service with keys in the spec is taken out of the spec too") {
 
 TEST_CASE("a misspelt place of a managed database does not meet the goal") {
   const auto code_with = [](const std::string& regions) {
-    return run({"lint", "-"}, kThreeZones + "[goals]\napplication = { zone = 1 }\n[services.web]\nimage = 'web:1'\n" +
-                                  "[database]\nengine = 'postgresql'\nhosting = 'managed'\nfailover = 'automatic'\n" +
-                                  "regions = " + regions + "\n")
+    return run({"lint", "-"},
+               kThreeZones + "[goals]\napplication = { zone = 1 }\n[services.web]\nimage = 'web:1'\nreplicas = 2\n" +
+                   "[database]\nengine = 'postgresql'\nhosting = 'managed'\nfailover = 'automatic'\n" +
+                   "regions = " + regions + "\n")
         .code;
   };
   CHECK(code_with("['eu.a', 'eu.b']") == 0);

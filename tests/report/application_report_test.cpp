@@ -88,7 +88,7 @@ TEST_CASE("a service whose data is on one node is weaker than a quorum that need
   CHECK(first_line(text).starts_with("LOSING b1 STOPS THE APPLICATION: redis keeps its data there"));
   CHECK(says(text, "LOSING eu.a STOPS etcd"));
   CHECK(says(text, "ok, 2 of 3 redis STOPS"));
-  CHECK(says(text, "1. To keep the application up, redis needs standbys"));
+  CHECK(says(text, "1. If redis is a cache that may start empty"));
 }
 
 TEST_CASE("what recovers says after how long, and what is unknown is not counted as surviving") {

@@ -121,6 +121,10 @@ class FixSearch {
     while (try_all(false)) {
     }
     for (auto& [id, fix] : fixes_) finish(id, fix);
+    // If no change helps such a part, the error of `lint` says more than the search.
+    std::erase_if(fixes_, [&](const auto& each) {
+      return first_.standing().idle.contains(each.first) && each.second.gain.empty();
+    });
     hold_data();
     return std::move(fixes_);
   }
@@ -290,11 +294,11 @@ std::string then(const std::string& first, const std::string& second) {
 
 std::string Fix::tried() const { return gain.empty() ? words : words + ". With that, " + gain; }
 
-std::string Fix::advice() const {
+std::string Fix::advice(const model::Cluster& cluster) const {
   std::string all = then(tried(), then(finding, rest));
   if (!replacement) return all;
   all = then(all, replacement->words);
-  return replacement->command.empty() ? all : fmt::format("{}: `{}`", all, replacement->command);
+  return replacement->recipe == nullptr ? all : fmt::format("{}: `{}`", all, command_for(cluster, *replacement).line);
 }
 
 Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
@@ -302,8 +306,9 @@ Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
     return part.kind == application::Kind::quorum && (!part.fatal.empty() || !part.fatal_nodes.empty());
   };
   const application::Verdict& verdict = judged.verdict;
-  if (verdict.weaknesses.empty() && verdict.missed_survival.empty() && verdict.missed_application.empty() &&
-      std::ranges::none_of(judged.application.parts, is_at_risk)) {
+  const auto is_idle = [](const application::Part* part) { return part->gap == application::Gap::idle; };
+  if (std::ranges::none_of(verdict.stopped, is_idle) && verdict.weaknesses.empty() && verdict.missed_survival.empty() &&
+      verdict.missed_application.empty() && std::ranges::none_of(judged.application.parts, is_at_risk)) {
     const auto is_interrupted = [](const auto& level) { return level.second == application::State::recovers; };
     const bool interrupted = verdict.weakest == nullptr && std::ranges::any_of(verdict.states, is_interrupted);
     return interrupted ? FixSearch(judged, make_up_nodes).shorten_outages() : Fixes();

@@ -25,7 +25,7 @@ struct Fix {
   /// `words` and `gain`.
   std::string tried() const;
   /// All texts, and the command of the replacement.
-  std::string advice() const;
+  std::string advice(const model::Cluster& cluster) const;
 };
 
 /// Fix::words of a part that needs no change of its own.

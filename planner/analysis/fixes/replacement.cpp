@@ -11,7 +11,6 @@
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/input/stackfile/database_server.hpp"
-#include "planner/input/stackfile/fitting_recipe.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -45,38 +44,8 @@ void add_files_of(const yaml::YamlValue& value, std::set<int>& files) {
   for (const yaml::YamlValue& item : value.items) files.insert(item.where.file);
 }
 
-std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service) {
-  std::set<int> indices{model::origin_of(cluster, service).file};
-  if (indices.contains(0)) return {};
-  add_files_of(*cluster.compose_source.root.get("services")->get(service.name), indices);
-  std::vector<std::string> files;
-  for (const int index : indices)
-    if (index > 0) files.push_back(cluster.compose_source.files[at(index)]);
-  return files;
-}
-
 /// With its final slash; empty for the working directory.
 std::string folder_of(const std::string& file) { return file.substr(0, file.rfind('/') + 1); }
-
-/// The recipe goes beside the spec, or else beside the first file with the service.
-void add_command(const model::Cluster& cluster, const stackfile::TestedRecipe& recipe, Replacement& replacement) {
-  const std::string key = model::origin_of(cluster, cluster.services[replacement.service]).key;
-  const auto fits_too = [&](const model::Service& other) { return stackfile::recipe_for(other) == &recipe; };
-  std::string folder = stackfile::default_folder(recipe);
-  if (std::ranges::count_if(cluster.services, fits_too) > 1) folder += "-" + cluster.services[replacement.service].name;
-
-  const std::vector<std::string>& sources = cluster.compose_source.files;
-  std::string beside;
-  if (cluster.as_written && !replacement.files.empty()) beside = folder_of(replacement.files.front());
-  if (!cluster.as_written && !sources.empty()) beside = folder_of(sources.front());
-  replacement.stack_file =
-      fmt::format("{}{}/{}", cluster.as_written ? beside : "", folder, stackfile::kRecipeStackFile);
-
-  std::vector<std::string> words{"swarmplan", "init", "--recipe", std::string(recipe.name), "--replace", key};
-  for (const std::string& file : replacement.files) words.insert(words.end(), {"--in", file == "<stdin>" ? "-" : file});
-  if (beside + folder != stackfile::default_folder(recipe)) words.push_back(beside + folder);
-  replacement.command = text::shell_command(words);
-}
 
 const stackfile::TestedRecipe* usable_recipe(const model::Cluster& cluster, const model::Service& service) {
   const bool in_swarm = cluster.control == model::Control::centralized;
@@ -105,12 +74,41 @@ std::string weakness_of_proxy(const Judged& judged, const application::Part& par
 
 }  // namespace
 
+std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service) {
+  std::set<int> indices{model::origin_of(cluster, service).file};
+  if (indices.contains(0)) return {};
+  add_files_of(*cluster.compose_source.root.get("services")->get(service.name), indices);
+  std::vector<std::string> files;
+  for (const int index : indices)
+    if (index > 0) files.push_back(cluster.compose_source.files[at(index)]);
+  return files;
+}
+
+/// The recipe goes beside the spec, or else beside the first file with the service.
+RecipeCommand command_for(const model::Cluster& cluster, const Replacement& replacement) {
+  const stackfile::TestedRecipe& recipe = *replacement.recipe;
+  const model::Service& service = cluster.services[replacement.service];
+  const auto fits_too = [&](const model::Service& other) { return stackfile::recipe_for(other) == &recipe; };
+  std::string folder = stackfile::default_folder(recipe);
+  if (std::ranges::count_if(cluster.services, fits_too) > 1) folder += "-" + service.name;
+
+  const std::vector<std::string> files = files_with(cluster, service);
+  const std::vector<std::string>& anchors = cluster.as_written ? files : cluster.compose_source.files;
+  const std::string beside = anchors.empty() ? "" : folder_of(anchors.front());
+
+  std::vector<std::string> words{"swarmplan", "init", "--recipe", std::string(recipe.name)};
+  words.insert(words.end(), {"--replace", model::origin_of(cluster, service).key});
+  for (const std::string& file : files) words.insert(words.end(), {"--in", file == "<stdin>" ? "-" : file});
+  if (beside + folder != stackfile::default_folder(recipe)) words.push_back(beside + folder);
+  return {text::shell_command(words),
+          fmt::format("{}{}/{}", cluster.as_written ? beside : "", folder, stackfile::kRecipeStackFile)};
+}
+
 Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database) {
   const model::Service& own = cluster.services[service];
   const std::string_view product = stackfile::database_served(own);
-  Replacement replacement{.service = service, .engine = engine_of(product), .files = files_with(cluster, own)};
   const stackfile::TestedRecipe* recipe = usable_recipe(cluster, own);
-  if (recipe != nullptr) add_command(cluster, *recipe, replacement);
+  Replacement replacement{.service = service, .engine = engine_of(product), .recipe = recipe};
   const std::string otherwise = recipe == nullptr
                                     ? fmt::format("replicate it{} on three nodes", own_replication(product))
                                     : fmt::format("replace it with a tested {} for three nodes", recipe->product);
@@ -129,12 +127,11 @@ std::optional<Replacement> replacement_of_proxy(const Judged& judged) {
       return each.kind == application::Kind::service && each.id == service.name;
     });
     if (recipe == nullptr || part == judged.application.parts.end() || !part->required) continue;
-    Replacement replacement{.service = i, .files = files_with(cluster, service)};
+    Replacement replacement{.service = i, .recipe = recipe};
     const std::string weakness = weakness_of_proxy(judged, *part, replacement);
     if (weakness.empty()) continue;
     replacement.words = fmt::format("the proxy {} {}. Replace it with a tested Traefik that runs on every manager",
                                     service.name, weakness);
-    add_command(cluster, *recipe, replacement);
     return replacement;
   }
   return std::nullopt;

@@ -7,18 +7,28 @@
 #include <vector>
 
 #include "planner/analysis/fixes/standing.hpp"
+#include "planner/input/stackfile/fitting_recipe.hpp"
 
 namespace planner::fixes {
 
 /// It is not tried on the input, because it changes more than placement.
 struct Replacement {
-  std::size_t service = 0;              // index in Cluster::services
-  std::string words = {};               // the choices, in the form of the texts of a Fix
-  std::string_view engine = {};         // of [database], for a managed one; empty: it is not a known database
-  std::string command = {};             // that writes the recipe; empty: there is none
-  std::string stack_file = {};          // that the command writes, as the input has to name it
-  std::vector<std::string> files = {};  // the stack files or compose files that have the service
+  std::size_t service = 0;       // index in Cluster::services
+  std::string words = {};        // the choices, in the form of the texts of a Fix
+  std::string_view engine = {};  // of [database], for a managed one; empty: it is not a known database
+  const stackfile::TestedRecipe* recipe = nullptr;  // null: none runs its program
 };
+
+struct RecipeCommand {
+  std::string line;        // that writes the recipe
+  std::string stack_file;  // that it writes, as the input has to name it
+};
+
+/// The replacement must have a recipe. Paths are those that the cluster has now.
+RecipeCommand command_for(const model::Cluster& cluster, const Replacement& replacement);
+
+/// The stack files or compose files that have the service.
+std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service);
 
 /// For a database, a cache or a queue that has one copy of its data.
 Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database);

@@ -72,6 +72,14 @@ Standing standing_of(const Judged& judged) {
     note(missed.hit, losses_of(cluster.goals.survive[missed.goal]), standing);
   for (const application::MissedGoal& missed : verdict.missed_application)
     note(missed.hit, losses_of(cluster.goals.application[missed.goal]), standing);
+  for (const application::Part* part : verdict.stopped) {
+    const auto found = standing.parts.find(id_of(*part));
+    const bool lacks_nodes = part->gap == application::Gap::idle && !part->hindered();
+    if (!lacks_nodes || found == standing.parts.end() || !found->second.own.empty()) continue;
+    found->second.stops.insert("one node");
+    found->second.own.insert("one node");
+    standing.idle.insert(found->first);
+  }
   return standing;
 }
 

@@ -52,6 +52,7 @@ struct Standing {
   std::size_t crossings = 0;              // of [residency]
   std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
   std::set<PartId> interrupted = {};      // by a single loss, until Swarm has restarted them
+  std::set<PartId> idle = {};  // no node may run them, and no goal says so; they count as stopped by one node
 };
 
 Standing standing_of(const Judged& judged);

@@ -52,7 +52,7 @@ std::string fix_of_managers(const rules::Facts& facts) {
   return fmt::format("{} `swarmplan suggest {}` shows that layout.", words, input_words(facts));
 }
 
-/// The weakest first, then those that only a goal names, then those that only recover.
+/// The weakest first, then those that only a goal names or that do not run, then those that only recover.
 std::vector<const application::Part*> parts_with_advice(const rules::Facts& facts) {
   const application::Verdict& verdict = facts.verdict;
   std::vector<const application::Part*> parts;
@@ -63,6 +63,8 @@ std::vector<const application::Part*> parts_with_advice(const rules::Facts& fact
   for (const Weakness& weak : verdict.weaknesses) add(weak.hit);
   for (const auto* goals : {&verdict.missed_survival, &verdict.missed_application})
     for (const application::MissedGoal& missed : *goals) add(missed.hit);
+  for (const application::Part* part : verdict.stopped)
+    if (rules::fix_of(facts, *part) != nullptr && known.insert(part).second) parts.push_back(part);
   for (const auto& [part, seconds] : interrupted_parts(verdict))
     if (known.insert(part).second) parts.push_back(part);
   return parts;

@@ -26,17 +26,16 @@ std::string toml_text_of(std::string_view text) { return toml_text::TomlLanguage
 std::string removal_words(const rules::Facts& facts, const fixes::Replacement& replacement) {
   const model::Service& service = facts.cluster.services[replacement.service];
   const std::string key = model::origin_of(facts.cluster, service).key;
-  if (replacement.files.empty() && !facts.cluster.live)
+  const std::vector<std::string> files = fixes::files_with(facts.cluster, service);
+  if (files.empty() && !facts.cluster.live)
     return fmt::format("take [services.{}] out of {}", toml_text::toml_key(key).text(), facts.file);
   const auto is_in_spec = [](const model::Text& each) { return each.where.file == 0 && each.where.line > 0; };
   const bool has_table = is_spec(facts.cluster) && !facts.cluster.as_written &&
                          (service.on_written || std::ranges::any_of(service.constraints, is_in_spec) ||
                           (service.replicas.where.file == 0 && service.replicas.where.line > 0));
   if (has_table)
-    return fmt::format("take the service {} out of {} and out of {}", key, text::enumerate(replacement.files),
-                       facts.file);
-  return fmt::format("take the service {} out of {}", key,
-                     replacement.files.empty() ? "your stack file" : text::enumerate(replacement.files));
+    return fmt::format("take the service {} out of {} and out of {}", key, text::enumerate(files), facts.file);
+  return fmt::format("take the service {} out of {}", key, files.empty() ? "your stack file" : text::enumerate(files));
 }
 
 /// The first and the last zone share the least. Empty if the layout has only one.
@@ -63,11 +62,12 @@ void add_managed_step(const rules::Facts& facts, const fixes::Replacement& repla
 /// "add "recipes/redis/stack.yml" to compose in [stack] of cluster.toml"
 std::string addition_words(const rules::Facts& facts, const fixes::Replacement& replacement) {
   const model::Cluster& cluster = facts.cluster;
+  const std::string stack_file = fixes::command_for(cluster, replacement).stack_file;
   if (!cluster.as_written && !cluster.live)
-    return fmt::format("add {} to the list compose in [stack] of {}", toml_text_of(replacement.stack_file), facts.file);
-  if (!cluster.as_written) return fmt::format("deploy {} with it", text::shell_word(replacement.stack_file));
+    return fmt::format("add {} to the list compose in [stack] of {}", toml_text_of(stack_file), facts.file);
+  if (!cluster.as_written) return fmt::format("deploy {} with it", text::shell_word(stack_file));
   const std::string_view stack = cluster.services[replacement.service].stack();
-  const std::string file = text::shell_word(replacement.stack_file);
+  const std::string file = text::shell_word(stack_file);
   return fmt::format("give {} to swarmplan and to docker stack deploy after your own files{}", file,
                      stack.empty() ? "" : fmt::format(", as a file of the stack {}", stack));
 }
@@ -102,20 +102,15 @@ std::optional<std::map<int, std::set<std::string>>> local_volumes(const rules::F
 std::vector<FixLines> replacement_steps(const rules::Facts& facts, const fixes::Replacement& replacement) {
   std::vector<FixLines> steps;
   add_managed_step(facts, replacement, steps);
-  if (replacement.command.empty()) return steps;
-  steps.push_back(
-      {replacement.files.empty()
-           ? "For the tested recipe, run this, and copy the passwords, the version, the networks and the ports "
-             "of your service into its stack file:"
-           : "For the tested recipe, which has the same name and port, run:",
-       "",
-       "sh",
-       {replacement.command}});
-  steps.push_back(
-      {fmt::format("Then {}, and {}.", removal_words(facts, replacement), addition_words(facts, replacement)),
-       "",
-       "",
-       {}});
+  if (replacement.recipe == nullptr) return steps;
+  const bool has_file = !fixes::files_with(facts.cluster, facts.cluster.services[replacement.service]).empty();
+  const std::string before = has_file ? "For the tested recipe, which has the same name and port, run:"
+                                      : "For the tested recipe, run this, and copy the passwords, the version, the "
+                                        "networks and the ports of your service into its stack file:";
+  const std::string after =
+      fmt::format("Then {}, and {}.", removal_words(facts, replacement), addition_words(facts, replacement));
+  steps.push_back({before, "", "sh", {fixes::command_for(facts.cluster, replacement).line}});
+  steps.push_back({after, "", "", {}});
   return steps;
 }
 

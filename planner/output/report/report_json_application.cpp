@@ -50,7 +50,7 @@ Json json_fixes(const rules::Facts& facts) {
                          {"where", each.lead},
                          {"lines", each.lines}});
     all.push_back({{"id", id.second},
-                   {"advice", fix.advice()},
+                   {"advice", fix.advice(facts.cluster)},
                    {"changes", std::move(changes)},
                    {"complete", fix.rest.empty() && fix.finding.empty()}});
   }

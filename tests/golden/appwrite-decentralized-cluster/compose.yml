@@ -877,22 +877,29 @@ services:
         max-file: "5"
         max-size: "10m"
   redis:
-    image: haproxy:3.2-alpine
-    configs:
-      - source: redis-proxy
-        target: /usr/local/etc/haproxy/haproxy.cfg
-    restart: unless-stopped
+    image: haproxy:3.2.25-alpine
+    entrypoint:
+      - sh
+      - "-c"
+      - "set -eu\nREDIS_PASSWORD=$${REDIS_PASSWORD:-}\n[ -z \"$${REDIS_PASSWORD_FILE:-}\" ] || REDIS_PASSWORD=$$(cat \"$$REDIS_PASSWORD_FILE\")\npassword=$$(printf %s \"$$REDIS_PASSWORD\" | od -An -v -tx1 | tr -d '\\n' | sed 's/ /\\\\x/g')\ncat >/tmp/haproxy.cfg <<END\nglobal\n  maxconn 4000\nresolvers docker\n  nameserver embedded 127.0.0.11:53\n  hold valid 2s\nlisten primary\n  bind :6379\n  mode tcp\n  timeout connect 2s\n  option redispatch 1\n  # Subscriptions and blocking reads are silent for long, and a virtual IP forgets a connection after 15 silent minutes.\n  timeout client 24d\n  timeout server 24d\n  option tcpka\n  clitcpka-idle 60s\n  timeout check 2s\n  option tcp-check\n  tcp-check send 'AUTH default \"$$password\"'\\r\\nINFO\\ replication\\r\\nQUIT\\r\\n\n  tcp-check expect string role:master\n  tcp-check expect rstring min_slaves_good_slaves:[1-9]\n  default-server check inter 1s fall 3 rise 1 on-marked-down shutdown-sessions\n  default-server resolvers docker resolve-prefer ipv4 init-addr none\nEND\nfor server in $$REDIS_SERVERS; do echo \"  server $$server $$server\"; done >>/tmp/haproxy.cfg\nexec haproxy -W -db -f /tmp/haproxy.cfg\n"
+    environment:
+      - "REDIS_PASSWORD="
+      - "REDIS_SERVERS=${REDIS_SERVERS:?HOST:PORT of each Redis server, with spaces between them}"
     networks:
       appwrite: null
+    stop_signal: SIGUSR1
+    healthcheck:
+      test:
+        - CMD
+        - pidof
+        - haproxy
+      interval: "5s"
     logging:
       driver: json-file
       options:
         max-file: "5"
         max-size: "10m"
-    environment:
-      - "REDIS_SERVERS=${REDIS_SERVERS:?a DNS name with the addresses of all Redis servers}"
-    labels:
-      swarmplan.files: ae66f3914272
+    restart: unless-stopped
   appwrite-task-interval:
     entrypoint: interval
     image: appwrite/appwrite:1.9.6
@@ -1192,7 +1199,5 @@ secrets:
   tls-key:
     file: "./files/__/tls/privkey.pem"
 configs:
-  redis-proxy:
-    file: "./files/__/redis-proxy.cfg"
   routes:
     file: "./files/__/routes.yml"
