@@ -80,7 +80,7 @@ TEST_CASE("services that run nowhere get the line that starts them, and no advic
       "  web: {image: x, deploy: {placement: {constraints: [node.role == manager]}}}\n"
       "  api: {image: x, deploy: {placement: {constraints: [node.hostname == nobody]}}}\n");
   const std::string said = GivenStack::words({"report", "cluster.toml"});
-  CHECK_MESSAGE(has(said, "[defaults] has managers = { availability = \"active\" }"), said);
+  CHECK_MESSAGE(has(said, "[defaults.managers] availability = \"active\""), said);
   CHECK_MESSAGE(has(said, "meets node.hostname == nobody"), said);
   CHECK_MESSAGE(!has(said, "more machines"), said);
 }

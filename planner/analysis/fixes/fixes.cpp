@@ -35,12 +35,13 @@ constexpr std::size_t kMostPartsInTrial = 100;
 struct Recipe {
   std::vector<Proposal> proposals;  // all must apply
   bool one_at_a_time = false;       // it changes the layout, which may help the next part too
+  bool for_idle = false;            // it keeps the constraints, so it is right for a part that no node may run yet
 };
 
 const std::vector<Recipe>& recipes() {
   static const std::vector<Recipe> kRecipes{
-      {{give_missing_labels}, true},
-      {{activate_managers}, true},
+      {{give_missing_labels}, true, true},
+      {{activate_managers}, true, true},
       {{let_restart}},
       {{keep_apart_in_place}},
       {{pin_members}, true},
@@ -200,6 +201,7 @@ class FixSearch {
       std::vector<Proposed> batch;
       for (const auto& [id, known] : fixes_) {
         if (base().losses_of(id).empty() || (!whole && futile_.contains({&recipe, id}))) continue;
+        if (!recipe.for_idle && first_.standing().idle.contains(id)) continue;
         if (trials_ == 0 || batch.size() == kMostPartsInTrial) {
           untried_.insert(id);
           continue;
