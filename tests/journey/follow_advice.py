@@ -1,4 +1,4 @@
-"""follow_advice.py SWARMPLAN [FOLDER]: from a compose file to a stack that survives a zone, by the printed advice alone.
+"""follow_advice.py SWARMPLAN [FOLDER]: from a compose file to a stack that survives a zone, by the advice alone.
 
 It reads the report as a user does, and knows nothing of the application. It goes every way that the advice offers: with
 and without the step that holds services to their data, and with the recipe or a managed database. FOLDER gets the

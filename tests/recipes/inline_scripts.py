@@ -22,7 +22,8 @@ if shutil.which("shellcheck") is None:
     sys.exit(77)
 checked = 0
 for file in sorted(RECIPES.glob("*/stack.yml")):
-    assert len((file.parent / "README.md").read_text(encoding="utf-8").splitlines()) <= MOST_LINES_OF_README, file.parent
+    readme = (file.parent / "README.md").read_text(encoding="utf-8")
+    assert len(readme.splitlines()) <= MOST_LINES_OF_README, file.parent
     for shell, script in set(scripts_of(yaml.safe_load(file.read_text(encoding="utf-8")))):
         assert not re.search(r"\$", script.replace("$$", "")), f"{file}: Docker would replace a single dollar sign"
         subprocess.run(["shellcheck", "--shell", shell, "-"], input=script.replace("$$", "$"), text=True, check=True)

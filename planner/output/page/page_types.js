@@ -41,7 +41,7 @@
  * @property {boolean} nearData Its data stays in a zone or region, where Swarm may happen to restart it.
  * @property {number} unsure A set.
  * @property {string} note
- * @property {string} why Why a service or the database stays down although the managers work, or why the part is not checked.
+ * @property {string} why Why a part stays down although the managers work, or why it is not checked.
  * @property {Group[]} groups
  *
  * @typedef {object} Region As in edges::Network.

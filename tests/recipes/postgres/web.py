@@ -1,4 +1,7 @@
-"""A client that knows nothing of failover. /put/N stores a number, /list prints all, and / asks whether it could write."""
+"""A client that knows nothing of failover.
+
+/put/N stores a number, /list prints all, and / asks whether it could write.
+"""
 import http.server
 from typing import Any
 
@@ -12,7 +15,8 @@ def take_connection() -> Any:
     try:
         return idle.pop()
     except IndexError:
-        connection = psycopg2.connect(connect_timeout=3, tcp_user_timeout=3000, keepalives_idle=1, keepalives_interval=1)
+        connection = psycopg2.connect(
+            connect_timeout=3, tcp_user_timeout=3000, keepalives_idle=1, keepalives_interval=1)
         connection.autocommit = True
         return connection
 
@@ -22,7 +26,8 @@ def ask(path: str) -> str:
     connection = take_connection()
     cursor = connection.cursor()
     if path.startswith("/put/"):
-        cursor.execute("CREATE TABLE IF NOT EXISTS numbers (n bigint); INSERT INTO numbers VALUES (%s) RETURNING n", [path[5:]])
+        cursor.execute(
+            "CREATE TABLE IF NOT EXISTS numbers (n bigint); INSERT INTO numbers VALUES (%s) RETURNING n", [path[5:]])
     else:
         cursor.execute("SELECT n FROM numbers" if path == "/list" else "SELECT pg_current_wal_lsn()")
     answer = "".join(f"{row[0]}\n" for row in cursor)
