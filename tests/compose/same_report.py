@@ -10,6 +10,7 @@ import json
 import os
 import pathlib
 import random
+import re
 import subprocess
 import sys
 import tempfile
@@ -154,6 +155,7 @@ def report_of(binary, folder, arguments):
     del report["findings"]
     for fix in report["application"]["fixes"]:
         fix.pop("changes", None)
+        fix["advice"] = re.sub(r" --in [\w.]+", "", fix["advice"])
     return report
 
 
