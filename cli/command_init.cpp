@@ -42,6 +42,17 @@ planner::reference::StarterFolder starter_folder(const std::filesystem::path& fo
   return {whole.filename().string(), compose_file_in(folder), is_file_at(folder / ".env")};
 }
 
+/// The spec works without this file, so one that exists or cannot be written is not a failure.
+void write_schema(const std::filesystem::path& path, Streams& streams) {
+  try {
+    if (look_at(path)) return;
+    write_file(path.string(), planner::pipeline::schema("cluster"), false, false);
+    tell(streams, "wrote {}, with which an editor checks the spec as you type\n", path.string());
+  } catch (const Error& error) {
+    tell(streams, "{}. Only editors need that file, and swarmplan schema prints it.\n", std::string(error.what()));
+  }
+}
+
 ExitCode init_spec(const std::string& path, Streams& streams) {
   const std::filesystem::path folder = std::filesystem::path(path).parent_path();
   const planner::reference::StarterFolder found = starter_folder(folder);
@@ -51,10 +62,6 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
     return ExitCode::done;
   }
   write_file(path, spec, false, false);
-  const std::filesystem::path schema = folder / planner::reference::kStarterSchemaFile;
-  const bool writes_schema = !look_at(schema);
-  if (writes_schema) write_file(schema.string(), planner::pipeline::schema("cluster"), false, false);
-
   const std::string values =
       found.has_dot_env ? " --env-file " + planner::text::shell_word((folder / ".env").string()) : "";
   if (found.compose_file.empty())
@@ -64,7 +71,7 @@ ExitCode init_spec(const std::string& path, Streams& streams) {
          found.compose_file, planner::text::shell_word(path), values);
   if (!found.compose_file.empty())
     tell_of_override(folder / found.compose_file, "add it to compose in the spec", streams);
-  if (writes_schema) tell(streams, "wrote {}, with which an editor checks the spec as you type\n", schema.string());
+  write_schema(folder / planner::reference::kStarterSchemaFile, streams);
   return ExitCode::done;
 }
 
@@ -86,7 +93,7 @@ void write_recipe_files(const std::filesystem::path& folder, const planner::reci
     if (std::filesystem::exists(std::filesystem::symlink_status(folder / name, failure)))
       throw Error(ExitCode::machine,
                   fmt::format("{}: exists already and was not changed; name another folder", (folder / name).string()));
-  std::filesystem::create_directories(folder, failure);
+  const bool is_new = std::filesystem::create_directories(folder, failure);
   if (failure)
     throw Error(ExitCode::machine, fmt::format("{}: cannot be created: {}", folder.string(), failure.message()));
   std::vector<std::filesystem::path> written;
@@ -97,6 +104,7 @@ void write_recipe_files(const std::filesystem::path& folder, const planner::reci
     }
   } catch (const Error&) {
     for (const std::filesystem::path& file : written) std::filesystem::remove(file, failure);
+    if (is_new) std::filesystem::remove(folder, failure);
     throw;
   }
 }
