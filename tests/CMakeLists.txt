@@ -94,6 +94,8 @@ add_oracle_test(NAME wireguard_in_namespaces NEWER COMMAND ${CMAKE_SOURCE_DIR}/t
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/network/tunnels.toml ${NEWER_ENGINE})
 add_oracle_test(NAME maintain_on_newer_engines NEWER
   COMMAND ${SWARM}/maintain_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
+add_oracle_test(NAME moves_on_newer_engines NEWER
+  COMMAND ${SWARM}/moves_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 add_oracle_test(NAME etcd_on_newer_engines NEWER COMMAND ${SWARM}/etcd_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
 set_tests_properties(etcd_on_newer_engines PROPERTIES RUN_SERIAL ON)  # it measures pauses, which other engines would cause
 add_oracle_test(NAME scripts_on_model COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/scripts_on_model.py

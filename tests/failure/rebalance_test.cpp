@@ -22,8 +22,7 @@ struct TestService {
 };
 
 /// Three zones of two workers with four processors each, and a manager.
-failure::Rebalance rebalanced(const std::vector<TestService>& services, const std::string& paused = "",
-                              int per_zone = 2) {
+std::string swarm_of(const std::vector<TestService>& services, const std::string& paused, int per_zone) {
   std::vector<TestNode> nodes{{"m", true, {{"zone", "a"}}, false, "drain"}};
   for (const char* zone : {"a", "b", "c"})
     for (int number = 1; number <= per_zone; ++number) {
@@ -51,7 +50,12 @@ failure::Rebalance rebalanced(const std::vector<TestService>& services, const st
                       {"DesiredState", "running"},
                       {"Status", {{"State", "running"}}}});
   }
-  const pipeline::Opened opened = pipeline::open_dump(dump.dump(), "swarm.json", {});
+  return dump.dump();
+}
+
+failure::Rebalance rebalanced(const std::vector<TestService>& services, const std::string& paused = "",
+                              int per_zone = 2) {
+  const pipeline::Opened opened = pipeline::open_dump(swarm_of(services, paused, per_zone), "swarm.json", {});
   REQUIRE(opened.cluster);
   return failure::find_rebalance(*opened.cluster, stackfile::make_stack(*opened.cluster));
 }
@@ -63,6 +67,35 @@ std::vector<std::string> names(const failure::Rebalance& rebalance) {
 }
 
 using Names = std::vector<std::string>;
+
+/// Of the first finding of replicas-bunched, for one worker in each zone.
+std::string fix_in_lint(const std::vector<TestService>& services) {
+  const pipeline::Assessed assessed = pipeline::assess(swarm_of(services, "", 1), "swarm.json");
+  const std::vector<text::Finding>& findings = assessed.report->findings;
+  const auto found = std::ranges::find(findings, "replicas-bunched", &text::Finding::rule);
+  return found == findings.end() ? "" : found->help;
+}
+
+TEST_CASE("services that fill each other's nodes are scaled down and up, and lint says the same") {
+  const std::vector<TestService> full{
+      {"orders", {"a1", "a1"}, false, "", 2}, {"billing", {"b1", "b1"}, false, "", 2}, {"db", {"c1"}, false, "", 4}};
+  const failure::Rebalance found = rebalanced(full, "", 1);
+  CHECK(found.updates.empty());
+  CHECK(found.stuck.empty());
+  REQUIRE(found.rescaled.size() == 2);
+  CHECK(found.rescaled.front().fewer == 1);
+  CHECK(fix_in_lint(full).starts_with("make room by scaling down"));
+}
+
+TEST_CASE("lint advises a forced update only where rebalance does") {
+  const TestService orders{"orders", {"a1", "a1"}, false, "", 2};
+  CHECK(fix_in_lint({orders}).starts_with("docker service update --force orders"));
+  const std::vector<TestService> blocked{orders, {"big", {"b1"}, false, "", 4}, {"db", {"c1"}, false, "", 4}};
+  CHECK(rebalanced(blocked, "", 1).stuck == Names{"orders"});
+  CHECK(fix_in_lint(blocked).starts_with("add a node or reserve less"));
+  CHECK(
+      fix_in_lint({{"db", {"a1", "a1", "a1"}, true, "", 0, "bitnami/mariadb-galera"}}).starts_with("move one member"));
+}
 
 TEST_CASE("the members of a data quorum are never updated, however uneven they are") {
   const failure::Rebalance found =

@@ -134,4 +134,18 @@ TEST_CASE("plan over an earlier plan counts nodes and services, and names migrat
   CHECK(moved.find("swarmplan migrate --live cluster.toml\n") != std::string::npos);
 }
 
+TEST_CASE("plan over an earlier plan says which machines get another size") {
+  const TemporaryFolder folder;
+  const WorkingFolder inside(folder.path);
+  const auto plan = [&](const std::string& workers) {
+    folder.write("cluster.toml", "[defaults]\nworkers = { " + workers + " }\n" + kZones);
+    return run({"plan", "cluster.toml"}).err;
+  };
+  CHECK(plan("cpus = 2").find("sizes") == std::string::npos);
+  const std::string resized = plan("cpus = 4");
+  CHECK(resized.find("sizes: 6 to change\n") != std::string::npos);
+  CHECK(resized.find("eu-a-worker-1") != std::string::npos);
+  CHECK(plan("cpus = 4, arch = \"arm64\"").find("sizes") == std::string::npos);
+}
+
 }  // namespace cli::test::maintain_test

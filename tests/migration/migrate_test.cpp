@@ -162,6 +162,41 @@ TEST_CASE("drains leave a data quorum its majority, whatever starts on new nodes
   CHECK(json["held_back"].size() == 2);
 }
 
+TEST_CASE("a database is not on a new node, so not all of its old nodes are drained") {
+  const std::string db =
+      "[services.db]\nimage = \"postgres:16\"\nreplicas = 1\nvolumes = [\"db:/var/lib/postgresql/data\"]\n";
+  const std::string from = spec("a1* a2 a3", db), to = spec("a1* a4 a5", db);
+  CHECK(steps(plan(from, to), "drain leave").empty());
+  CHECK_FALSE(answer(from, to, "text").complete);
+  CHECK(says(from, to, "a2 is not drained, because shop_db may stop: it has the volume db"));
+  CHECK(says(from, to, "swarmplan migrate --live new"));
+  CHECK_FALSE(says(from, to, "replica"));
+}
+
+TEST_CASE("an optional service that stops is named, and holds nothing back") {
+  const std::string services =
+      "[services.web]\nimage = \"web:1\"\nreplicas = 2\n"
+      "[services.reports]\nimage = \"reports:1\"\nreplicas = 1\noptional = true\nwhere = \"node.hostname == a2\"\n";
+  const std::string from = spec("a1* a2 a3", services), to = spec("a1* a3", services);
+  CHECK(answer(from, to, "text").complete);
+  CHECK(says(from, to, "CAREFUL: shop_reports would stop: no other node meets its constraints."));
+}
+
+TEST_CASE("machines that get another size are named, with the way to resize one at a time") {
+  const auto sized = [](const char* memory) {
+    return spec("a1* a2 a3", fmt::format("[defaults]\nworkers = {{ memory = \"{}\" }}\n", memory));
+  };
+  CHECK(says(sized("8GiB"), sized("16GiB"), "SIZES CHANGE:"));
+  CHECK(
+      says(sized("8GiB"), sized("16GiB"), "memory of a2, a3 change. A machine stops while it is resized, so take one"));
+  CHECK_FALSE(says(sized("8GiB"), sized("16GiB"), "NOTHING TO DO"));
+  CHECK(says(sized("8GiB"), sized("8GiB"), "NOTHING TO DO"));
+  Json running = Json::parse(dump("a1* a2 a3"));
+  for (Json& node : running) node["Description"]["Resources"] = {{"MemoryBytes", std::int64_t{9} << 30}};
+  CHECK(says(running.dump(), sized("16GiB"), "SIZES CHANGE:"));
+  CHECK_FALSE(says(running.dump(), sized("8GiB"), "SIZES CHANGE:"));
+}
+
 TEST_CASE("drift changes roles in the order of the same search, and points to migrate for more") {
   const auto drift = [](const std::string& planned, const std::string& running) {
     return pipeline::find_drift({"new", planned}, {"old", running}, "json");

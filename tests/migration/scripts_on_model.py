@@ -4,6 +4,7 @@ import contextlib
 import copy
 import json
 import pathlib
+import re
 import subprocess
 import sys
 import tempfile
@@ -11,6 +12,7 @@ import unittest
 
 import jsonschema
 from model_machines import Machines, dump_of, node_list_of, spec_of, stack_of
+from slow_model import SlowMachines, SlowService, SlowSwarm, slow_dump_of
 from swarm_model import Node, Service, Swarm
 
 SWARMPLAN, SCHEMAS = (pathlib.Path(path).resolve() for path in sys.argv[1:3])
@@ -59,7 +61,10 @@ class ScriptTest(unittest.TestCase):
         schema = (SCHEMAS / f"{arguments[0]}.schema.json").read_text(encoding="utf-8")
         jsonschema.validate(json.loads(printed("json")), json.loads(schema))
         self.machines.migrating = arguments[0] == "migrate"
-        self.write({"script.sh": printed("sh")})
+        script = printed("sh")
+        functions = re.findall(r"^(\w+)\(\) ", script, re.MULTILINE)
+        self.assertEqual(sorted(functions), sorted(set(functions)))
+        self.write({"script.sh": script})
         return printed("text")
 
     def run_script(self, code, *options, kill_after=None, harm=()):
@@ -112,6 +117,30 @@ class Maintain(ScriptTest):
         self.run_script(0, "--reboot")
         self.assertEqual(self.changed("reboot"), ["a1", "a2", "b2", "c2"])
         self.assertEqual({node.availability for node in self.swarm.nodes}, {"active"})
+
+    def test_it_goes_on_from_the_progress_file_of_the_second_format(self):
+        self.start(nodes(), [*pinned_etcd(), web()])
+        self.print_script("maintain", "dump.json")
+        self.behind_its_back("c1", availability="drain")
+        self.swarm.node("b1").boots = 1
+        b1, c1 = (self.swarm.node(name).id + "-0" for name in ("b1", "c1"))
+        self.write({"maintain.progress": f"task maintain:\nwas/b1 active\nseen/b1 {b1}\nboot/b1 {b1}\ndone/1 yes\n"
+                                         f"was/c1 active\nseen/c1 {c1}\n"})
+        self.run_script(0, "--reboot")
+        self.assertEqual(self.changed("reboot"), ["c1", "a1", "a2", "b2", "c2"])
+
+    def test_every_command_that_is_given_runs(self):
+        self.start(nodes())
+        self.print_script("maintain", "dump.json")
+        self.machines.commands = {name: lambda node: 0 for name in "check1 check2 before1 before2 run1 run2".split()}
+        self.machines.commands["fail"] = lambda node: 1
+        for checks in (["fail", "check1"], ["check1", "fail"]):
+            self.assertIn("said fail", self.run_script(1, "--reboot", *(f"--check={each}" for each in checks)))
+        self.assertEqual(self.changed("drain"), [])
+        self.swarm.log.clear()
+        self.run_script(0, *(f"--{kind}={kind}{number}" for kind in ("check", "before", "run") for number in (1, 2)))
+        self.assertEqual([line.split()[0] for line in self.swarm.log if line.endswith(" b1")],
+                         "check1 check2 before1 before2 pause drain run1 run2 active check1 check2".split())
 
     def start_with_global_etcd(self):
         holders = nodes("a2 b2 c2", labels={"etcd": "yes"})
@@ -204,8 +233,8 @@ class Maintain(ScriptTest):
     def test_its_forced_update_keeps_a_replica_and_the_policy(self):
         self.start(nodes("a1* b1* c1* a2 b2"), [web(policy=(2, "start-first", "rollback"), spread=True)])
         self.assertIn("--update-parallelism 1", self.print_script("maintain", "dump.json"))
-        self.run_script(-9, "--reboot", kill_after="force shop_web")
-        self.run_script(0, "--reboot")
+        self.run_script(-9, "--reboot", "--allow=update:shop_web", kill_after="force shop_web")
+        self.run_script(0, "--reboot", "--allow=update:shop_web")
         service = self.swarm.services[0]
         self.assertEqual((service.policy, service.labels), ((2, "start-first", "rollback"), {}))
         self.assertEqual({node.name for node in self.swarm.running_on(service)}, {"a2", "b2"})
@@ -216,7 +245,8 @@ class Maintain(ScriptTest):
         self.swarm.node("a2").availability = "pause"
         self.write({"dump.json": dump_of(self.swarm)})
         text = self.print_script("maintain", "dump.json")
-        output = self.run_script(0, "--reboot", "--allow", "shop_db", harm=[("replica", "shop_db")])
+        output = self.run_script(0, "--reboot", "--allow", "shop_db", "--allow", "update:shop_web",
+                                 harm=[("replica", "shop_db")])
         self.assert_shows_warnings(text, output)
         self.assertEqual([len(self.swarm.running_on(each)) for each in self.swarm.services], [1, 2])
         self.assertEqual(self.swarm.node("a2").availability, "pause")
@@ -268,7 +298,8 @@ class Maintain(ScriptTest):
     def test_a_task_that_swarm_does_not_replace_is_restarted_or_spared(self):
         self.start(nodes(), [Service("shop_web", replicas=3, constraints=WORKERS, per_node=1, restarts=0)])
         self.print_script("maintain", "dump.json")
-        self.run_script(0, "--reboot")
+        self.assertIn("may leave a drained task without a replacement", self.run_script(1, "--reboot"))
+        self.run_script(0, "--reboot", "--allow", "update:shop_web")
         self.start(nodes(), [etcd("shop_etcd", WORKERS[0], 3, per_node=1, restarts=0)])
         self.print_script("maintain", "dump.json")
         self.assertIn("Swarm would not replace a task of shop_etcd", self.run_script(1, "--reboot"))
@@ -324,6 +355,78 @@ class Maintain(ScriptTest):
         self.print_script("maintain", "dump.json")
         self.assertIn("no quorum without a1 (--allow swarm)", self.run_script(1, "--reboot"))
         self.run_script(0, "--reboot", "--allow", "swarm", harm=[("quorum", "swarm")])
+
+
+class ForcedUpdates(ScriptTest):
+    """Each program serves 10 ticks after its start."""
+
+    def start_slow(self, workers="a2 b2", **values):
+        self.service = SlowService("shop_web", constraints=WORKERS, **{"warm_up": 10, **values})
+        self.swarm = SlowSwarm(nodes("a1* b1* c1* " + workers), [self.service])
+        self.machines = SlowMachines(self.swarm)
+        self.write({"dump.json": slow_dump_of(self.swarm)})
+        return " ".join(self.print_script("maintain", "dump.json").split())
+
+    def test_none_without_a_health_check_or_a_delay(self):
+        self.assertIn("forces no update of shop_web", self.start_slow(replicas=2, spread=True))
+        self.assertIn("(--allow update:shop_web)", self.run_script(1, "--reboot"))
+        self.assertEqual(self.changed("force"), [])
+        self.service.warm_up = 40
+        self.run_script(0, "--reboot", "--allow=update:shop_web", harm=[("gap", "shop_web")])
+
+    def test_a_health_check_or_a_delay_is_enough(self):
+        for values in ({"health": True}, {"delay": 15}):
+            self.start_slow(replicas=2, spread=True, **values)
+            self.run_script(0, "--reboot")
+            self.assertTrue(self.changed("force"))
+
+    def test_a_health_check_that_was_removed_since_does_not_count(self):
+        self.start_slow(replicas=2, spread=True, health=True)
+        self.service.health = False
+        self.assertIn("(--allow update:shop_web)", self.run_script(1, "--reboot"))
+
+    def test_a_batch_with_all_replicas_is_taken_apart(self):
+        self.start_slow("a2 a3 b2 c2", replicas=2, spread=True, warm_up=0)
+        for task, name in zip(self.swarm.tasks, ("a2", "a3"), strict=True):
+            task.node = self.swarm.node(name)
+        self.assertIn("batch a2 a3", pathlib.Path("script.sh").read_text(encoding="utf-8"))
+        self.run_script(0, "--reboot")
+        self.assertEqual(self.changed("force"), [])
+
+    def test_one_replica_that_starts_first_moves_without_a_gap(self):
+        policy = (1, "start-first", "rollback")
+        self.start_slow(health=True, policy=policy)
+        self.run_script(-9, "--reboot", kill_after="force shop_web")
+        self.run_script(0, "--reboot")
+        self.assertEqual((len(self.changed("force")), self.service.policy), (2, policy))
+
+    def test_migrate_moves_it_too(self):
+        self.start_slow(health=True, policy=(1, "start-first", "pause"))
+        self.write({"new.toml": spec_of(nodes("a1* b1* c1* b2"))})
+        self.assertIn("moves it without a gap", " ".join(self.print_script("migrate", "dump.json", "new.toml").split()))
+        self.run_script(0)
+        self.assertEqual(self.changed("remove"), ["a2"])
+
+    def test_a_delay_does_not_protect_one_replica(self):
+        self.start_slow(delay=30, policy=(1, "start-first", "pause"))
+        self.assertIn("it has no health check", self.run_script(1, "--reboot"))
+        self.run_script(0, "--reboot", "--allow=update:shop_web", harm=[("gap", "shop_web")])
+
+    def test_an_update_that_makes_progress_outlasts_the_timeout(self):
+        """The timeout is 30 s, and a second of waiting has five ticks."""
+        for values in ({"replicas": 8, "health": True, "warm_up": 60}, {"replicas": 2, "delay": 400}):
+            self.start_slow(spread=True, **values)
+            self.run_script(0, "--reboot")
+            self.assertTrue(self.changed("force"))
+
+    def test_an_update_that_hangs_times_out_and_is_not_begun_again(self):
+        self.start_slow(replicas=4, spread=True, health=True)
+        self.machines.before_call = lambda words: vars(self.service).update(next_at=10**6)
+        self.assertIn("waited 30 seconds for the update of shop_web", self.run_script(1, "--reboot"))
+        self.machines.before_call = lambda words: None
+        self.service.next_at = 0
+        self.run_script(-9, "--reboot", kill_after="drain b2")
+        self.assertEqual(self.changed("force"), ["shop_web"])
 
 
 class Migrate(ScriptTest):

@@ -29,6 +29,7 @@ boot() {
   if [[ ! -d box ]]; then
     mkdir -p box/bin
     cp "$(command -v busybox)" box/bin
+    ln -s busybox box/bin/sh
     cat >on <<'END'
 #!/bin/bash
 # Replaces ssh.

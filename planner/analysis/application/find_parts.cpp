@@ -69,7 +69,9 @@ class PartFinder {
   std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
   std::map<std::string, model::Sealed> sealed_;               // the same
 
-  bool may_grow_ = false;  // of the part that is being made
+  // Of the part that is being made.
+  bool may_grow_ = false;
+  bool seen_ = false;  // the input shows where its tasks are
 };
 
 /// True if every node that may run the service reaches its data.
@@ -109,7 +111,7 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
   if (const auto risk = addresses_.find(&service); risk != addresses_.end()) {
     part.if_restarted = {Cause::addresses,
                          fmt::format("the network {} may have no address left for a new task", risk->second.network)};
-    if (risk->second.now && !tasks_.seen()) part.always = part.if_restarted;
+    if (risk->second.now && !tasks.seen) part.always = part.if_restarted;
   }
   if (sealed(service) == model::Sealed::maybe)
     part.if_restarted = {Cause::settings, "a new task stays sealed unless its configuration file has a seal block"};
@@ -118,7 +120,7 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
     part.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
   if (service.listed && part.kind == Kind::service) part.if_lost = part.if_restarted;
   if (!tasks.unknown.empty()) part.if_restarted = {Cause::placement, undecided};
-  const bool placed = tasks_.seen() && application_.parts.front().checked();  // and the managers are known
+  const bool placed = tasks.seen && application_.parts.front().checked();  // and the managers are known
   if (placed || (tasks.unknown.empty() && !service.placement_unknown)) return;
   part.gap = Gap::unknown;
   part.not_checked = part.if_restarted->why;
@@ -137,8 +139,9 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   tasks.group.servers = servers_of(data);
   add_held_volume(data.held, tasks);
   add_doubts(service, data, tasks, part);
-  if (hazard != nullptr) apply_hazard(*hazard, tasks_.seen(), tasks.group, part);
+  if (hazard != nullptr) apply_hazard(*hazard, tasks.seen, tasks.group, part);
   may_grow_ = may_grow_ || tasks.may_grow;
+  seen_ = tasks.seen;
   if (part.kind == Kind::service) {
     part.tie = tie;
     part.restarts_empty = part.restarts_empty || forgets;
@@ -151,16 +154,16 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
 
 void PartFinder::finish(Part part, std::string_view members) {
   if (part.up == 0 && part.checked()) {
-    const bool later = may_grow_ && !tasks_.seen();
+    const bool later = may_grow_ && !seen_;
     part.gap = later ? Gap::unknown : part.members == 0 && !part.required ? Gap::absent : Gap::idle;
-    part.not_checked = later ? "it may run only on an autoscaled pool that may have no machine"
-                       : tasks_.seen() && part.members > 0 ? fmt::format("none of its {} is running", members)
-                       : part.kind == Kind::service        ? "no node may run it"
-                                                           : "no node may run its members";
+    part.not_checked = later                        ? "it may run only on an autoscaled pool that may have no machine"
+                       : seen_ && part.members > 0  ? fmt::format("none of its {} is running", members)
+                       : part.kind == Kind::service ? "no node may run it"
+                                                    : "no node may run its members";
     if (part.hindered()) part.not_checked = part.hazard->why;
   }
   if (!part.checked()) part.groups.clear();
-  may_grow_ = false;
+  may_grow_ = seen_ = false;
   application_.parts.push_back(std::move(part));
 }
 
@@ -275,7 +278,7 @@ void PartFinder::add_service(const model::Service& declared) {
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
   // Nothing is promised of a service that is seen not to run.
-  if (part.up > 0 || !tasks_.seen() || part.is_member()) add_conditions(hazards_[declared.name], part);
+  if (part.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_[declared.name], part);
   add_attempts_in_window(declared, part);
   if (!part.held && !declared.is_global() && has_open_waits(declared))
     part.conditions.push_back(

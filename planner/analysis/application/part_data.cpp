@@ -45,6 +45,10 @@ void add_data(const model::Cluster& cluster, const Application& application, con
   part.data = std::move(data);
 }
 
+bool may_leave_data(const Part& part) {
+  return part.tie == Tie::data || !part.data.doubt.empty() || (part.tie == Tie::global && part.data.may_stay_behind());
+}
+
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
   if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
       cluster.control != model::Control::centralized)

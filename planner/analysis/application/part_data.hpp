@@ -9,6 +9,9 @@ namespace planner::application {
 void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
               stackfile::KeptData data, const Tasks& tasks, Part& part);
 
+/// True if a task of the service that stops may leave data on its node.
+bool may_leave_data(const Part& part);
+
 /// Tasks that each have data of their own are all needed. What a tool does with its data is left open, so
 /// Part::required must be final.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);

@@ -125,6 +125,10 @@ const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, S
   return found->second;
 }
 
+bool TaskGroups::is_seen(std::size_t service) const {
+  return !seen_.empty() && !std::ranges::binary_search(cluster_.live->not_shown, service);
+}
+
 Demand TaskGroups::demand_of(const model::Service& service) {
   Tasks tasks{{}, service.count(), usable_for(service).spots, ""};
   Demand demand{tasks.eligible, needs_of(service), service.is_global(), service.count(), most_per_node(service), 1};
@@ -238,15 +242,17 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               usable.spots,
               nodes_->of(spec).undecided,
               usable.may_grow,
-              seen() ? std::set<std::string>() : nodes_->of(spec).unseen};
+              nodes_->of(spec).unseen};
+  tasks.seen = is_seen(service);
   Group& group = tasks.group;
   if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
   group.waits = restart_waits_of(spec, cluster_.engines);
   if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
-  if (seen()) {
+  if (tasks.seen) {
     group.fixed = seen_[service];
     group.count = static_cast<int>(group.fixed.size());
-    tasks.wanted = std::max(spec.is_global() && !tasks.unknown.empty() ? 0 : tasks.wanted, group.count);
+    const bool nodes_known = tasks.unknown.empty() && tasks.unseen_labels.empty();
+    tasks.wanted = std::max(spec.is_global() && !nodes_known ? 0 : tasks.wanted, group.count);
     if (group.room) group.room->at_deploy = false;
     // A service needs a restart only if all its tasks are lost, and then one is enough.
     tasks.used_up = group.attempts > 0 && restarts_[service] >= group.attempts;

@@ -23,6 +23,7 @@ struct Tasks {
   std::set<std::string> unseen_labels =
       {};                // as Eligible::unseen: any nodes may have these, as many as there are tasks
   bool used_up = false;  // none of those that run has a restart attempt left
+  bool seen = false;     // the input shows where they are
 };
 
 class TaskGroups {
@@ -32,8 +33,6 @@ class TaskGroups {
 
   /// `service` is one of the stack, by its number. With `votes` only hard limits keep its tasks apart.
   Tasks of(std::size_t service, bool votes);
-
-  bool seen() const { return !seen_.empty(); }
 
  private:
   struct Usable {
@@ -51,6 +50,7 @@ class TaskGroups {
 
   const Usable& usable_for(const model::Service& service);
   const Spread& spread_of(const model::Service& service, SetIndex spots);
+  bool is_seen(std::size_t service) const;
   Demand demand_of(const model::Service& service);
   Tasks on_hosts();
   void place_anywhere(const model::Service& service, Tasks& tasks);

@@ -12,16 +12,17 @@
 #include <utility>
 
 #include "planner/analysis/application/crowding.hpp"
+#include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/index.hpp"
 #include "planner/input/stackfile/eligible_nodes.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::failure {
 namespace {
 
 using application::Part;
-using application::Tie;
 
 /// `docker node ls` or the labels of a node show whether it is met.
 bool is_visible(const docker::Constraint& constraint) {
@@ -74,6 +75,7 @@ class StateFinder {
   std::optional<Hold> hold_by(const model::Service& service, const std::vector<docker::Constraint>& constraints);
   std::optional<Hold> hold_of(const model::Service& service);
   bool finds_other_node(const model::Service& service, const Part& part);
+  void add_update_policy(const model::Service& service, const Part& part, ApprovedService& approved) const;
   ApprovedService approve(const model::Service& service, const Part& part);
   void add_seats(const ApprovedService& service, const Part& part, bool split);
   ApprovedQuorum approve(const Part& quorum);
@@ -139,6 +141,16 @@ bool StateFinder::finds_other_node(const model::Service& service, const Part& pa
          has_room_on(service, open);
 }
 
+/// Only the stack of a plan gets swarmplan's defaults. Two tasks of a store must not have its files open at once.
+void StateFinder::add_update_policy(const model::Service& service, const Part& part, ApprovedService& approved) const {
+  const bool planned = !cluster_.live && !cluster_.as_written;
+  approved.checked = stackfile::has_health_check(service);
+  approved.delay_s = stackfile::delay_of(planned ? stackfile::update_policy(service) : service.update);
+  const bool one_at_a_time = part.data.held || (part.store && part.data.reach != stackfile::Reach::none);
+  approved.starts_first =
+      approved.updatable && approved.replicas == 1 && service.update_order() == "start-first" && !one_at_a_time;
+}
+
 ApprovedService StateFinder::approve(const model::Service& service, const Part& part) {
   const model::DataQuorum* quorum = known_quorum(part);
   const bool votes = quorum != nullptr && quorum->has_own_seats();
@@ -150,8 +162,7 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
     approved.need = Need::member;
   else if (part.optional == model::Optional::declared)
     approved.need = Need::optional;
-  approved.has_data = !service.listed && (part.tie == Tie::data || !part.data.doubt.empty() ||
-                                          (approved.global && part.data.may_stay_behind()));
+  approved.has_data = !service.listed && application::may_leave_data(part);
   const bool keeps_vote = approved.replicas == 1 && part.data.reach != stackfile::Reach::none && !service.listed;
   if (!approved.has_data && (!votes || keeps_vote))
     approved.mounts = writable_mounts(service);
@@ -161,6 +172,7 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
                              !suspected_.contains(part.id) && !sealed_.contains(part.id);
   approved.updatable = approved.interchangeable && finds_other_node(service, part);
   if (approved.global || approved.need == Need::job) return approved;
+  add_update_policy(service, part, approved);
   approved.no_restarts = service.restart_condition() == "none";
   approved.few_restarts = approved.no_restarts || (service.restart && service.restart->max_attempts.value_or(0) > 0);
   return approved;

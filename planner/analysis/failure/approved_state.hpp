@@ -39,6 +39,12 @@ struct ApprovedService {
   bool updatable = false;        // and another node can take them
   bool no_restarts = false;      // its restart condition is none
   bool few_restarts = false;     // its restart policy may leave a task that a drain stops without a replacement
+  bool starts_first = false;     // it is updatable, has one replica, and its update starts the new task first
+  bool checked = false;          // it has a health check
+  int delay_s = 0;               // of its update, between two tasks
+
+  /// A forced update waits until a new task serves before it stops another. A delay does nothing for one replica.
+  bool waits_for_tasks() const { return checked || (delay_s > 0 && replicas > 1); }
 
   /// A drain may start a task on a node where it lacks something.
   bool strays() const { return !mounts && !hold && !global; }

@@ -5,7 +5,8 @@
 //
 // Idea: play each update through the scheduler's model several times: of tasks that are replaced one by one Swarm may
 // put one into the second emptiest branch. An update that does not help on average waits until others have made room;
-// what still does not help when no other is left is stuck.
+// what still does not help when no other is left is stuck. Stuck services may be in each other's way on full nodes:
+// then all of them are scaled down, which makes room everywhere, and up again.
 //
 // Example: six replicas of api run 4/2/0 over zones a, b and c, and four of web 2/1/1. Only api is updated.
 //
@@ -17,12 +18,15 @@
 #include <functional>
 #include <limits>
 #include <map>
+#include <span>
+#include <utility>
 
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/analysis/placement/swarm_excerpt.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/index.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::failure {
 namespace {
@@ -32,6 +36,7 @@ using placement::ServiceIndex;
 
 constexpr std::size_t kFewNodes = 200;  // up to this number an update is played on the whole Swarm
 constexpr int kRuns = 20, kRunsOnExcerpt = 5;
+constexpr int kMoreRemoved = 2, kRounds = 3;  // of the search for services to scale down and up
 constexpr std::string_view kOfLabels = "node.labels.";
 
 /// The nodes of a view that may get tasks. No update changes them.
@@ -103,6 +108,12 @@ class Balance {
   static Trial play(const placement::State& before, ServiceIndex service, int runs);
   /// Changes the state if the update helps.
   std::optional<Rebalancing> update(placement::State& state, ServiceIndex service) const;
+  bool may_be_rescaled(ServiceIndex service) const;
+  std::vector<ServiceIndex> even_after_rescaling(const placement::State& before, std::span<const ServiceIndex> services,
+                                                 int more) const;
+  int fewer_replicas(const placement::State& before, ServiceIndex service, int more) const;
+  /// Removes those that it makes even from `stuck`.
+  std::vector<Rescaling> rescale(const placement::State& before, std::vector<ServiceIndex>& stuck) const;
   placement::State now(std::uint64_t seed) const;
   Rebalancing describe(ServiceIndex service, const placement::State& before) const;
   void complete(Rebalancing& rebalancing, ServiceIndex service, const placement::State& after) const;
@@ -170,6 +181,56 @@ std::optional<Rebalancing> Balance::update(placement::State& state, ServiceIndex
   return result;
 }
 
+/// A task that is removed may have data, and the new one may be on another node.
+bool Balance::may_be_rescaled(ServiceIndex service) const {
+  const std::size_t number = at(service.value());
+  return !stack_.services[number].placement_unknown && force_update_of(stack_, number).risk.empty();
+}
+
+/// Each task that moves takes one from the fullest node and adds one to the emptiest.
+int Balance::fewer_replicas(const placement::State& before, ServiceIndex service, int more) const {
+  return std::max(1, swarm_.layout.services[service].replicas - (unevenness(before, service) + 1) / 2 - more);
+}
+
+/// Those that are complete and even in every run. `more`: how many tasks to remove beyond those that must move.
+std::vector<ServiceIndex> Balance::even_after_rescaling(const placement::State& before,
+                                                        std::span<const ServiceIndex> services, int more) const {
+  std::vector<ServiceIndex> even(services.begin(), services.end());
+  const int runs = before.nodes.size() > kFewNodes ? kRunsOnExcerpt : kRuns;
+  for (int run = 0; run < runs && !even.empty(); ++run) {
+    placement::State state = before;
+    state.random = placement::Random(static_cast<std::uint64_t>(run) + 1);
+    for (const ServiceIndex service : services)
+      placement::scale_service(state, service, fewer_replicas(before, service, more));
+    for (const ServiceIndex service : services)
+      placement::scale_service(state, service, swarm_.layout.services[service].replicas);
+    std::erase_if(even, [&](ServiceIndex service) {
+      return state.hung || placement::pending_tasks(state, service) > 0 || unevenness(state, service) > 0;
+    });
+  }
+  return even;
+}
+
+std::vector<Rescaling> Balance::rescale(const placement::State& before, std::vector<ServiceIndex>& stuck) const {
+  std::vector<ServiceIndex> all = stuck;
+  std::erase_if(all, [&](ServiceIndex service) { return !may_be_rescaled(service); });
+  for (int more = 0; more <= kMoreRemoved; ++more) {
+    std::vector<ServiceIndex> services = all;
+    for (int round = 0; round < kRounds && !services.empty(); ++round) {
+      std::vector<ServiceIndex> even = even_after_rescaling(before, services, more);
+      if (std::exchange(services, even) != even) continue;  // the others may have made their room
+      std::vector<Rescaling> rescaled;
+      for (const ServiceIndex service : services) {
+        const placement::Service& spec = swarm_.layout.services[service];
+        rescaled.push_back({spec.name, fewer_replicas(before, service, more), spec.replicas});
+        std::erase(stuck, service);
+      }
+      return rescaled;
+    }
+  }
+  return {};
+}
+
 Rebalancing Balance::describe(ServiceIndex service, const placement::State& before) const {
   const placement::Service& spec = swarm_.layout.services[service];
   Rebalancing result{force_update_of(stack_, at(service.value())),
@@ -177,6 +238,8 @@ Rebalancing Balance::describe(ServiceIndex service, const placement::State& befo
                      {},
                      0,
                      spec.parallelism};
+  const model::Service& running = stack_.services[at(service.value())];
+  result.waits_for_tasks = stackfile::has_health_check(running) || stackfile::delay_of(running.update) > 0;
   std::map<std::string, int> shares;
   before.services[service].on_node.for_each([&](NodeIndex node, int tasks) {
     result.tasks += tasks;
@@ -232,6 +295,7 @@ Rebalance Balance::find() {
     }
     waiting = std::move(rest);
   }
+  result.rescaled = rescale(state, waiting);
   for (std::size_t i = 0; i < order.size(); ++i) {
     complete(result.updates[i], order[i], state);
     if (unevenness(state, order[i]) > 0) waiting.push_back(order[i]);

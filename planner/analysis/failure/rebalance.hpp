@@ -23,6 +23,13 @@ struct Rebalancing {
   int at_once = 1;  // 0: all
   int runs = 0;     // of the scheduler's model
   int even = 0;     // those after which the tasks are spread evenly: where tasks go one by one, some of it is chance
+  bool waits_for_tasks = true;  // it has a health check or an update delay
+};
+
+/// A service that is scaled down and up again together with others, because the nodes are too full for an update.
+struct Rescaling {
+  std::string service;
+  int fewer = 1, replicas = 2;
 };
 
 /// A service that is uneven and must not be updated, because its tasks are members of a data quorum.
@@ -37,6 +44,7 @@ struct Rebalance {
   int services = 0;                  // with several replicas
   std::string no_quorum;             // why nothing can be updated now; empty if it can
   std::vector<LeftUneven> left_alone = {};
+  std::vector<Rescaling> rescaled = {};  // after the updates: all of them down, and then up in this order
 };
 
 /// `running` is the layout of a running Swarm with managers, `stack` its own.

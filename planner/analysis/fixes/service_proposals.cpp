@@ -10,6 +10,7 @@
 #include "planner/base/model/node_labels.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
+#include "planner/input/stackfile/update_policy.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -141,8 +142,7 @@ bool may_need_manager(const Asked& asked, const model::Service& service) {
 bool keeps_running(const Asked& asked) {
   const model::Service& service = asked.cluster().services[*asked.service];
   const model::ServiceRole& role = asked.cluster().roles[*asked.service];
-  const bool checked =
-      service.healthcheck && !service.healthcheck->test.empty() && service.healthcheck->test[0] != "NONE";
+  const bool checked = stackfile::has_health_check(service);
   return role.optional != model::Optional::job && (role.published || role.proxy || role.store || checked);
 }
 

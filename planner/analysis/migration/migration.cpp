@@ -6,6 +6,7 @@
 #include <set>
 #include <utility>
 
+#include "planner/analysis/migration/resized.hpp"
 #include "planner/base/docker/constraint.hpp"
 
 namespace planner::migration {
@@ -46,6 +47,7 @@ class StepList {
         losing_tasks.push_back(host);
     for (const std::size_t host : losing_tasks) add_retreat(host);
     result_.approved = workload_.approved();
+    result_.resized = resized_hosts(hosts(), from_, to_);
     result_.notes = notes_on(result_, from_, to_, workload_.known());
     return std::move(result_);
   }
@@ -183,7 +185,10 @@ class StepList {
     const bool drains = std::exchange(drained.availability, model::Availability::drain) != model::Availability::drain &&
                         (!to || target_.of(*to).availability == model::Availability::drain);
     if (drains && !add_if_safe({.action = Action::drain, .host = host}, drained)) return;
-    if (!to) return add({.action = Action::leave, .host = host}, std::move(drained));
+    if (!to) {
+      add_if_safe({.action = Action::leave, .host = host}, std::move(drained));
+      return;
+    }
     if (auto [step, next] = relabelling(host); changes_node(step)) add_if_safe(std::move(step), std::move(next));
   }
 

@@ -58,8 +58,9 @@ struct Migration {
   std::vector<Step> steps = {};
   std::vector<HeldBack> held_back = {};
   roles::Proved proved = roles::Proved::fewest_changes;
-  failure::ApprovedState approved = {};  // of the start
-  std::vector<std::string> notes = {};   // whole sentences
+  failure::ApprovedState approved = {};   // of the start
+  std::vector<std::string> resized = {};  // hosts whose size changes, which no step does
+  std::vector<std::string> notes = {};    // whole sentences
 
   int exposed_states() const;
   /// The steps reach the target.

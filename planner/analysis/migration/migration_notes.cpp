@@ -6,6 +6,7 @@
 #include <set>
 
 #include "planner/analysis/migration/migration.hpp"
+#include "planner/analysis/migration/resized.hpp"
 #include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/model/node_labels.hpp"
@@ -78,6 +79,10 @@ class Notes {
     if (migration_.proved != roles::Proved::fewest_changes)
       notes.push_back(fmt::format("The search reached its limit. There may be an order with fewer {}.",
                                   migration_.proved == roles::Proved::nothing ? "exposed states" : "steps"));
+  }
+
+  void on_sizes() {
+    if (!migration_.resized.empty()) notes.push_back(how_to_resize(migration_.resized, to_.file));
   }
 
   void on_heartbeat() {
@@ -159,6 +164,7 @@ std::vector<std::string> notes_on(const Migration& migration, const Side& from, 
   notes.on_layouts();
   notes.on_labels();
   notes.on_managers();
+  notes.on_sizes();
   notes.on_heartbeat();
   notes.on_engines();
   notes.on_services(services);

@@ -1,228 +1,237 @@
-// Shows the judge the hosts of both layouts as one Swarm, with the roles and labels that they have at each step.
 #include "planner/analysis/migration/workload.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
-#include <map>
 #include <utility>
 
 #include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/application/spots.hpp"
-#include "planner/base/model/node_labels.hpp"
-#include "planner/input/stackfile/eligible_nodes.hpp"
 
 namespace planner::migration {
 namespace {
 
-/// Adds the places of `other` that `topology` lacks, and returns where each of them is now.
-IndexedVector<model::PlaceIndex, model::PlaceIndex> add_places(const model::Topology& other,
-                                                               model::Topology& topology) {
-  std::map<std::string, model::PlaceIndex> known;
-  for (const model::PlaceIndex place : topology.places.indices()) known.emplace(topology.places[place].id, place);
-  IndexedVector<model::PlaceIndex, model::PlaceIndex> now;
-  for (model::Place place : other.places) {
-    const auto [found, fresh] = known.try_emplace(place.id, topology.places.next());
-    now.push_back(found->second);
-    if (place.parent) place.parent = now[*place.parent];
-    place.children.clear();
-    if (fresh) topology.places.push_back(std::move(place));
-  }
-  return now;
+using application::Cause;
+using application::Hit;
+using application::Kind;
+using application::Part;
+using application::State;
+using application::Tie;
+
+bool has_tasks(const model::Service& service) {
+  return !service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0);
 }
 
-bool leaves_data(const application::Part& part) {
-  return part.tie == application::Tie::data || !part.data.doubt.empty() ||
-         (part.tie == application::Tie::global && part.data.may_stay_behind());
+bool allows(const std::vector<docker::Constraint>& constraints, const NodeState& node) {
+  return node.availability != model::Availability::drain && docker::may_run(node.attributes, constraints);
 }
 
-/// What tells the judge that every task of a required service has data of its own.
-std::vector<model::DataQuorum> with_separate_data(const model::Cluster& cluster) {
-  std::set<std::string_view> required;
-  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
-    if (cluster.roles[i].optional == model::Optional::no) required.insert(cluster.services[i].name);
-  std::vector<model::DataQuorum> quorums;
-  for (const model::DataQuorum& quorum : cluster.quorums)
-    if (quorum.separate && required.contains(quorum.services.front())) quorums.push_back(quorum);
-  return quorums;
+/// True if no task that starts on another node takes the place of one that stops.
+bool stays_at_start(const Part& part, bool sealed) {
+  if (!part.checked()) return false;
+  if (part.kind == Kind::quorum)
+    return std::ranges::any_of(part.groups,
+                               [](const auto& each) { return !each.services.empty() && !each.restarts_on; });
+  if (part.tie == Tie::global) return sealed || part.data.may_stay_behind();
+  return part.kind == Kind::service && part.tie != Tie::none;
+}
+
+/// As in `simulate`, a tool counts only if it is certain to stop. So does a member of a quorum that holds: its node
+/// never comes back. The order of the roles keeps the quorum of the managers, and the script spares restart attempts.
+bool holds_back(const Hit& hit) {
+  const Part& part = *hit.part;
+  if (hit.outcome.cause == Cause::no_managers || hit.outcome.cause == Cause::attempts) return false;
+  if (part.required) return hit.outcome.stops();
+  const bool wanted = part.optional == model::Optional::no || part.optional == model::Optional::tool;
+  return wanted && hit.outcome.state == State::stops;
+}
+
+std::string clause_of(const Hit& hit, const std::string& name) {
+  const Part& part = *hit.part;
+  const application::Outcome& outcome = hit.outcome;
+  if (outcome.state == State::unknown)
+    return fmt::format("it is not known whether {} keeps working: {}", name, application::why_it_stops(hit));
+  if (part.kind == Kind::quorum && outcome.cause == Cause::too_few)
+    return fmt::format("{} {} keep only {} of its {} members and needs {}", name,
+                       outcome.by_choice() ? "might" : "would", outcome.left, part.members, part.needs);
+  return fmt::format("{} {} stop: {}", name, outcome.by_choice() ? "may" : "would", application::why_it_stops(hit));
+}
+
+void add_hit(const Hit& hit, const std::string& name, Effect& effect) {
+  if (hit.outcome.promised() || hit.outcome.cause == Cause::no_managers) return;
+  const bool held = holds_back(hit);
+  const bool stranded = held && hit.outcome.cause == Cause::pinned && !hit.outcome.by_choice();
+  std::vector<std::string>& list = stranded ? effect.stranded : held ? effect.stops : effect.cautions;
+  std::string words = stranded ? name : clause_of(hit, name);
+  if (std::ranges::find(list, words) == list.end()) list.push_back(std::move(words));
+  effect.may_be_spared = effect.may_be_spared || (held && hit.outcome.by_choice() && hit.outcome.cause != Cause::room);
 }
 
 }  // namespace
 
-NodeStates::NodeStates(const model::Topology& topology) : topology_(topology) {
-  const std::vector<std::string> levels = model::level_labels(topology);
-  for (const model::PoolIndex pool : topology.pools.indices())
-    pools_.push_back({stackfile::pool_attributes(topology, pool, levels), topology.pools[pool].availability});
-}
-
-NodeState NodeStates::of(model::NodeIndex node) const {
-  const model::Node& named = topology_.nodes[node];
-  return {stackfile::with_name(pools_[named.pool].attributes, named), pools_[named.pool].availability};
-}
-
 Workload::Workload(const Side& from, const Side& to, const Hosts& hosts)
-    : from_(from), to_(to), services_of_(&from), hosts_(hosts.hosts), members_(from.cluster, from.stack) {
+    : from_(from),
+      to_(to),
+      base_(std::ranges::any_of(from.stack.services, has_tasks) ? from : to),
+      hosts_(hosts.hosts),
+      swarm_(base_, from, to, hosts.hosts) {
   const NodeStates start(from.cluster.topology);
   for (const Host& host : hosts.hosts) {
     nodes_.push_back(host.from ? start.of(*host.from) : NodeState{});
     if (host.down) nodes_.back().availability = model::Availability::drain;
   }
-  add_services(from);
-  if (known())
-    add_tasks(from, hosts);
-  else
-    add_services(to);
-  cluster_.services = services_of_->cluster.services;
-  cluster_.network = from.cluster.network;
-  cluster_.quorums = with_separate_data(services_of_->cluster);
-  parts();
-  for (const Running& running : services_)
-    if (!running.service->listed && leaves_data(*part_of_.at(running.service->declared_name())))
-      keeping_data_.insert(running.name);
+  start_ = &base_ == &from ? application::find_parts(from.cluster, from.stack) : now();
+  add_services();
+  if (&base_ == &from) add_tasks(hosts);
 }
 
-void Workload::add_services(const Side& side) {
-  services_of_ = &side;
-  for (const model::Service& service : side.stack.services)
-    if (!service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0))
-      services_.push_back({stackfile::deployed_name(side.stack.name, service.name), &service,
-                           docker::read_placement(service.constraints).constraints});
-}
-
-/// Host by host, so that their numbers are those of their spots; then the autoscaled pools of the target.
-model::Topology Workload::topology_now() const {
-  const model::Topology &start = from_.cluster.topology, &target = to_.cluster.topology;
-  model::Topology now{
-      .places = target.places, .pools = {}, .nodes = {}, .domains = {}, .levels = {}, .as_labelled = true};
-  const IndexedVector<model::PlaceIndex, model::PlaceIndex> places = add_places(start, now);
-  for (std::size_t i = 0; i < hosts_.size(); ++i) {
-    const Host& host = hosts_[i];
-    model::Node node = host.from ? start.nodes[*host.from] : target.nodes[*host.to];
-    model::Pool pool = (host.from ? start : target).pools[node.pool];
-    pool.place = host.to ? model::place_of(target, *host.to) : places[pool.place];
-    pool.labels = nodes_[i].attributes.labels;
-    pool.role = nodes_[i].attributes.role == "manager"                    ? model::Role::manager
-                : docker::label_of(pool.labels, "role") == "loadbalancer" ? model::Role::loadbalancer
-                                                                          : model::Role::worker;
-    pool.availability = nodes_[i].availability;
-    pool.down = false;  // such a host counts as drained
-    pool.count = pool.node_count = 1;
-    pool.first_node = now.nodes.next();
-    node.pool = now.pools.push_back(std::move(pool));
-    now.nodes.push_back(std::move(node));
+void Workload::add_services() {
+  const model::Cluster& cluster = base_.cluster;
+  std::set<std::string_view> sealed;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].sealed == model::Sealed::yes) sealed.insert(cluster.services[i].name);
+  std::map<std::string_view, std::size_t> part_of_service;
+  std::map<std::size_t, std::size_t> part_of_quorum;
+  for (std::size_t i = 0; i < start_.parts.size(); ++i) {
+    const Part& part = start_.parts[i];
+    if (part.kind == Kind::service) part_of_service.emplace(part.id, i);
+    if (part.kind == Kind::quorum) part_of_quorum.emplace(*part.quorum, i);
+    if (stays_at_start(part, sealed.contains(part.id))) lost_.try_emplace(i);
   }
-  const std::vector<std::string> levels = model::level_labels(target);
-  for (const model::PoolIndex pool : target.pools.indices())
-    if (target.pools[pool].scaling)
-      now.pools[now.pools.push_back(target.pools[pool])].labels = model::labels_of_pool(target, pool, levels);
-  return now;
+  for (const model::Service& service : base_.stack.services) {
+    if (!has_tasks(service)) continue;
+    Running running{stackfile::deployed_name(base_.stack.name, service.name), &service,
+                    part_of_service.at(service.declared_name())};
+    if (const Part& part = start_.parts[running.part]; part.is_member())
+      running.quorum = part_of_quorum.at(*part.quorum);
+    running.constraints = docker::read_placement(service.constraints).constraints;
+    services_.push_back(std::move(running));
+  }
 }
 
-const application::Application& Workload::parts() const {
-  if (parts_) return *parts_;
-  cluster_.topology = topology_now();
-  parts_ = application::find_parts(cluster_, services_of_->stack);
-  part_of_.clear();
-  for (const application::Part& part : parts_->parts)
-    if (part.kind == application::Kind::service) part_of_.emplace(part.id, &part);
-  return *parts_;
-}
-
-void Workload::add_tasks(const Side& from, const Hosts& hosts) {
-  if (!from.cluster.live || !from.cluster.live->shows_tasks) return;
+void Workload::add_tasks(const Hosts& hosts) {
+  const model::Cluster& cluster = from_.cluster;
+  if (!cluster.live || !cluster.live->shows_tasks) return;
   std::map<model::NodeIndex, std::size_t> host_of;
   for (std::size_t i = 0; i < hosts.hosts.size(); ++i)
     if (hosts.hosts[i].from) host_of.emplace(*hosts.hosts[i].from, i);
   std::map<std::string, std::set<std::size_t>> seen;
-  for (const model::RunningTask& task : from.cluster.live->tasks)
-    seen[from.cluster.services[task.service].name].insert(host_of.at(task.node));
+  for (const model::RunningTask& task : cluster.live->tasks)
+    seen[cluster.services[task.service].name].insert(host_of.at(task.node));
   for (Running& running : services_) running.seen = seen[running.name];
 }
 
-bool Workload::allows(const Running& running, const NodeState& node) {
-  return node.availability != model::Availability::drain && docker::may_run(node.attributes, running.constraints);
-}
-
 bool Workload::stops(const Running& running, std::size_t host, const NodeState& next) const {
-  return (!running.seen || running.seen->contains(host)) && allows(running, nodes_[host]) && !allows(running, next);
+  if (running.seen && !running.seen->contains(host)) return false;
+  return allows(running.constraints, nodes_[host]) && !allows(running.constraints, next);
 }
 
-void Workload::add_part(const Running& running, const application::Loss& loss, Effect& effect) const {
-  using application::Cause;
-  const application::Part& part = *part_of_.at(running.service->declared_name());
-  const application::Hit hit{&part, application::outcome_of(*parts_, part, loss)};
-  const Cause cause = hit.outcome.cause;
-  if (cause == Cause::server) return;  // add_others names it
-  if (hit.outcome.state == application::State::stops && cause == Cause::data)
-    return effect.others.push_back(running.name + " would stop: " + application::why_it_stops(hit));
-  const bool by_policy = part.tie == application::Tie::no_restart || part.tie == application::Tie::used_up;
-  if (hit.outcome.state == application::State::stops && cause != Cause::room && cause != Cause::attempts &&
-      cause != Cause::no_managers && (cause != Cause::too_few || !by_policy))
-    return effect.stranded.push_back(running.name);
-  if (hit.outcome.stops() && (cause == Cause::room || cause == Cause::too_few))
-    effect.others.push_back(running.name + " may stop: " + application::why_it_stops(hit));
-  if (!running.service->is_global() && part.members == 1) effect.single.push_back(running.name);
-  if (leaves_data(part)) effect.data.push_back(running.name);
+const application::Application& Workload::now() const {
+  if (!now_) now_ = application::find_parts(swarm_.with(nodes_), base_.stack, application::Placed::anew);
+  return *now_;
 }
 
-/// The parts that stop although none of their tasks does. A target without load balancers wants no entry.
-void Workload::add_others(const application::Loss& loss, Effect& effect) const {
-  const bool wants_entry = model::count_roles(to_.cluster.topology).loadbalancer > 0;
-  const auto has_server = [&](const application::Group& group) {
+application::SpotRuns Workload::runs_of(std::size_t host) const {
+  const application::SpotIndex spot = application::spot_of(swarm_.node_of(host));
+  return {{spot, spot + 1}};
+}
+
+/// What happens to the part if the host loses its tasks, after all that has happened to it so far.
+Hit Workload::hit_on(std::size_t part, std::size_t host) const {
+  const auto lost = lost_.find(part);
+  const bool at_start = lost != lost_.end();
+  const application::Application& application = at_start ? start_ : now();
+  const application::SpotRuns& before = at_start ? lost->second : drained_;
+  const bool is_there = !at_start || hosts_[host].from;
+  const application::Loss loss{{}, is_there ? application::united(before, runs_of(host)) : before};
+  return {&application.parts[part], application::outcome_of(application, application.parts[part], loss)};
+}
+
+void Workload::add_service(const Running& running, std::size_t host, Effect& effect) const {
+  effect.stopped.push_back(running.name);
+  if (running.quorum) {
+    const Hit quorum = hit_on(*running.quorum, host);
+    add_hit(quorum, quorum.part->id, effect);
+  }
+  const Hit hit = hit_on(running.part, host);
+  const Part& part = *hit.part;
+  const bool leaves_data = application::may_leave_data(part);
+  if (leaves_data) effect.data.push_back(running.name);
+  if (!leaves_data && !part.is_member() && !running.service->is_global() && part.members == 1 && part.is_guarded())
+    effect.single.push_back(running.name);
+  if (part.is_member() && !holds_back(hit)) return;  // its quorum speaks for it
+  add_hit(hit, stackfile::deployed_name(base_.stack.name, part.id), effect);
+}
+
+/// A target without load balancers wants no entry. The proxies are parts of their own.
+void Workload::add_entry(std::size_t host, Effect& effect) const {
+  if (model::count_roles(to_.cluster.topology).loadbalancer == 0) return;
+  if (docker::label_of(nodes_[host].attributes.labels, "role") != "loadbalancer") return;
+  Part entry = *application::find_part(now(), Kind::entry);
+  entry.includes.clear();
+  const application::Loss loss{{}, application::united(drained_, runs_of(host))};
+  if (const Hit hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
+    add_hit(hit, application::part_name(entry), effect);
+}
+
+/// The parts that stop when the machine is switched off, although none of their tasks is on it.
+void Workload::add_storage_users(std::size_t host, Effect& effect) const {
+  const application::Loss loss{runs_of(host), runs_of(host)};
+  const auto is_served = [&](const application::Group& group) {
     return application::count_in(group.servers, loss.down) > 0;
   };
-  for (const application::Part& part : parts_->parts) {
-    if (part.kind == application::Kind::entry ? !wants_entry : std::ranges::none_of(part.groups, has_server)) continue;
-    if (const application::Hit hit{&part, application::outcome_of(*parts_, part, loss)}; hit.outcome.stops())
-      effect.others.push_back(application::part_name(part) + " would stop: " + application::why_it_stops(hit));
+  for (const Part& part : start_.parts) {
+    if (std::ranges::none_of(part.groups, is_served)) continue;
+    const bool of_service = part.kind == Kind::service;
+    add_hit({&part, application::outcome_of(start_, part, loss)},
+            of_service ? stackfile::deployed_name(base_.stack.name, part.id) : part.id, effect);
   }
 }
 
 Effect Workload::effect(std::size_t host, const NodeState& next) const {
   Effect effect;
-  const application::SpotIndex spot(host);
-  application::Loss loss{{}, {{spot, spot + 1}}};
-  const bool drains = next.availability == model::Availability::drain && nodes_[host].availability != next.availability;
-  if (drains && !hosts_[host].to) loss.down = loss.without_tasks;  // it leaves next
-  loss.without_tasks = application::united(loss.without_tasks, drained_);
-  for (const Running& running : services_) {
-    if (!stops(running, host, next)) continue;
-    effect.stopped.push_back(running.name);
-    parts();
-    if (!running.service->per_place) add_part(running, loss, effect);
-  }
-  if (drains) parts();
-  if (drains) add_others(loss, effect);
-  if (hosts_[host].from) effect.quorums = members_.lost(*hosts_[host].from, effect.stopped);
+  for (const Running& running : services_)
+    if (stops(running, host, next)) add_service(running, host, effect);
+  if (next.availability != model::Availability::drain) return effect;
+  if (nodes_[host].availability != model::Availability::drain) add_entry(host, effect);
+  if (!hosts_[host].to && !hosts_[host].down && next.attributes.role == nodes_[host].attributes.role)
+    add_storage_users(host, effect);  // it leaves next
   return effect;
 }
 
 void Workload::apply(std::size_t host, NodeState next) {
-  std::vector<std::string> stopped;
+  const auto lose = [&](std::size_t part) {
+    if (const auto lost = lost_.find(part); lost != lost_.end() && hosts_[host].from)
+      lost->second = application::united(lost->second, runs_of(host));
+  };
   for (Running& running : services_) {
     if (!stops(running, host, next)) continue;
-    stopped.push_back(running.name);
     running.seen.reset();
-    if (parts_ && !running.service->listed && leaves_data(*part_of_.at(running.service->declared_name())))
+    lose(running.part);
+    if (running.quorum) lose(*running.quorum);
+    if (now_ && !running.service->listed && application::may_leave_data(now_->parts[running.part]))
       keeping_data_.insert(running.name);
   }
-  if (hosts_[host].from) members_.stop(*hosts_[host].from, stopped);
   if (next.availability == model::Availability::drain && next.attributes.role == nodes_[host].attributes.role) {
-    drained_ = application::united(drained_, {{application::SpotIndex(host), application::SpotIndex(host + 1)}});
+    drained_ = application::united(drained_, runs_of(host));
   } else {
-    parts_.reset();
+    now_.reset();
     drained_.clear();
   }
   nodes_[host] = std::move(next);
 }
 
 failure::ApprovedState Workload::approved() const {
-  failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, members_.application());
+  if (&base_ != &from_) return {};
+  failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, start_);
   for (failure::ApprovedService& service : state.services) {
     service.hold.reset();  // no node comes back
     if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
       continue;
     service.mounts.reset();
-    service.interchangeable = service.updatable = false;
+    service.interchangeable = service.updatable = service.starts_first = false;
   }
   for (failure::ApprovedQuorum& quorum : state.quorums)  // no step stops a host
     quorum.keep -= static_cast<int>(std::erase_if(quorum.seats, [](const auto& seat) { return seat.service.empty(); }));

@@ -1,6 +1,10 @@
 #pragma once
-// Follows which services may run on which nodes while a migration changes roles, labels and availability. Swarm stops a
-// task at once if its node is drained or no longer meets its constraints.
+// Asks the judge what each step of a migration does to the application. Swarm stops a task at once if its node is
+// drained or no longer meets its constraints.
+//
+// A task that Swarm can replace is judged in the Swarm as it is at that step, with the new nodes. One that it cannot
+// replace, because of its data, its vote or its seal, is judged in the Swarm of the start: a new node has nothing of
+// that. Each node on which such a task has stopped stays lost.
 #include <cstddef>
 #include <map>
 #include <optional>
@@ -8,29 +12,24 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/failure/approved_state.hpp"
 #include "planner/analysis/migration/hosts.hpp"
-#include "planner/analysis/migration/task_quorums.hpp"
-#include "planner/base/docker/node_match.hpp"
+#include "planner/analysis/migration/swarm_between.hpp"
 
 namespace planner::migration {
 
-struct NodeState {
-  docker::NodeAttributes attributes = {};
-  model::Availability availability = model::Availability::drain;
-};
-
-/// What a change of one node does to services, by their deployed names.
+/// What a change of one node does to the application. Services have their deployed names.
 struct Effect {
-  std::vector<std::string> stopped = {};   // their tasks on this node stop
-  std::vector<std::string> stranded = {};  // of those: no other node may run them
-  std::vector<std::string> single = {};    // of the others: they have one replica
-  std::vector<std::string> data = {};      // of the others: a task that stops here leaves its data behind
-  std::vector<std::string> quorums = {};   // data quorums that are lost, each as a clause with its numbers
-  std::vector<std::string> others = {};    // other parts of the application that stop or may stop, each as a clause
+  std::vector<std::string> stopped = {};   // services whose tasks on this node stop
+  std::vector<std::string> single = {};    // of those: they have one replica and no data
+  std::vector<std::string> data = {};      // of those: a task that stops here leaves its data behind
+  std::vector<std::string> stranded = {};  // of those: they are needed, and no other node may run them
+  std::vector<std::string> stops = {};     // other needed parts that stop or may stop, each as a clause
+  std::vector<std::string> cautions = {};  // optional parts that stop, and parts of which it is not known; the same
+  bool may_be_spared = false;              // a part stops only with some placements
 
-  bool stops_a_part() const { return !stranded.empty() || !quorums.empty() || !others.empty(); }
+  bool stops_a_part() const { return !stranded.empty() || !stops.empty(); }
 };
 
 class Workload {
@@ -50,44 +49,35 @@ class Workload {
   struct Running {
     std::string name;
     const model::Service* service = nullptr;
+    std::size_t part = 0;  // both applications have the same parts in the same order
+    std::optional<std::size_t> quorum = {};
     std::vector<docker::Constraint> constraints = {};
     std::optional<std::set<std::size_t>> seen = {};  // the hosts of its tasks; nullopt: any that may run it
   };
 
-  void add_services(const Side& side);
-  void add_tasks(const Side& from, const Hosts& hosts);
-  static bool allows(const Running& running, const NodeState& node);
+  void add_services();
+  void add_tasks(const Hosts& hosts);
   bool stops(const Running& running, std::size_t host, const NodeState& next) const;
-  model::Topology topology_now() const;
-  const application::Application& parts() const;
-  void add_part(const Running& running, const application::Loss& loss, Effect& effect) const;
-  void add_others(const application::Loss& loss, Effect& effect) const;
+  const application::Application& now() const;
+  application::SpotRuns runs_of(std::size_t host) const;
+  application::Hit hit_on(std::size_t part, std::size_t host) const;
+  void add_service(const Running& running, std::size_t host, Effect& effect) const;
+  void add_entry(std::size_t host, Effect& effect) const;
+  void add_storage_users(std::size_t host, Effect& effect) const;
 
+  const Side &from_, &to_;
+  const Side& base_;  // the one whose services are judged
+  const std::vector<Host>& hosts_;
   std::vector<NodeState> nodes_;  // by host; those that are down or have not joined count as drained
   std::vector<Running> services_;
-  const Side &from_, &to_;
-  const Side* services_of_;
-  const std::vector<Host>& hosts_;
-  QuorumMembers members_;  // of the start
   std::set<std::string> keeping_data_;
 
-  // For the judge: the hosts as they were after the last change other than a drain, and those that were drained since.
-  mutable model::Cluster cluster_;
-  mutable std::optional<application::Application> parts_;
-  mutable std::map<std::string_view, const application::Part*> part_of_;
+  mutable SwarmBetween swarm_;
+  application::Application start_;
+  std::map<std::size_t, application::SpotRuns> lost_;  // by each part that is judged at the start
+  /// After the last change other than a drain; `drained_` has the nodes that were drained since.
+  mutable std::optional<application::Application> now_;
   application::SpotRuns drained_;
-};
-
-/// The nodes of a layout as constraints see them.
-class NodeStates {
- public:
-  explicit NodeStates(const model::Topology& topology);
-  NodeState of(model::NodeIndex node) const;
-  const NodeState& of(model::PoolIndex pool) const { return pools_[pool]; }
-
- private:
-  const model::Topology& topology_;
-  IndexedVector<model::PoolIndex, NodeState> pools_;
 };
 
 }  // namespace planner::migration

@@ -123,6 +123,7 @@ struct Live {
   std::vector<NodeIndex> unplaced;                             // nodes without such a label
   std::vector<RunningTask> tasks;
   bool shows_tasks = false;  // a service without an entry in `tasks` does not run; else it is not known where tasks are
+  std::vector<std::size_t> not_shown = {};  // services of stack files whose tasks it does not show even so; sorted
 };
 
 inline constexpr std::string_view kUnknownStack = "STACK";

@@ -112,6 +112,11 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
   cluster.hazards = rules::hazards_of(findings, stack.services);
 }
 
+void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
+  find_hazards(cluster, stack, inputs);
+  std::erase_if(cluster.hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
+}
+
 void add_hazards_of_tasks(rules::Facts& facts) {
   const auto is_about_tasks = [](const rules::Rule& rule) {
     return rules::informs_judge(rule) && (std::holds_alternative<rules::CheckOf<rules::JudgedStack>>(rule.check) ||

@@ -10,6 +10,9 @@ namespace planner::pipeline {
 /// Sets Cluster::hazards. `stack` is that of the cluster; it is too large to copy, so it is borrowed and given back.
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
+/// The same for planned stops, which also spare a service that seems not to work.
+void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
+
 /// Adds those on tasks that are pending, which need Facts::capacity and Facts::dump. A simulation counts such tasks
 /// itself.
 void add_hazards_of_tasks(rules::Facts& facts);

@@ -7,6 +7,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
+#include "planner/commands/pipeline/open_running.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/live_cluster.hpp"
@@ -102,20 +103,18 @@ std::optional<text::Finding> refuse_script(const Opened& opened, std::string_vie
 
 StepsAnswer maintain(const NamedText& layout, const std::string& engine, const StepsWanted& wanted,
                      const model::InputFiles& inputs) {
-  Opened opened = open_layout(layout.text, layout.name, inputs);
+  Opened opened = open_running(layout.text, layout.name, inputs);
   if (std::vector<text::Finding> refused = refuse_steps(opened, layout.name, true); !refused.empty())
     return {std::move(refused)};
   if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
     return {{std::move(*refused)}};
   stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
-  find_hazards(*opened.cluster, stack, inputs);
-  // A planned stop also spares a service that seems not to work.
-  std::erase_if(opened.cluster->hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
+  find_hazards_of_stops(*opened.cluster, stack, inputs);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
   changes::Maintained maintained = plan_order(side);
   maintained.command = wanted.command;
   if (!engine.empty()) {
-    maintained.upgrade = plan_upgrade(opened, engine, layout.name, inputs);
+    maintained.upgrade = plan_upgrade(open_layout(layout.text, layout.name, inputs), engine, layout.name, inputs);
     leave_out_upgraded(maintained.order, opened.cluster->topology, engine);
   }
   return {{},

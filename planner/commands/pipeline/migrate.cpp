@@ -4,6 +4,7 @@
 
 #include "planner/analysis/drift/drift.hpp"
 #include "planner/commands/pipeline/assess.hpp"
+#include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/swarm_steps.hpp"
 #include "planner/input/live/manager_trouble.hpp"
 #include "planner/output/changes/migration_formats.hpp"
@@ -66,7 +67,8 @@ StepsAnswer migrate(const NamedText& from, const NamedText& to, const StepsWante
   if (std::vector<text::Finding> refused = refuse_steps(target, to.name, false); !refused.empty())
     return {std::move(refused)};
   if (start.dump) adopt_quorums(*start.cluster, *target.cluster);
-  const stackfile::Stack running = stackfile::make_stack(*start.cluster);
+  stackfile::Stack running = stackfile::make_stack(*start.cluster);
+  find_hazards_of_stops(*start.cluster, running, inputs);
   const stackfile::Stack planned = stackfile::make_stack(*target.cluster);
   const migration::Side before{std::string(from.name), *start.cluster, running, start.dump ? &*start.dump : nullptr};
   const migration::Side after{std::string(to.name), *target.cluster, planned, target.dump ? &*target.dump : nullptr};

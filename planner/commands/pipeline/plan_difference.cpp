@@ -7,9 +7,12 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/migration/resized.hpp"
 #include "planner/base/text/natural_order.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/visible_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/machines/resized_machines.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -100,6 +103,15 @@ std::vector<std::string> difference_lines(std::string_view what, const Described
   return lines;
 }
 
+std::vector<std::string> size_lines(std::string_view before, std::string_view after, const std::string& spec) {
+  const std::vector<std::string> names = machines::resized_machines(before, after);
+  if (names.empty()) return {};
+  std::vector<std::string> lines{fmt::format("sizes: {} to change", names.size())};
+  for (const std::string& line : text::wrap(migration::how_to_resize(names, spec), text::kPageWidth - 2))
+    lines.push_back("  " + line);
+  return lines;
+}
+
 }  // namespace
 
 std::vector<std::string> plan_difference(std::string_view name, std::string_view before, std::string_view after,
@@ -107,6 +119,7 @@ std::vector<std::string> plan_difference(std::string_view name, std::string_view
   if (before.empty()) return {};
   if (name == "stack.yml" || name == "compose.yml")
     return difference_lines("services", services_in_file(before), services_in_file(after));
+  if (name == "machines.auto.tfvars.json") return size_lines(before, after, spec);
   if (name != "bootstrap.sh") return {};
   std::set<std::string> earlier, now;
   std::vector<std::string> lines =

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/failure/application_after.hpp"
@@ -52,6 +53,24 @@ void judge_services(const model::Cluster& cluster, const stackfile::Stack& stack
     simulation.goals.push_back(
         {goal.goal, goal.met,
          goal.met ? "" : "it promises room for all after this loss: " + capacity::bottlenecks_words(goal.after)});
+}
+
+/// The services with one replica that only a drain interrupts, and whose update starts the new task first.
+void find_moves(const stackfile::Stack& stack, report::Simulated& simulated) {
+  const failure::Simulation& simulation = simulated.simulation;
+  const auto starts_first = [](const model::Service& service) { return service.update_order() == "start-first"; };
+  if (simulation.asked.drain.empty() || !simulation.asked.fail.empty() || !simulation.asked.cut.empty()) return;
+  if (std::ranges::none_of(stack.services, starts_first)) return;
+  std::set<std::string_view> interrupted;
+  for (std::size_t i = 0; i < simulation.parts.size(); ++i)
+    if (simulation.parts[i].state == application::State::recovers)
+      interrupted.insert(simulated.application.parts[i].id);
+  for (failure::ApprovedService& service :
+       failure::approved_state(simulated.cluster, stack, simulated.application).services) {
+    if (!service.starts_first || !interrupted.contains(service.name)) continue;
+    service.name = stackfile::deployed_name(stack.name, service.name);
+    simulated.move_first.push_back(std::move(service));
+  }
 }
 
 /// What the failure breaks for edges that stay up.
@@ -139,6 +158,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
 
   simulated.application = failure::find_application(cluster, stack);
   failure::add_application(cluster, simulated.application, failure.failure, simulated.simulation);
+  find_moves(stack, simulated);
   if (!opened.dump || !live::nothing_runs(*opened.dump))
     judge_services(cluster, stack, failure.failure, question.seeds, simulated);
   if (!question.max.empty())

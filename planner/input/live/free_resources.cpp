@@ -6,8 +6,14 @@
 namespace planner::live {
 namespace {
 
-bool is_one_of(const DumpedService& service, const std::set<std::string>& names) {
-  return service.name.starts_with(service.stack + "_") && names.contains(service.name.substr(service.stack.size() + 1));
+/// The stacks in which the service has one of these names. A list of tasks shows a stack only in front of the name.
+std::vector<std::string> stacks_of(const DumpedService& service, const std::set<std::string>& names) {
+  std::vector<std::string> stacks;
+  const std::string& name = service.name;
+  for (std::size_t end = name.find('_', 1); end != std::string::npos; end = name.find('_', end + 1))
+    if ((service.listed || name.substr(0, end) == service.stack) && names.contains(name.substr(end + 1)))
+      stacks.push_back(name.substr(0, end));
+  return stacks;
 }
 
 void take_reserved(DumpedNode& node, const DumpedService& service) {
@@ -24,7 +30,7 @@ void take_reserved(DumpedNode& node, const DumpedService& service) {
 std::string stack_with(const Dump& dump, const std::set<std::string>& services) {
   std::map<std::string, int> stacks;
   for (const DumpedService& service : dump.services)
-    if (is_one_of(service, services)) ++stacks[service.stack];
+    for (const std::string& stack : stacks_of(service, services)) ++stacks[stack];
   const auto most = std::ranges::max_element(stacks, {}, [](const auto& entry) { return entry.second; });
   return most == stacks.end() ? "" : most->first;
 }

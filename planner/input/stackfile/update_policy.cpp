@@ -1,5 +1,9 @@
 #include "planner/input/stackfile/update_policy.hpp"
 
+#include <cmath>
+
+#include "planner/base/docker/docker_values.hpp"
+
 namespace planner::stackfile {
 namespace {
 
@@ -25,6 +29,19 @@ model::UpdatePolicy update_policy(const model::Service& service) {
 
 model::UpdatePolicy rollback_policy(const model::Service& service) {
   return filled(service.rollback, {1, {}, "pause", "30s", update_policy(service).order});
+}
+
+bool has_health_check(const model::Service& service) {
+  if (!service.healthcheck || service.healthcheck->test.empty()) return false;
+  const yaml::YamlValue* check = service.other_keys.get("healthcheck");
+  const yaml::YamlValue* disable = check == nullptr ? nullptr : check->get("disable");
+  if (disable != nullptr && docker::docker_boolean(disable->text) == true) return false;
+  return service.healthcheck->test.front() != "NONE";
+}
+
+int delay_of(const std::optional<model::UpdatePolicy>& policy) {
+  const double seconds = policy ? docker::parse_docker_duration(*policy->delay).value_or(0) : 0;
+  return seconds > 0 ? model::bounded(static_cast<std::int64_t>(std::ceil(seconds))) : 0;
 }
 
 }  // namespace planner::stackfile

@@ -11,4 +11,10 @@ model::UpdatePolicy update_policy(const model::Service& service);
 /// Rolls back as fast as one task at a time allows. If that fails too, a person must look.
 model::UpdatePolicy rollback_policy(const model::Service& service);
 
+/// True if the service itself has a health check. One that is built into its image is not seen.
+bool has_health_check(const model::Service& service);
+
+/// The whole seconds, rounded up, that an update with this policy waits between two tasks; 0 if they are not known.
+int delay_of(const std::optional<model::UpdatePolicy>& policy);
+
 }  // namespace planner::stackfile

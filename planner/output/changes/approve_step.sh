@@ -1,234 +1,198 @@
-## Compares a Swarm with the state for which swarmplan approved the steps, and drains nodes. Follows watch_swarm.sh.
-## The script defines `step_stops` and `cannot_move`, and puts the ids of the nodes of a step into `away`.
+## Finds what a step would take from a Swarm: data, a last replica or a quorum. Follows compare_swarm.sh.
+## The script defines `cannot_move`. move_tasks.sh says which tasks move before a drain.
 # shellcheck shell=bash
-# shellcheck disable=SC2016,SC2034,SC2154  # Docker templates are in single quotes; the script has the other half
-## [key] stands above the data.
-
-# The state for which the steps are approved. A node that is active or ready must still be so.
-#   machine NAME active|ready|any ADDRESS WAY-IN
-#   service NAME needed|member|job|optional REPLICAS
-#   moves   SERVICE MOUNT...           its tasks may move, if it has no other writable mount
-#   stays   SERVICE NODES SETTING...   they cannot move, if it has these settings and at most NODES nodes meet them
-#   updates SERVICE WHEN...            when a forced update may replace its tasks; never: a drain ends a task for good
-#   quorum  NAME KEEP SEAT...          KEEP members must go on; a seat is SERVICE@NODE, SERVICE@* on any node, or
-#                                      @NODE for a host; SERVICE@? may have moved, and does not count
+# shellcheck disable=SC2034,SC2154  # the script has the other half of some variables
 ## [functions]
 
-begun='' emptied='' settling='' sparing='' unsafe='' blind='' risks=() problems=()
-declare -A planned_as=() need_of=() least=() had=() mounts_of=() held_by=() updated_when=() keep_of=() seats_of=()
+# ---- Does a task leave its data behind?
 
-plain() { local IFS='|' && plain="$*" && plain=${plain//[[:space:]]/} && plain=${plain,,}; }
-machine() { planned_as[$1]=$2 address_of[$1]=$3 public_of[$1]=$4; }
-service() { need_of[$1]=$2 least[$1]=$3; }
-moves() { plain "${@:2}" && mounts_of[$1]="|$plain|" && mounts_of[$1]=${mounts_of[$1]//\/|/|}; }
-updates() { updated_when[$1]=${*:2}; }
-quorum() { keep_of[$1]=$2 seats_of[$1]=${*:3}; }
+is_mount() { [[ $1 == @(bind|volume|cluster):* ]]; }
+is_harmless_mount() { [[ ${mounts_of[$1]-} == *"|$2|"* ]]; }
 
-# problem OPTION SENTENCE: `--allow OPTION` accepts it. For quorum:NAME, NAME is enough unless a service has that name.
-problem() {
-  local option=$1 bare=${1#quorum:}
-  [[ ${wanted[$bare]-} || ${seats_of[$bare]-} == *"_$bare@"* ]] || option=$bare
-  [[ ${allowed[$1]-}${allowed[$option]-} ]] || problems+=("$2 (--allow $option)")
-}
-
-# has_managers "NAME... NAME:unreachable...": exactly these have a vote. Those of a batch that has begun may be down.
-has_managers() {
-  local entry id names found=''
-  for id in "${managers[@]}"; do found+="${found:+, }${name_of[$id]} (${vote_of[$id]}, ${state_of[$id]})"; done
-  trouble="the managers are $found; the plan expects $1"
-  read -ra names <<<"$1"
-  ((${#names[@]} == ${#managers[@]})) || return 1
-  for entry in "${names[@]}"; do
-    id=${id_of[${entry%:*}]-none}
-    case $entry/${begun:+${away[$id]-}} in
-      */yes) [[ ${vote_of[$id]-} ]] ;;
-      *:unreachable/) [[ ${vote_of[$id]-} == Unreachable ]] ;;
-      *) [[ ${vote_of[$id]-}/${state_of[$id]-} == @(Leader|Reachable)/Ready ]] ;;
-    esac || return 1
-  done
-}
-
-compare_nodes() {
-  local name id found
-  has_managers "$voters" || problems+=("$trouble")
-  for name in "${!planned_as[@]}"; do
-    id=${id_of[$name]-none}
-    found="${state_of[$id]-not in the Swarm}${availability_of[$id]+ with the availability ${availability_of[$id]}}"
-    if [[ $begun && ${away[$id]-} ]]; then continue; fi
-    [[ ${planned_as[$name]}/$found${away[$id]-} == @(any/*|ready/@(Ready|not)*|active/Ready*@(active*|pauseyes)) ]] ||
-      problem "missing:$name" "the node $name is $found"
-  done
-}
-
-# `had` is how many tasks ran before the batch. Once it has begun, those that wait for its nodes count.
-compare_services() {
-  local name now goal hint
-  for name in "${!need_of[@]}"; do
-    [[ ${wanted[$name]-} || ${need_of[$name]} == @(job|optional) ]] ||
-      problem "missing:$name" "the Swarm has no service $name; check the name of the stack in the spec"
-  done
-  for name in "${!wanted[@]}"; do
-    [[ -z $emptied || -z ${taken[$name]-} ]] || problems+=("$name still runs on a node of this step")
-    [[ ${need_of[$name]-} != @(job|optional) ]] || continue
-    [[ ${update_of[$name]-} != @(updating|rollback_started) ]] || problem "missing:$name" "$name is being updated"
-    now=${running[$name]-0} goal=${wanted[$name]} hint="see docker service ps --no-trunc $name"
-    ((${alive[$name]-0} >= goal)) || hint="Swarm replaces no task until docker service update --force $name"
-    [[ -z $begun ]] || now=$((now + ${waiting[$name]-0} + (${had[$name]-0} ? goal - ${alive[$name]-0} : 0)))
-    ((${least[$name]-0} <= goal)) || goal=${least[$name]} hint='the plan has so many'
-    [[ -z ${allowed[missing:$name]-} ]] || goal=0
-    [[ $begun ]] || ((${had[$name]-0} <= goal)) || goal=${had[$name]}
-    hint+=" (${allowed[missing:$name]:+to go on without them, run again with }--allow missing:$name)"
-    ((now >= goal)) || problems+=("$name runs ${running[$name]-0} of $goal tasks: $hint")
-  done
-}
-
-is_as_planned() {
-  problems=()
-  if look; then compare_nodes && compare_services; else problems=("$trouble"); fi
-  ((${#problems[@]} == 0))
+# A service that the plan does not know may move only if the Swarm shows that it has no writable mount.
+is_meant_to_move() {
+  if is_planned "$1"; then
+    [[ ${mounts_of[$1]-} ]]
+  else
+    [[ ${settings_of[$1]-} ]]
+  fi
 }
 
 # may_move SERVICE: it has no data that a task would leave behind.
 may_move() {
   local word words
-  [[ ${mounts_of[$1]-} || (-z ${need_of[$1]-} && ${settings_of[$1]-}) ]] || return 1
+  is_meant_to_move "$1" || return 1
   IFS='|' read -ra words <<<"${settings_of[$1]-}"
   for word in "${words[@]}"; do
-    [[ $word != @(bind|volume|cluster):* || ${mounts_of[$1]-} == *"|$word|"* ]] || return 1
+    is_mount "$word" || continue
+    is_harmless_mount "$1" "$word" || return 1
   done
-}
-
-# may_update SERVICE WHEN: a forced update would replace one task after another, with the settings that run now.
-may_update() {
-  [[ ${updated_when[$1]-} == *$2* && ${policy_of[$1]-} && ${update_of[$1]} != *paused ]] || return 1
-  [[ $2/${wanted[$1]} == lost/1 ]] && return
-  may_move "$1" && [[ ${running[$1]-0} == "${wanted[$1]}" || ($2 == lost && ${running[$1]-0} -gt 1) ]]
-}
-is_gathered() { [[ -z ${kept[$1@*]-}${allowed[$1]-} && ${wanted[$1]-1} != 1 ]] && may_update "$1" gathered; }
-
-surplus_of() {
-  local seat surplus=${wanted[$1]-0}
-  for seat in "${@:2}"; do [[ $seat != "$1"@* ]] || surplus=$((surplus - 1)); done
-  echo $((surplus > 0 ? surplus : 0))
-}
-
-compare_quorum() {
-  local seat seats service node left=0 hit='' unplaced=''
-  local -A used=()
-  read -ra seats <<<"${seats_of[$1]}"
-  for seat in "${seats[@]}"; do
-    service=${seat%%@*} node=${seat#*@}
-    [[ $node == '*' ]] || node=${id_of[$node]-none}
-    if [[ -z $service ]]; then
-      if [[ ${away[$node]-} ]]; then hit=yes; elif [[ ${state_of[$node]-} == Ready ]]; then left=$((left + 1)); fi
-      continue
-    fi
-    [[ -z ${taken[$service]-} && (${wanted[$service]-} || -z ${need_of[$service]-}) ]] || hit=yes
-    if [[ $seat == *'@?' ]] || { [[ $node == '*' && ${held_by[$service]-} ]] && ! cannot_move "$service"; }; then
-      unplaced=yes && continue
-    fi
-    # A service that has grown beyond its seats has tasks that may not be members.
-    [[ $node != '*' || ${used[$service@*]-} ]] || used[$service@*]=$(surplus_of "$service" "${seats[@]}")
-    count used "$service@$node"
-    if ((${used[$service@$node]} <= ${kept[$service@$node]-0})); then left=$((left + 1)); fi
-  done
-  [[ $hit ]] || return 0
-  hit="$1 would keep $left of its members and needs ${keep_of[$1]}"
-  [[ -z $unplaced ]] || hit="members of $1 can move, and the plan does not know which still have their data: pin them"
-  ((left >= ${keep_of[$1]})) || problem "quorum:$1" "$hit"
-  [[ " ${unwatched[*]-} " != *" $1 "* || $check ]] ||
-    problem "quorum:$1" "Swarm does not show when a member of $1 works again, so the script needs --check COMMAND"
 }
 
 # `--allow SERVICE` covers data only where the plan has warned of it.
-find_risks() {
-  local name index option what
-  for name in "${!taken[@]}"; do
-    option=data:$name what="the data in its mounts behind, and the plan does not know $name or its quorum"
-    [[ -z ${need_of[$name]-} ]] || what='its data behind: its mounts, its constraints or the nodes are not as planned'
-    if [[ ${need_of[$name]-} && -z ${mounts_of[$name]-}${held_by[$name]-} ]]; then
-      option=$name what='its data or its vote behind: pin it to its node, or move it first'
-    fi
-    may_move "$name" || cannot_move "$name" || [[ ${allowed[data:$name]-} ]] ||
-      problem "$option" "a task of $name may leave $what"
-    [[ ${updated_when[$name]-} != never ]] || problem "$name" "Swarm would not replace a task of $name"
-    [[ ${kept[$name@*]-} || ${need_of[$name]-} == @(member|optional) ]] || { [[ $sparing ]] && is_gathered "$name"; } ||
-      problem "$name" "$name has no running replica on another node"
-  done
-  for name in "${!keep_of[@]}"; do compare_quorum "$name"; done
-  for ((index = 0; index < ${#risks[@]}; index += 3)); do
-    [[ -z ${away[${id_of[${risks[index]}]-none}]-} ]] || problem "${risks[@]:index+1:2}"
-  done
-}
-
-# stop_unless_clear WHAT: a dry run goes on.
-stop_unless_clear() {
-  local line
-  ((${#problems[@]})) || return 0
-  complain "$1. Fix each cause, or accept it with the option in brackets:"
-  for line in "${problems[@]}"; do complain "  $line"; done
-  [[ $dry_run ]] || exit 1
-  unsafe=yes
-}
-
-# An election may be under way, so a difference gets a few seconds, or after a change of the script all of --timeout.
-settle() {
-  local short=$((patience < 20 ? patience : 20))
-  if ! holds_within "$short" is_as_planned && [[ $settling && -z $dry_run ]] && ((patience > short)); then
-    say "      waiting, because ${problems[0]}"
-    holds_within "$((patience - short))" is_as_planned || true
+check_data() {
+  local start="a task of $1 may leave"
+  if may_move "$1"; then return 0; fi
+  if cannot_move "$1"; then return 0; fi
+  if is_allowed "data:$1"; then return 0; fi
+  if ! is_planned "$1"; then
+    problem "data:$1" "$start the data in its mounts behind, and the plan does not know $1 or its quorum"
+  elif [[ ${mounts_of[$1]-}${held_by[$1]-} ]]; then
+    problem "data:$1" "$start its data behind: its mounts, its constraints or the nodes are not as planned"
+  else
+    problem "$1" "$start its data or its vote behind: pin it to its node, or move it first"
   fi
-  stop_unless_clear 'the Swarm is not as the plan expects'
-  blind=${problems[*]:+yes}
+}
+
+# ---- Does each service keep a replica?
+
+sparing='' # the script will move what it can before the drain
+
+needs_replica() { [[ ${need_of[$1]-} != @(member|optional) ]]; }
+
+loses_last_replica() {
+  loses_task "$1" || return 1
+  needs_replica "$1" || return 1
+  ! keeps_task "$1"
+}
+
+will_be_moved() {
+  [[ $sparing ]] || return 1
+  moves_before_drain "$1"
+}
+
+# ask_for_update SERVICE WHY: only a forced update helps, and nothing would hold that back while a new task starts.
+ask_for_update() {
+  local lacks='it has neither a health check nor an update delay'
+  if has_one_replica "$1"; then lacks='it has no health check'; fi
+  problem "update:$1" "$2, and a forced update can interrupt it, because $lacks: add one, and print this script again"
+}
+
+check_replicas() {
+  loses_last_replica "$1" || return 0
+  if will_be_moved "$1"; then return 0; fi
+  if is_allowed "$1"; then return 0; fi
+  if lacks_only_consent "$1"; then
+    ask_for_update "$1" "$1 has no running replica on another node"
+  else
+    problem "$1" "$1 has no running replica on another node"
+  fi
+}
+
+has_limited_restarts() {
+  if is_updated_when "$1" drain; then return 0; fi
+  is_updated_when "$1" lost
+}
+
+check_restarts() {
+  if is_updated_when "$1" never; then problem "$1" "Swarm would not replace a task of $1"; fi
+  [[ $sparing ]] || return 0
+  has_limited_restarts "$1" || return 0
+  if has_one_replica "$1"; then return 0; fi
+  if may_force_for_restarts "$1"; then return 0; fi
+  ask_for_update "$1" "the restart policy of $1 may leave a drained task without a replacement"
+}
+
+# ---- Does each data quorum keep its members? These functions use `left`, `hit`, `unplaced` and `used` of check_quorum.
+
+count_member_on_host() {
+  if is_in_step "$1"; then
+    hit=yes
+  elif is_ready "$1"; then
+    left=$((left + 1))
+  fi
+}
+
+is_planned_but_absent() {
+  is_planned "$1" || return 1
+  ! is_deployed "$1"
+}
+
+# may_have_moved SERVICE NODE: the plan does not know the node of the member, and nothing holds it there.
+may_have_moved() {
+  if [[ $2 == '?' ]]; then return 0; fi
+  [[ $2 == '*' ]] || return 1
+  [[ ${held_by[$1]-} ]] || return 1
+  ! cannot_move "$1"
+}
+
+# surplus_of SERVICE SEAT...: a service that has grown beyond its seats has tasks that may not be members.
+surplus_of() {
+  local seat surplus=${wanted[$1]-0}
+  for seat in "${@:2}"; do
+    if [[ $seat == "$1"@* ]]; then surplus=$((surplus - 1)); fi
+  done
+  echo $((surplus > 0 ? surplus : 0))
+}
+
+# count_member_in_task SERVICE NODE SEAT...
+count_member_in_task() {
+  local place
+  if loses_task "$1"; then hit=yes; fi
+  if is_planned_but_absent "$1"; then hit=yes; fi
+  if may_have_moved "$1" "$2"; then
+    unplaced=yes
+    return 0
+  fi
+  if [[ $2 == '*' ]]; then
+    place="$1@*"
+    used[$place]=${used[$place]-$(surplus_of "$1" "${@:3}")}
+  else
+    place=$1@${id_of[$2]-none}
+  fi
+  count used "$place"
+  if ((${used[$place]} <= ${kept[$place]-0})); then left=$((left + 1)); fi
+}
+
+needs_check_command() {
+  [[ " ${unwatched[*]-} " == *" $1 "* ]] || return 1
+  ((${#checks[@]} == 0))
+}
+
+check_quorum() {
+  local seat seats why left=0 hit='' unplaced=''
+  local -A used=()
+  read -ra seats <<<"${seats_of[$1]}"
+  for seat in "${seats[@]}"; do
+    if [[ $seat == @* ]]; then
+      count_member_on_host "${id_of[${seat#@}]-none}"
+    else
+      count_member_in_task "${seat%%@*}" "${seat#*@}" "${seats[@]}"
+    fi
+  done
+  [[ $hit ]] || return 0
+  why="$1 would keep $left of its members and needs ${keep_of[$1]}"
+  if [[ $unplaced ]]; then
+    why="members of $1 can move, and the plan does not know which still have their data: pin them"
+  fi
+  ((left >= ${keep_of[$1]})) || problem "quorum:$1" "$why"
+  if needs_check_command "$1"; then
+    problem "quorum:$1" "Swarm does not show when a member of $1 works again, so the script needs --check COMMAND"
+  fi
+}
+
+# ---- All of it
+
+risks=() # NODE OPTION SENTENCE, for each risk that only the plan sees
+
+find_risks() {
+  local name index
+  for name in "${!taken[@]}"; do
+    check_data "$name"
+    check_restarts "$name"
+    check_replicas "$name"
+  done
+  for name in "${!keep_of[@]}"; do check_quorum "$name"; done
+  for ((index = 0; index < ${#risks[@]}; index += 3)); do
+    if is_in_step "${id_of[${risks[index]}]-none}"; then problem "${risks[@]:index+1:2}"; fi
+  done
 }
 
 # Comes before every command that can stop a task or a vote.
 approve() {
-  [[ $blind ]] || settle
-  [[ $blind ]] || { find_risks && stop_unless_clear 'this step is not safe now'; }
-}
-
-has_updated() { look && trouble="its state is ${update_of[$1]-}" && [[ ${update_of[$1]-} == @(completed|paused) ]]; }
-
-# Gives services their own update policy again. A label keeps it, so that it outlives an interruption.
-restore_policies() {
-  local name parallelism order action
-  for name in "${!saved_policy[@]}"; do
-    read -r parallelism order action <<<"${saved_policy[$name]}"
-    if [[ ${update_of[$name]} == @(updating|paused) ]]; then
-      say "      $name keeps another update policy until its update has ended; its own is: ${saved_policy[$name]}"
-    else
-      change service update --detach --label-rm swarmplan.policy --update-parallelism="$parallelism" \
-        --update-order="$order" --update-failure-action="$action" "$name"
-    fi
-  done
-  saved_policy=()
-}
-
-force_update() {
-  local options=()
-  [[ ${policy_of[$1]} == '1 stop-first pause' ]] || options=(--label-add "swarmplan.policy=${policy_of[$1]}"
-    --update-parallelism=1 --update-order=stop-first --update-failure-action=pause)
-  say "      replacing the tasks of $1, one at a time"
-  change service update --detach --force "${options[@]}" "$1"
-  wait_until "the update of $1" has_updated "$1"
-  [[ ${update_of[$1]} == completed ]] || die "the update of $1 failed: see docker service ps --no-trunc $1"
-  restore_policies
-}
-
-must_move() { [[ ${taken[$1]-} ]] && { is_gathered "$1" || may_update "$1" drain; }; }
-
-# drain ID...: first moves the tasks that a drain would stop all at once, or that Swarm might not replace.
-drain() {
-  local id name
-  for id; do [[ ${availability_of[$id]} != active ]] || change node update --availability pause "$id"; done
-  for name in "${!updated_when[@]}"; do
-    must_move "$name" || continue
-    sparing=yes approve
-    if must_move "$name"; then force_update "$name"; fi
-  done
-  for id; do
-    [[ ${availability_of[$id]-} != drain ]] || continue
-    approve && change node update --availability drain "$id"
-  done
+  if [[ $blind ]]; then return 0; fi
+  settle
+  if [[ $blind ]]; then return 0; fi
+  find_risks
+  stop_unless_clear 'this step is not safe now'
 }

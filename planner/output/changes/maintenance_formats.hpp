@@ -32,6 +32,9 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns);
 JsonText emit_maintenance_json(const Maintained& maintained);
 Shell emit_maintenance_script(const Maintained& maintained);
 
+/// How to take the nodes of services that have one replica and data on their node, by hand.
+report::Section single_copy_section(const Maintained& maintained);
+
 /// What the user must know beside the order, in whole sentences.
 std::vector<std::string> maintenance_notes(const Maintained& maintained);
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "embedded/maintain.sh.hpp"
+#include "embedded/maintain_progress.sh.hpp"
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/output/changes/maintenance_formats.hpp"
 #include "planner/output/changes/watch_lines.hpp"
@@ -85,6 +86,7 @@ Shell emit_maintenance_script(const Maintained& maintained) {
   script += nodes_function(maintained_machines(layout.cluster)) + services_function(maintained, written);
   script += embedded::maintain_sh::usage;
   append_watch_functions(script, "maintain.sh", layout.cluster.network);
+  script += embedded::maintain_progress_sh::functions;
   script += embedded::maintain_sh::batches;
   if (!written.empty()) script += embedded::maintain_sh::find_stack;
   return script + embedded::maintain_sh::main;

@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <set>
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/changes/maintenance_formats.hpp"
@@ -86,32 +88,54 @@ Section batches_section(const Maintained& maintained, bool only_warnings) {
   return section;
 }
 
-Section routine_section(const Maintained& maintained) {
-  Section section{"For each batch", {}};
-  const auto add = [&](const char* marker, std::string words) {
-    section.blocks.emplace_back(Paragraph{std::move(words), "", marker, 0});
-  };
-  add("a.", "Drain its nodes, and wait until they run no tasks.");
-  add("b.", fmt::format("{} them, and set those that were active to active again.",
-                        maintained.upgrade ? "Upgrade" : "Reboot"));
-  add("c.", "Wait until every node is Ready, every manager is reachable, and every service has all its replicas.");
-  if (maintained.order.spread_again.empty()) return section;
-  add("d.", "Spread these services again, because Swarm moves no task back by itself:");
-  for (const failure::ForceUpdate& update : maintained.order.spread_again)
-    section.blocks.emplace_back(report::Command{failure::command_of(update), 1});
-  if (std::ranges::any_of(maintained.order.spread_again,
-                          [](const auto& each) { return each.changes_order || each.changes_parallelism; }))
-    section.blocks.emplace_back(
-        Paragraph{"The options change the update policy until the next deploy. The script restores it.", "", "", 1});
-  return section;
-}
-
 /// The deployed names of the services for which `is` holds.
 std::vector<std::string> services_where(const Maintained& maintained, bool (*is)(const failure::ApprovedService&)) {
   std::vector<std::string> names;
   for (const failure::ApprovedService& service : maintained.approved.services)
     if (is(service)) names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
   return names;
+}
+
+bool moves_without_gap(const failure::ApprovedService& service) {
+  return service.starts_first && service.waits_for_tasks();
+}
+
+void add_spreading(const Maintained& maintained, Section& section) {
+  for (const failure::ForceUpdate& update : maintained.order.spread_again)
+    section.blocks.emplace_back(report::Command{failure::command_of(update), 1});
+  if (std::ranges::any_of(maintained.order.spread_again,
+                          [](const auto& each) { return each.changes_order || each.changes_parallelism; }))
+    section.blocks.emplace_back(
+        Paragraph{"The options change the update policy until the next deploy. The script restores it.", "", "", 1});
+  std::set<std::string> spread;
+  for (const failure::ForceUpdate& update : maintained.order.spread_again) spread.insert(update.service);
+  std::vector<std::string> hasty = services_where(maintained, [](const auto& each) { return !each.waits_for_tasks(); });
+  std::erase_if(hasty, [&](const std::string& name) { return !spread.contains(name); });
+  if (!hasty.empty())
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("First give {} a health check or an update delay: see the notes.", text::enumerate(hasty)), "", "",
+        1});
+}
+
+Section routine_section(const Maintained& maintained) {
+  Section section{"For each batch", {}};
+  char letter = 'a';
+  const auto add = [&](std::string words) {
+    section.blocks.emplace_back(Paragraph{std::move(words), "", fmt::format("{}.", letter++), 0});
+  };
+  if (const std::vector<std::string> moved = services_where(maintained, moves_without_gap); !moved.empty()) {
+    add("If a node runs the only task of one of these services, pause the node and move the task. The update starts "
+        "the new task first, so there is no gap:");
+    std::ranges::move(report::move_first_commands("NODE", moved, 1), std::back_inserter(section.blocks));
+  }
+  add("Drain its nodes, and wait until they run no tasks.");
+  add(fmt::format("{} them, and set those that were active to active again.",
+                  maintained.upgrade ? "Upgrade" : "Reboot"));
+  add("Wait until every node is Ready, every manager is reachable, and every service has all its replicas.");
+  if (maintained.order.spread_again.empty()) return section;
+  add("Spread these services again, because Swarm moves no task back by itself:");
+  add_spreading(maintained, section);
+  return section;
 }
 
 std::vector<std::string> nodes_where(const model::Topology& topology, bool (*is)(const model::Pool&)) {
@@ -125,13 +149,29 @@ void add_note(const std::vector<std::string>& names, std::string_view words, std
   if (!names.empty()) notes.push_back(fmt::format(fmt::runtime(words), text::enumerate(names)));
 }
 
+bool is_interrupted(const failure::ApprovedService& service) {
+  return service.replicas == 1 && service.need == failure::Need::needed && !service.strays() && !service.starts_first;
+}
+
 void add_service_notes(const Maintained& maintained, std::vector<std::string>& notes) {
   using Service = failure::ApprovedService;
   const auto add = [&](bool (*is)(const Service&), std::string_view words) {
     add_note(services_where(maintained, is), words, notes);
   };
-  add([](const Service& each) { return each.replicas == 1 && each.need == failure::Need::needed && !each.strays(); },
+  add(is_interrupted,
       "A drain interrupts each service with one replica: {}. The script stops there, unless --allow names it.");
+  add([](const Service& each) { return is_interrupted(each) && each.updatable; },
+      "If two tasks of {} may run at once, set the update order to start-first and add a health check. The script then "
+      "moves the task without a gap.");
+  add(moves_without_gap, "Before a drain, the script moves the only task of {} without a gap.");
+  add([](const Service& each) { return each.starts_first && !each.waits_for_tasks(); },
+      "With the update order start-first, {} can move before a drain without a gap: pause the node, and run `docker "
+      "service update --force`. But without a health check, Swarm stops the old task as soon as the new container "
+      "starts. Add one, and the script moves the task. If the image has one, give the script --allow update:SERVICE.");
+  add([](const Service& each) { return each.updatable && each.replicas > 1 && !each.waits_for_tasks(); },
+      "The script forces no update of {}, not even to spread or move tasks: without a health check or an update delay, "
+      "Swarm stops the next task before the new one serves. Add one of them. If the image has a health check, give "
+      "the script --allow update:SERVICE.");
   add([](const Service& each) { return each.strays() && each.has_data; },
       "Tasks of {} start on another node without their data. First constrain them to the nodes that have it.");
   add([](const Service& each) { return each.strays() && !each.has_data; },
@@ -212,7 +252,10 @@ report::Story maintenance_story(const Maintained& maintained, int columns, bool 
                       risks_section("New with " + upgrade->target, upgrade->after, upgrade->found_after, false)};
   story.sections.push_back(batches_section(maintained, only_warnings));
   const model::Cluster& cluster = maintained.layout.cluster;
-  if (!only_warnings) story.sections.push_back(routine_section(maintained));
+  if (!only_warnings) {
+    story.sections.push_back(routine_section(maintained));
+    story.sections.push_back(single_copy_section(maintained));
+  }
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
   if (maintained.layout.stack.name == model::kUnknownStack && cluster.as_written)

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/changes/migration_formats.hpp"
 #include "planner/output/report/story.hpp"
@@ -47,14 +48,31 @@ std::string label_title(const Step& step, const migration::Host& host, const std
                      step.availability ? ", and set its availability to " + availability : "");
 }
 
-void add_cautions(const migration::Effect& effect, Section& section) {
-  const auto add = [&](const std::vector<std::string>& names, std::string_view sentence) {
-    if (!names.empty())
-      section.blocks.emplace_back(
-          Paragraph{fmt::format(fmt::runtime(sentence), text::enumerate(names)), "CAREFUL:", "", 1});
+/// The deployed names of the services that the script moves before a drain, without being asked.
+std::set<std::string> moved_first(const Migrated& migrated) {
+  std::set<std::string> names;
+  for (const failure::ApprovedService& service : migrated.plan.approved.services)
+    if (service.starts_first && service.waits_for_tasks())
+      names.insert(stackfile::deployed_name(migrated.from.stack.name, service.name));
+  return names;
+}
+
+std::vector<Paragraph> cautions_of(const Step& step, const std::set<std::string>& moved_first) {
+  std::vector<Paragraph> cautions;
+  const auto add = [&](const std::vector<std::string>& names, std::string_view sentence, const char* lead) {
+    if (!names.empty()) cautions.push_back({fmt::format(fmt::runtime(sentence), text::enumerate(names)), lead, "", 1});
   };
-  add(effect.single, "the only replica of {} may run here. The script stops if it does: add a replica first.");
-  add(effect.data, "a task of {} that stops here leaves its data behind. The script stops if one runs here.");
+  std::vector<std::string> moved, interrupted;
+  for (const std::string& name : step.effect.single)
+    (step.action == Action::drain && moved_first.contains(name) ? moved : interrupted).push_back(name);
+  add(moved, "If the only replica of {} runs here, the script first moves it without a gap.", "");
+  add(interrupted,
+      "the only replica of {} may run here. The script stops if it does, unless --allow accepts the pause.",
+      "CAREFUL:");
+  add(step.effect.data, "a task of {} that stops here leaves its data behind. The script stops if one runs here.",
+      "CAREFUL:");
+  for (const std::string& clause : step.effect.cautions) add({clause}, "{}.", "CAREFUL:");
+  return cautions;
 }
 
 Section verdict_of(const Migrated& migrated) {
@@ -74,9 +92,13 @@ Section verdict_of(const Migrated& migrated) {
     add("INCOMPLETE:", fmt::format("the layouts put {} into different failure domains, and no step moves a machine. "
                                    "See the notes.",
                                    plan.all.hosts[plan.all.disputed.front().first].name));
-  if (plan.steps.empty() && plan.is_complete() && migration::changes_heartbeat(migrated.from, migrated.to))
+  if (!plan.resized.empty())
+    add("SIZES CHANGE:", fmt::format("no step resizes a machine. The notes say how to resize {}, one at a time.",
+                                     text::counted(static_cast<int>(plan.resized.size()), "machine")));
+  const bool idle = plan.steps.empty() && plan.is_complete() && plan.resized.empty();
+  if (idle && migration::changes_heartbeat(migrated.from, migrated.to))
     add("ONLY THE HEARTBEAT CHANGES:", "the notes have the command.");
-  else if (plan.steps.empty() && plan.is_complete())
+  else if (idle)
     add("NOTHING TO DO:", "both layouts have the same nodes, roles, labels and availability.");
   else if (plan.stages.size() == 1)
     add("", "The managers stay the same.");
@@ -94,15 +116,18 @@ Section verdict_of(const Migrated& migrated) {
 }
 
 /// Steps that change no role share one line on what the Swarm tolerates.
-Section steps_of(const Migration& plan, bool only_warnings) {
+Section steps_of(const Migrated& migrated, bool only_warnings) {
+  const Migration& plan = migrated.plan;
+  const std::set<std::string> moved = moved_first(migrated);
   Section section{"Steps", {}};
   std::size_t first = 0;
   for (std::size_t i = 0; i < plan.steps.size(); ++i) {
     const Step& step = plan.steps[i];
     const bool exposed = step.changes_role() && plan.stages[step.stage].is_exposed();
-    if (only_warnings && !exposed && step.effect.single.empty() && step.effect.data.empty()) continue;
+    const std::vector<Paragraph> cautions = cautions_of(step, moved);
+    if (only_warnings && !exposed && cautions.empty()) continue;
     section.blocks.emplace_back(Paragraph{title_of(plan, step) + ".", "", fmt::format("{}.", i + 1), 0});
-    add_cautions(step.effect, section);
+    section.blocks.insert(section.blocks.end(), cautions.begin(), cautions.end());
     if (only_warnings && !exposed) continue;
     if (!step.changes_role() && i + 1 < plan.steps.size() && !plan.steps[i + 1].changes_role()) continue;
     const Stage& stage = plan.stages[step.stage];
@@ -116,7 +141,8 @@ Section steps_of(const Migration& plan, bool only_warnings) {
   return section;
 }
 
-Section held_back_of(const Migration& plan) {
+Section held_back_of(const Migrated& migrated) {
+  const Migration& plan = migrated.plan;
   Section section{"Not in the steps", {}};
   for (const migration::HeldBack& held : plan.held_back) section.blocks.emplace_back(plain(reason_of(plan, held)));
   if (std::ranges::any_of(plan.held_back, [](const migration::HeldBack& held) {
@@ -126,6 +152,14 @@ Section held_back_of(const Migration& plan) {
   section.blocks.emplace_back(
       plain("After the steps, move these services and their data to nodes that stay, or remove them. Then plan the "
             "rest from a new snapshot."));
+  const auto may_be_spared = [](const migration::HeldBack& held) { return held.effect.may_be_spared; };
+  const bool seen = migrated.from.cluster.live && migrated.from.cluster.live->shows_tasks;
+  if (!seen && std::ranges::any_of(plan.held_back, may_be_spared)) {
+    section.blocks.emplace_back(
+        plain(fmt::format("{} does not show where the tasks run. If they are on nodes that stay, this plans all steps:",
+                          migrated.from.file)));
+    section.blocks.emplace_back(report::Command{"swarmplan migrate --live " + text::shell_word(migrated.to.file), 0});
+  }
   return section;
 }
 
@@ -174,13 +208,13 @@ std::string tolerance_of(const Migration& plan, const Stage& stage) {
 }
 
 std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
-  std::vector<std::string> reasons = held.effect.quorums;
-  reasons.insert(reasons.end(), held.effect.others.begin(), held.effect.others.end());
+  std::vector<std::string> reasons = held.effect.stops;
   if (!held.effect.stranded.empty())
     reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
   const char* done = held.action == Action::drain     ? "drained"
                      : held.action == Action::promote ? "promoted"
                      : held.action == Action::demote  ? "demoted"
+                     : held.action == Action::leave   ? "removed"
                                                       : "relabelled";
   return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name, done, text::enumerate(reasons));
 }
@@ -192,8 +226,8 @@ report::Story migration_story(const Migrated& migrated, int columns, bool only_w
                       fmt::format("{} to {}", migrated.from.file, migrated.to.file),
                       {verdict_of(migrated)},
                       columns};
-  if (!plan.steps.empty()) story.sections.push_back(steps_of(plan, only_warnings));
-  if (!plan.held_back.empty()) story.sections.push_back(held_back_of(plan));
+  if (!plan.steps.empty()) story.sections.push_back(steps_of(migrated, only_warnings));
+  if (!plan.held_back.empty()) story.sections.push_back(held_back_of(migrated));
   if (!plan.notes.empty()) story.sections.push_back({"Notes", {}});
   for (const std::string& note : plan.notes) story.sections.back().blocks.emplace_back(Paragraph{note, "", "-", 0});
   if (!plan.steps.empty() && !only_warnings)

@@ -5,6 +5,8 @@
 #include <utility>
 
 #include "embedded/approve_step.sh.hpp"
+#include "embedded/compare_swarm.sh.hpp"
+#include "embedded/move_tasks.sh.hpp"
 #include "embedded/watch_swarm.sh.hpp"
 #include "planner/output/scripts/machine_lines.hpp"
 
@@ -15,9 +17,10 @@ Shell line_of(const Shell& start, const std::vector<std::string>& words) {
   return "  " + start + (words.empty() ? "" : " " + Shell::join(words, " ")) + "\n";
 }
 
-/// The words that approve_step.sh knows.
+/// The words that compare_swarm.sh explains.
 std::vector<std::string> occasions_of(const failure::ApprovedService& service, bool spread) {
   std::vector<std::string> words;
+  if (service.starts_first) words.emplace_back("start-first");
   if (service.updatable && service.replicas > 1 && service.need != failure::Need::optional)
     words.emplace_back("gathered");
   if (service.updatable && service.few_restarts) words.emplace_back("drain");
@@ -38,7 +41,9 @@ Shell seat_word(const migration::Side& layout, const failure::Seat& seat) {
 void append_watch_functions(Shell& script, std::string_view name, const model::Network& network) {
   scripts::append_remote_functions(script, name, network);
   script += embedded::watch_swarm_sh::functions;
+  script += embedded::compare_swarm_sh::functions;
   script += embedded::approve_step_sh::functions;
+  script += embedded::move_tasks_sh::functions;
 }
 
 Shell warnings_function(report::Story story) {
@@ -53,7 +58,7 @@ Shell warnings_function(report::Story story) {
 }
 
 Shell nodes_function(const Shell& lines) {
-  return embedded::approve_step_sh::key + ("approved_nodes() {\n" + lines + "}\n");
+  return embedded::compare_swarm_sh::key + ("approved_nodes() {\n" + lines + "}\n");
 }
 
 Shell machine_line(const std::string& name, std::string_view state, const std::string& address,
@@ -76,6 +81,8 @@ Shell service_lines(const migration::Side& layout, const failure::ApprovedState&
     lines += Shell("  service {} {} {}\n", name, kNeeds[static_cast<std::size_t>(service.need)], service.replicas);
     if (service.mounts) lines += line_of("moves " + name, *service.mounts);
     if (service.hold) lines += line_of(Shell("stays {} {}", name, service.hold->nodes), service.hold->settings);
+    if (service.checked) lines += Shell("  checked {}\n", name);
+    if (service.delay_s > 0) lines += Shell("  delayed {} {}\n", name, service.delay_s);
     const bool again = spread.contains(stackfile::deployed_name(layout.stack.name, service.name));
     if (const std::vector<std::string> when = occasions_of(service, again); !when.empty())
       lines += line_of("updates " + name, when);

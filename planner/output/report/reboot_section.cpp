@@ -2,8 +2,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
+#include <span>
 
+#include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -42,24 +45,40 @@ void add_batches(const model::Topology& topology, const application::Application
   }
 }
 
+/// True if all tasks of the service are known to run on the nodes of the batch.
+bool is_all_in(const application::Application& application, const application::Part& part,
+               const failure::RebootBatch& batch) {
+  if (part.kind != application::Kind::service || !part.checked() || !application::is_determined(application, part))
+    return false;
+  return std::ranges::all_of(application::member_spots(application, part), [&](application::SpotIndex spot) {
+    const std::optional<model::NodeIndex>& node = application.spots[spot].node;
+    return node && std::ranges::count(batch.nodes, *node) > 0;
+  });
+}
+
 }  // namespace
 
 std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch) {
   std::map<State, std::vector<std::string>> names;
-  std::vector<std::string> interrupted = batch.needs.interrupted, effects;
+  std::vector<std::string> interrupted = batch.needs.interrupted, emptied, effects;
   for (const auto& [index, outcome] : batch.needs.parts) {
     const application::Part& part = application.parts[index];
     std::erase(interrupted, part.id);
-    if (outcome.state == State::unknown ||
-        (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
+    if (outcome.state == State::unknown && is_all_in(application, part, batch))
+      emptied.push_back(part.id);
+    else if (outcome.state == State::unknown ||
+             (part.kind != application::Kind::quorum && part.kind != application::Kind::entry))
       names[outcome.state].push_back(part_name(part));
   }
+  for (const application::Part& part : interrupted.empty() ? std::span<const application::Part>() : application.parts)
+    if (is_all_in(application, part, batch) && std::erase(interrupted, part.id) > 0) emptied.push_back(part.id);
   const std::vector<std::string>& stopped = names[State::stops];
   if (!batch.quorum) effects.emplace_back("leaves the managers without a quorum");
   if (!batch.needs.quorums.empty())
     effects.push_back("can leave " + text::enumerate(batch.needs.quorums) + " without a quorum");
   if (!stopped.empty()) effects.push_back("stops " + text::enumerate(stopped));
   if (!names[State::may_stop].empty()) effects.push_back("can stop " + text::enumerate(names[State::may_stop]));
+  if (!emptied.empty()) effects.push_back("stops every task of " + text::enumerate(emptied));
   if (!interrupted.empty()) effects.push_back("can stop all replicas of " + text::enumerate(interrupted));
   if (!names[State::unknown].empty())
     effects.push_back("is not known to be safe for " + text::enumerate(names[State::unknown]));
@@ -67,6 +86,42 @@ std::vector<std::string> batch_effects(const application::Application& applicati
   if (batch.needs.room && stopped.empty()) effects.emplace_back("leaves some tasks without a node");
   if (effects.empty() && !batch.goals) effects.emplace_back("leaves no reserve for a failure that your goals cover");
   return effects;
+}
+
+std::vector<Block> move_first_commands(const std::string& node, const std::vector<std::string>& services, int depth) {
+  std::vector<Block> commands;
+  const auto add = [&](const std::vector<std::string>& words) {
+    commands.emplace_back(Command{text::shell_command(words), depth});
+  };
+  add({"docker", "node", "update", "--availability", "pause", node});
+  for (const std::string& service : services) add({"docker", "service", "update", "--force", service});
+  return commands;
+}
+
+Section move_first_section(const Simulated& simulated) {
+  Section section{"To avoid the interruption", {}};
+  if (simulated.move_first.empty()) return section;
+  std::vector<std::string> names, unchecked;
+  for (const failure::ApprovedService& service : simulated.move_first) {
+    names.push_back(service.name);
+    if (!service.waits_for_tasks()) unchecked.push_back(service.name);
+  }
+  section.blocks.emplace_back(plain(fmt::format(
+      "A drain ignores the update order of {}, which is start-first. Before the drain, pause each node, and let an "
+      "update start the new task before it stops the old one:",
+      text::enumerate(names))));
+  const std::vector<std::string>& drained = simulated.simulation.asked.drain;
+  const bool one_node = drained.size() == 1 &&
+                        std::ranges::count(simulated.cluster.topology.nodes, drained.front(), &model::Node::id) > 0;
+  std::ranges::move(move_first_commands(one_node ? drained.front() : "NODE", names, 0),
+                    std::back_inserter(section.blocks));
+  if (!unchecked.empty())
+    section.blocks.emplace_back(Paragraph{
+        fmt::format("without a health check in the service or its image, Swarm stops the old task of {} as soon as the "
+                    "new container starts.",
+                    text::enumerate(unchecked)),
+        "CAREFUL:", "", 0});
+  return section;
 }
 
 Section reboot_section(const model::Cluster& cluster, const application::Application& application,

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/analysis/edges/edges_after.hpp"
+#include "planner/analysis/failure/approved_state.hpp"
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/reboot_order.hpp"
@@ -31,6 +32,8 @@ struct Simulated {
   geodns::Load load_before = {}, load = {};               // empty where `dns` is
   std::vector<model::NodeIndex> in_doubt = {};            // managers that may be in a place that fails or is stopped
   application::Application application = {};              // the parts of `simulation.parts`, without their fatal losses
+  /// The services that a drain interrupts, and that an update could move first; with their deployed names.
+  std::vector<failure::ApprovedService> move_first = {};
 
   /// Returns whether `stop` is allowed; without one, whether the simulation holds.
   bool holds() const;
@@ -46,6 +49,12 @@ Section simulation_verdict(const Simulated& simulated);
 
 /// What stops while the batch is away, as clauses: "stops etcd". Empty if nothing does.
 std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch);
+
+/// Pauses the node, and moves services whose update order is start-first.
+std::vector<Block> move_first_commands(const std::string& node, const std::vector<std::string>& services, int depth);
+
+/// How to move Simulated::move_first.
+Section move_first_section(const Simulated& simulated);
 
 /// The batches in order, each with what it stops, and the commands for a batch.
 Section reboot_section(const model::Cluster& cluster, const application::Application& application,

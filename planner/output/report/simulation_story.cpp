@@ -238,6 +238,7 @@ Story simulation_story(const Simulated& simulated) {
         simulation_verdict(simulated), places_section(simulated),      drained_section(simulation.drained),
         sides_section(simulated),      edges_after_section(simulated), dns_after_section(simulated),
         load_after_section(simulated), goals_kept_section(simulated),  replacement_section(simulated)};
+    story.sections.push_back(move_first_section(simulated));
     for (Section& section : service_sections(simulated)) story.sections.push_back(std::move(section));
   }
   story.sections.push_back(limits_section(simulated));

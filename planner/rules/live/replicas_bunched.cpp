@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "planner/analysis/failure/rebalance.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/live/node_attributes.hpp"
 #include "planner/rules/may_run.hpp"
@@ -28,19 +29,56 @@ std::string_view place_of(const live::DumpedNode& node, std::string_view label) 
 using Nodes = std::vector<const live::DumpedNode*>;
 using NodesByPlace = std::map<std::string_view, Nodes>;
 
+/// What `rebalance` says of the service.
+struct Way {
+  std::string fix;
+  bool full = false;  // the nodes that may run it have no room
+};
+
 /// A forced update restarts every task, which some services do not get over.
-std::string fix_of(const live::DumpedService& service) {
+std::string update_words(const live::DumpedService& service, const failure::Rebalancing& rebalancing) {
   const bool updates = !service.update_state.empty() && !service.update_state.ends_with("completed");
   if (updates) return "let its update end first; then swarmplan rebalance prints the command that spreads the tasks";
-  if (service.placement_unknown || !service.volumes.empty())
-    return "if its tasks keep no data on their nodes: docker service update --force SERVICE; swarmplan rebalance lists "
-           "all such services";
-  return "docker service update --force SERVICE; swarmplan rebalance lists all such services";
+  const bool may_have_data = service.placement_unknown || !rebalancing.update.risk.empty();
+  return fmt::format("{}{}; swarmplan rebalance lists all such services, in an order that leaves room for each",
+                     may_have_data ? "if its tasks keep no data on their nodes: " : "",
+                     failure::command_of(rebalancing.update));
 }
+
+Way way_of(const live::DumpedService& service, const failure::Rebalance& rebalance) {
+  for (const failure::Rebalancing& each : rebalance.updates)
+    if (each.update.service == service.name) return {update_words(service, each)};
+  for (const failure::LeftUneven& each : rebalance.left_alone)
+    if (each.service == service.name)
+      return {fmt::format("move one member at a time, with the tools of {}: a forced update may take its quorum",
+                          each.quorum)};
+  if (std::ranges::count(rebalance.rescaled, service.name, &failure::Rescaling::service) > 0)
+    return {"make room by scaling down, and then scale up again; swarmplan rebalance prints the commands", true};
+  if (std::ranges::count(rebalance.stuck, service.name) > 0)
+    return {"add a node or reserve less, because a forced update would move nothing; then run swarmplan rebalance",
+            true};
+  return {"swarmplan rebalance prints the commands that spread the tasks"};
+}
+
+/// Plays the updates only if there is a finding.
+class Ways {
+ public:
+  explicit Ways(const Facts& facts) : facts_(facts) {}
+
+  Way of(const live::DumpedService& service) {
+    if (!rebalance_) rebalance_ = failure::find_rebalance(facts_.cluster, facts_.stack);
+    return way_of(service, *rebalance_);
+  }
+
+ private:
+  const Facts& facts_;
+  std::optional<failure::Rebalance> rebalance_;
+};
 
 /// A finding if some place has two tasks fewer than the fullest, and a node that takes one. Without a spread the places
 /// are nodes, and only one with more than half of the tasks counts.
-std::optional<text::Finding> judge(const live::DumpedService& service, const Nodes& on, const NodesByPlace& places) {
+std::optional<text::Finding> judge(const live::DumpedService& service, const Nodes& on, const NodesByPlace& places,
+                                   Ways& ways) {
   const std::string_view label = spread_label(service);
   std::map<std::string_view, std::size_t> tasks;
   for (const live::DumpedNode* node : on) ++tasks[place_of(*node, label)];
@@ -59,20 +97,26 @@ std::optional<text::Finding> judge(const live::DumpedService& service, const Nod
                               : fullest.first.empty()
                                   ? fmt::format("on nodes without the label {}", label)
                                   : fmt::format("where {} is {}", label, text::shortened(fullest.first));
+    const Way way = ways.of(service);
+    const std::string elsewhere = way.full
+                                      ? "the other nodes have no room for them"
+                                      : fmt::format("{} elsewhere could take some{}", live::name_of(**other),
+                                                    service.placement_unknown ? " unless a constraint forbids it" : "");
     return text::Finding{.severity = 2 * fullest.second > on.size() ? text::Severity::warning : text::Severity::info,
-                         .message = fmt::format(
-                             "{}: {}its {} tasks run {}, and {} elsewhere could take some{}: one loss stops {}",
-                             service.name, all ? "" : fmt::format("{} of ", fullest.second), on.size(), where,
-                             live::name_of(**other), service.placement_unknown ? " unless a constraint forbids it" : "",
-                             all ? "them all" : "more than its share"),
+                         .message = fmt::format("{}: {}its {} tasks run {}, and {}: one loss stops {}", service.name,
+                                                all ? "" : fmt::format("{} of ", fullest.second), on.size(), where,
+                                                elsewhere, all ? "them all" : "more than its share"),
                          .where = service.where,
                          .place = service.name,
-                         .help = fix_of(service)};
+                         .help = way.fix};
   }
   return {};
 }
 
-std::vector<text::Finding> check(const live::Dump& dump) {
+std::vector<text::Finding> check(const Facts& facts) {
+  if (!facts.dump) return {};
+  const live::Dump& dump = *facts.dump;
+  Ways ways(facts);
   std::map<std::string_view, const live::DumpedNode*> nodes;
   for (const live::DumpedNode& node : dump.nodes) nodes.emplace(node.id, &node);
   std::map<std::string_view, std::vector<const live::DumpedNode*>> tasks;  // by service: the node of each
@@ -87,7 +131,8 @@ std::vector<text::Finding> check(const live::Dump& dump) {
     NodesByPlace& places = by_label[spread_label(service)];
     if (places.empty())
       for (const live::DumpedNode& node : dump.nodes) places[place_of(node, spread_label(service))].push_back(&node);
-    if (std::optional<text::Finding> finding = judge(service, on, places)) findings.push_back(std::move(*finding));
+    if (std::optional<text::Finding> finding = judge(service, on, places, ways))
+      findings.push_back(std::move(*finding));
   }
   return findings;
 }

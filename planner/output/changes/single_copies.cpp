@@ -1,0 +1,180 @@
+// The short way to reboot the node of a service that has one replica and its data on that node.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/analysis/application/dependencies.hpp"
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/changes/maintenance_formats.hpp"
+
+namespace planner::changes {
+namespace {
+
+using application::Part;
+using report::Paragraph;
+using report::Section;
+
+constexpr std::size_t kNodesShown = 3;
+constexpr const char* kSomeNode = "NODE";
+
+struct SingleCopy {
+  const Part* part = nullptr;
+  std::string name;     // as deployed
+  bool pinned = false;  // it is certain to wait for its node
+  bool listed = false;  // only its image says that it has data
+  bool restarts = true;
+};
+
+struct OnNode {
+  std::string node;  // kSomeNode if the input does not show it
+  std::vector<SingleCopy> copies;
+};
+
+std::string node_of(const Maintained& maintained, const Part& part) {
+  if (!application::is_determined(maintained.application, part)) return kSomeNode;
+  const std::vector<application::SpotIndex> spots = application::member_spots(maintained.application, part);
+  const std::optional<model::NodeIndex> node = maintained.application.spots[spots.front()].node;
+  return node ? maintained.layout.cluster.topology.nodes[*node].id : kSomeNode;
+}
+
+/// Other nodes may have a label that the input does not show.
+bool is_pinned(const failure::ApprovedService& service, const model::Topology& topology) {
+  const auto is_label = [](const std::string& setting) { return setting.starts_with("node.labels."); };
+  return service.hold && !(topology.labels_unknown && std::ranges::any_of(service.hold->settings, is_label));
+}
+
+/// Databases first.
+std::vector<SingleCopy> single_copies(const Maintained& maintained) {
+  std::map<std::string_view, const Part*> parts;
+  for (const Part& part : maintained.application.parts)
+    if (part.kind == application::Kind::service && part.checked() && part.members == 1) parts.emplace(part.id, &part);
+  std::set<std::string_view> listed;
+  for (const model::Service& service : maintained.layout.stack.services)
+    if (service.listed) listed.insert(service.name);
+  std::vector<SingleCopy> copies;
+  for (const failure::ApprovedService& service : maintained.approved.services) {
+    const auto found = parts.find(service.name);
+    if (found == parts.end() || service.replicas != 1 || service.need != failure::Need::needed) continue;
+    const bool guessed = listed.contains(service.name) && found->second->store;
+    if (!service.has_data && !guessed) continue;
+    copies.push_back({found->second, stackfile::deployed_name(maintained.layout.stack.name, service.name),
+                      is_pinned(service, maintained.layout.cluster.topology), guessed, !service.few_restarts});
+  }
+  std::ranges::stable_sort(copies, {}, [](const SingleCopy& each) { return each.part->importance; });
+  return copies;
+}
+
+std::vector<OnNode> by_node(const Maintained& maintained) {
+  std::vector<OnNode> nodes;
+  std::map<std::string, std::size_t> numbers;
+  for (SingleCopy& copy : single_copies(maintained)) {
+    const std::string node = node_of(maintained, *copy.part);
+    const std::size_t number = node == kSomeNode ? nodes.size() : numbers.emplace(node, nodes.size()).first->second;
+    if (number == nodes.size()) nodes.push_back({node, {}});
+    nodes[number].copies.push_back(std::move(copy));
+  }
+  return nodes;
+}
+
+std::vector<std::string> names_of(const OnNode& here) {
+  std::vector<std::string> names;
+  for (const SingleCopy& copy : here.copies) names.push_back(copy.name);
+  return names;
+}
+
+/// What stops, and for how long.
+std::string outage_words(const Maintained& maintained, const application::Users& all, const OnNode& here) {
+  const bool one = here.copies.size() == 1;
+  std::string words = fmt::format("{} {} one replica{}. {} down from the drain until the node is active again.",
+                                  text::enumerate(names_of(here)), one ? "has" : "have",
+                                  std::ranges::any_of(here.copies, &SingleCopy::listed)
+                                      ? ", and probably data on this node: a list of tasks does not show volumes"
+                                      : ", and data on this node",
+                                  one ? "It is" : "They are");
+  std::set<std::string> users;
+  for (const SingleCopy& copy : here.copies)
+    for (const Part* user : all.of(*copy.part).direct)
+      users.insert(stackfile::deployed_name(maintained.layout.stack.name, user->id));
+  if (users.empty()) return words;
+  return fmt::format("{} Meanwhile {} cannot use {}.", words, text::enumerate({users.begin(), users.end()}),
+                     one ? "it" : "them");
+}
+
+class Steps {
+ public:
+  explicit Steps(Section& section) : section_(section) {}
+
+  void add(std::string words) { section_.blocks.emplace_back(Paragraph{std::move(words), "", next_marker(), 0}); }
+  void add_command(const std::vector<std::string>& words) {
+    section_.blocks.emplace_back(report::Command{text::shell_command(words), 1});
+  }
+
+ private:
+  std::string next_marker() { return fmt::format("{}.", ++number_); }
+
+  Section& section_;
+  int number_ = 0;
+};
+
+void add_pins(const OnNode& here, Steps& steps) {
+  if (std::ranges::all_of(here.copies, &SingleCopy::pinned)) return;
+  steps.add(
+      "A task that starts on another node has none of its data, so hold it to this one. That restarts nothing. Add the "
+      "constraint to the stack file too, or the next deploy removes it.");
+  for (const SingleCopy& copy : here.copies)
+    if (!copy.pinned)
+      steps.add_command({"docker", "service", "update", "--constraint-add", "node.hostname==" + here.node, copy.name});
+}
+
+void add_way(const Maintained& maintained, const application::Users& users, const OnNode& here, Section& section) {
+  const std::vector<std::string> names = names_of(here);
+  const bool known = here.node != kSomeNode;
+  section.blocks.emplace_back(Paragraph{outage_words(maintained, users, here),
+                                        known ? here.node + ":" : "The node of " + names.front() + ":", "", 0});
+  Steps steps(section);
+  if (!known) {
+    steps.add("This shows its name, for which NODE stands below:");
+    steps.add_command({"docker", "service", "ps", "--filter", "desired-state=running", names.front()});
+  }
+  add_pins(here, steps);
+  steps.add(fmt::format("Do all that needs no restart first. Then drain the node, {} it, and make it active again:",
+                        maintained.upgrade ? "upgrade" : "reboot"));
+  steps.add_command({"docker", "node", "update", "--availability", "drain", here.node});
+  steps.add_command({"docker", "node", "update", "--availability", "active", here.node});
+  for (const SingleCopy& copy : here.copies)
+    if (!copy.restarts) steps.add_command({"docker", "service", "update", "--force", copy.name});
+  steps.add(fmt::format("This must show Running on {}. Then read some data that was there before.", here.node));
+  std::vector<std::string> list{"docker", "service", "ps", "--filter", "desired-state=running"};
+  list.insert(list.end(), names.begin(), names.end());
+  steps.add_command(list);
+}
+
+}  // namespace
+
+Section single_copy_section(const Maintained& maintained) {
+  std::vector<OnNode> nodes = by_node(maintained);
+  std::set<std::string> in_order{kSomeNode};
+  for (const failure::RebootBatch& batch : maintained.order.batches)
+    for (std::string& name : names_in(maintained, batch)) in_order.insert(std::move(name));
+  if (!maintained.layout.cluster.has_layout())
+    for (OnNode& here : nodes) here.node = kSomeNode;
+  std::erase_if(nodes, [&](const OnNode& here) { return !in_order.contains(here.node); });
+  Section section{"Nodes with the only copy of some data", {}};
+  const application::Users users(maintained.application);
+  std::vector<std::string> others;
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    if (i < kNodesShown)
+      add_way(maintained, users, nodes[i], section);
+    else
+      for (const SingleCopy& copy : nodes[i].copies) others.push_back(copy.name);
+  }
+  if (!others.empty())
+    section.blocks.emplace_back(report::plain("The same holds for the nodes of " + text::enumerate(others) + "."));
+  return section;
+}
+
+}  // namespace planner::changes
