@@ -13,13 +13,20 @@ locals {
   roles     = toset([for machine in var.machines : machine.role])
   user_data = file("${path.module}/plan/cloud-init.yaml")
 
-  # Each machine gets the first type that is large enough.
+  # `memory` in a spec is what is left for tasks. These figures leave an eighth of the memory that AWS names to the
+  # hypervisor, Linux and the engine.
   types = [
-    { name = "t3.medium", cpus = 2, memory_mib = 4096 },
-    { name = "m6i.large", cpus = 2, memory_mib = 8192 },
-    { name = "m6i.xlarge", cpus = 4, memory_mib = 16384 },
-    { name = "m6i.2xlarge", cpus = 8, memory_mib = 32768 },
+    { name = "t3.medium", cpus = 2, memory_mib = 3584 },
+    { name = "m6i.large", cpus = 2, memory_mib = 7168 },
+    { name = "m6i.xlarge", cpus = 4, memory_mib = 14336 },
+    { name = "m6i.2xlarge", cpus = 8, memory_mib = 28672 },
   ]
+
+  # For each machine, the first type that is large enough.
+  wanted_type = { for name, machine in var.machines : name => try([
+    for type in local.types : type.name
+    if type.cpus >= coalesce(machine.cpus, 0) && type.memory_mib >= coalesce(machine.memory_mib, 0)
+  ][0], null) }
 
   rules = merge([for name, flow in var.flows : {
     for pair in setproduct(flow.to_roles, concat(flow.from_roles, [for cidr in flow.from_cidrs : cidr if !strcontains(cidr, ":")])) :
@@ -86,13 +93,25 @@ data "aws_ami" "debian" {
   }
 }
 
-resource "aws_instance" "machine" {
+# A new instance type stops the machine. So each keeps its type, whatever the spec says, until you name it:
+#   tofu apply -replace='terraform_data.size["NAME"]'
+resource "terraform_data" "size" {
   for_each = var.machines
-  ami      = data.aws_ami.debian.id
-  instance_type = [
-    for type in local.types : type.name
-    if type.cpus >= coalesce(each.value.cpus, 0) && type.memory_mib >= coalesce(each.value.memory_mib, 0)
-  ][0]
+  input    = local.wanted_type[each.key]
+
+  lifecycle {
+    ignore_changes = [input]
+    precondition {
+      condition     = local.wanted_type[each.key] != null
+      error_message = "No instance type in main.tf is large enough for ${each.key}."
+    }
+  }
+}
+
+resource "aws_instance" "machine" {
+  for_each               = var.machines
+  ami                    = data.aws_ami.debian.id
+  instance_type          = terraform_data.size[each.key].input
   subnet_id              = aws_subnet.zone[each.value.zone].id
   private_ip             = each.value.address
   vpc_security_group_ids = [aws_security_group.role[each.value.role].id]
@@ -119,6 +138,11 @@ resource "aws_instance" "machine" {
 
 output "machines" {
   value = { for name, machine in aws_instance.machine : name => { address = machine.private_ip, public = machine.public_ip } }
+}
+
+# The machines that do not yet have the size of the spec, each with the type that it will get.
+output "to_resize" {
+  value = { for name, type in local.wanted_type : name => type if type != terraform_data.size[name].input }
 }
 
 output "network" {

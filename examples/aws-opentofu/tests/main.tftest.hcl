@@ -20,7 +20,7 @@ run "the_plan_becomes_machines" {
   }
   assert {
     condition     = aws_instance.machine["eu-central-1-a-worker-1"].instance_type == "m6i.large"
-    error_message = "A worker must get 8 GiB."
+    error_message = "A worker must get a machine of 8 GiB."
   }
   assert {
     condition     = toset([for rule in aws_vpc_security_group_ingress_rule.flow : rule.from_port if rule.cidr_ipv4 != null]) == toset([22, 80])
