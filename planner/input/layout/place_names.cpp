@@ -5,6 +5,7 @@
 #include "planner/base/docker/address.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/ssh_key.hpp"
 
 namespace planner::layout {
 namespace {
@@ -38,6 +39,14 @@ bool is_host_pattern(std::string_view text) {
     text.remove_prefix(close + 1);
   }
   return is_host_name(bare);
+}
+
+/// The Base64 of a key begins with the length of its type, whose first three bytes are 0. resolve_login reads the rest.
+bool looks_like_public_key(std::string_view written) {
+  const std::string_view line = text::key_line(written);
+  const std::string_view type = line.substr(0, line.find_first_of(" \t"));
+  if (!type.starts_with("ssh-") && !type.starts_with("ecdsa-") && !type.starts_with("sk-")) return false;
+  return text::key_line(line.substr(type.size())).starts_with("AAAA") && line.find_first_of("\r\n") == line.npos;
 }
 
 bool is_not_empty(std::string_view text) { return !text.empty(); }
@@ -78,11 +87,7 @@ bool is_version(std::string_view text) {
 }
 
 bool is_address(std::string_view text) {
-  if (docker::parse_ipv4(text)) return true;
-  if (text.size() < 2 || text.size() > 45 || text.find(':') == std::string_view::npos) return false;
-  return std::all_of(text.begin(), text.end(), [](char c) {
-    return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'f') || (c >= 'A' && c <= 'F') || c == ':' || c == '.';
-  });
+  return text.find_first_not_of("0123456789abcdefABCDEF:.") == std::string_view::npos && docker::parse_subnet(text);
 }
 
 std::string name_from_file(std::string_view file) {
@@ -118,15 +123,8 @@ const Grammar kNetwork{[](std::string_view text) {
                        "an IP network such as \"10.64.0.0/12\" or \"2001:db8::/32\"", "^[0-9A-Fa-f.:]+/[0-9]+$"};
 const Grammar kUserName{[](std::string_view text) { return is_name(text, 32, "_-", "") && text[0] > '9'; },
                         "1 to 32 of A-Z a-z 0-9 _ -, the first a letter", "^[A-Za-z][A-Za-z0-9_-]{0,31}$"};
-/// The base64 of a key begins with the length of its type, whose first three bytes are 0.
-const Grammar kPublicKey{[](std::string_view text) {
-                           const std::string_view type = text.substr(0, text.find('-'));
-                           const bool typed = type == "ssh" || type == "ecdsa" || type == "sk";
-                           return typed && text.find(" AAAA") == text.find(' ') && text.find(' ') != text.npos &&
-                                  text.find_first_of("\r\n") == text.npos;
-                         },
-                         "the line of a public key file, which begins like \"ssh-ed25519 AAAA\"",
-                         "^(ssh|ecdsa|sk)-[^ ]* AAAA[^\\r\\n]*$"};
+const Grammar kPublicKey{looks_like_public_key, "the line of a public key file, which begins like \"ssh-ed25519 AAAA\"",
+                         "^\\s*(ssh|ecdsa|sk)-\\S*[ \\t]+AAAA[^\\r\\n]*\\s*$"};
 const Grammar kServiceName{docker::is_service_name, "1 to 63 of A-Z a-z 0-9 _ -, the first and last a letter or digit",
                            "^[A-Za-z0-9]([A-Za-z0-9_-]*[A-Za-z0-9])?$"};
 const Grammar kGoDuration{is_service_duration, "a duration as Docker takes it, such as \"10s\" or \"1m30s\"",

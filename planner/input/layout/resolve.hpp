@@ -78,6 +78,7 @@ void resolve_availability(Resolver& resolver);
 void resolve_links(Resolver& resolver);
 void resolve_latency(Resolver& resolver);
 void resolve_network(Resolver& resolver);
+void resolve_login(Resolver& resolver);
 void resolve_services(Resolver& resolver);
 void resolve_quorums(Resolver& resolver);
 void resolve_data_plane(Resolver& resolver);
@@ -127,7 +128,7 @@ std::vector<std::string> find_countries(Resolver& resolver, const Located<std::s
 /// Reports user labels that Swarm cannot use or that swarmplan sets itself.
 void check_labels(Resolver& resolver, const TextMap& labels);
 void resolve_node_labels(Resolver& resolver);  // of [cluster]; it changes the numbers of the pools
-void check_level_labels(Resolver& resolver);  // once all places exist
+void check_level_labels(Resolver& resolver);   // once all places exist
 
 /// Sorts labels; for a duplicate key the last entry wins.
 model::Labels merge_labels(const TextMap& labels);

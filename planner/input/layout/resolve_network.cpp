@@ -61,9 +61,7 @@ void resolve_network(Resolver& resolver) {
   if (spec && spec->wireguard_port) network.wireguard_port = static_cast<int>(spec->wireguard_port->value);
   if (spec)
     for (const Located<std::string>& from : spec->ssh_from) network.ssh_from.push_back(from.value);
-  if (spec)
-    for (const Located<std::string>& key : spec->ssh_keys) network.ssh_keys.push_back(key.value);
-  network.ssh_user = spec && spec->ssh_user ? spec->ssh_user->value : network.ssh_keys.empty() ? "" : "swarm";
+  resolve_login(resolver);
   if (spec && spec->dispatcher_heartbeat)
     network.dispatcher_heartbeat =
         model::StatedTime{spec->dispatcher_heartbeat->value, spec->dispatcher_heartbeat->where};
