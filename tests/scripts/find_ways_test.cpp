@@ -54,6 +54,13 @@ TEST_CASE("outputs of many shapes give the private address to the Swarm and the 
       {"ipv4_address": "203.0.113.2", "name": "w", "private_ip": "192.0.2.2", "gateway": "192.0.2.254"}])");
   for (const std::string& hosts :
        {outputs({{"machines", kMachines}}), kMachines.dump(), outputs(by_kind), outputs({{"servers", listed}}),
+        outputs({{"machines", kMachines}, {"bastion_instance_type", "t3.micro"}, {"bastion_cidr", "192.0.2.0/24"}}),
+        outputs({{"machines", kMachines}, {"jumpstart_host", "a.example"}, {"bastion_image", "debian-12.5"}}),
+        std::string("name;cpus;address;public\nm;0,5;192.0.2.1;203.0.113.1\nw;0,5;192.0.2.2;203.0.113.2\n"),
+        std::string("name\t\tnote\tip\tpublic\nm\t\ta, b; c\t192.0.2.1\t203.0.113.1\nw\t\t\t192.0.2.2\t203.0.113.2\n"),
+        std::string("name\t\taddress\t\tpublic\nm\t192.0.2.1\t203.0.113.1\nw\t192.0.2.2\t203.0.113.2\n"),
+        std::string("name,note,private_ip,public-ip\nm,\"#1\",192.0.2.1,203.0.113.1\nw,a;b,192.0.2.2,203.0.113.2\n"),
+        std::string("name ip public note\nm 192.0.2.1 203.0.113.1 a, b\nw,192.0.2.2,203.0.113.2\n"),
         std::string("name,role,address,public\r\n'm,x,192.0.2.1,203.0.113.1\r\nw,x,192.0.2.2,203.0.113.2\r\n")}) {
     Cloud cloud;
     const Run run = cloud.bootstrap(hosts);
@@ -73,6 +80,17 @@ TEST_CASE("what is wrong with the outputs is reported before any machine is aske
            {outputs({{"ips", {{"m", "10.0.1.2"}, {"w", "192.0.2.2"}}}}), "m: its address 10.0.1.2 lies in"},
            {outputs({{"a", {{"m", "192.0.2.1"}}}, {"b", {{"m", "192.0.2.9"}}}}), "m has the addresses 192.0.2.1 and"},
            {outputs({{"machines", kMachines}, {"jump_host", "x';id'"}}), "the jump host must be"},
+           {outputs({{"machines", kMachines}, {"bastion_ip", "203.0.113.256"}}), "the output bastion_ip: the jump"},
+           {outputs({{"machines", kMachines}, {"jump_host", "gate:70000"}}), "the output jump_host: the jump"},
+           {R"({"m": {"address": "192.0.2", "public": "203.0.113.1"}})", "192.0.2 is not the address of a machine"},
+           {R"({"m": "192.0.2.1", "w": "192.0.2.1"})", "w and m both have the address 192.0.2.1"},
+           {"m 192.0.2.1\nw 192.0.2.1\n", "w and m both have the address 192.0.2.1"},
+           {"name,ip,public\nm,192.0.2.1,203.0.113.1\nw,192.0.2.1,203.0.113.2\n", "both have the address 192.0.2.1"},
+           {"name,ip,public\nm,192.0.2.1,203.0.113.1\nw,192.0.2.2,203.0.113.1\n", "both have the address 203.0.113.1"},
+           {"m 192.0.2.1\nm 192.0.2.2\n", "m has two rows with different addresses"},
+           {"name,cpus,address\nm,0,5,192.0.2.1\n", "5 is not the address of a machine"},
+           {"name,address\nm,192.0.2.1 5\n", "192.0.2.1 5 is not the address of a machine"},
+           {"name,lan\nm,192.0.2.1\n", "none of the columns \"name lan\" is understood"},
            {whole.substr(0, whole.size() - 9), "its JSON is cut off"},
            {"{}", "it has no address for any machine"}}) {
     Cloud cloud;
@@ -82,6 +100,28 @@ TEST_CASE("what is wrong with the outputs is reported before any machine is aske
     CHECK(has(run.output, said));
     CHECK(cloud.read("sent").empty());
   }
+}
+
+TEST_CASE("an address of --hosts is one that a machine can have") {
+  const std::string script = bootstrap_of(kSpec);
+  const auto is_refused = [&](const std::string& address) {
+    FakeSwarm swarm;
+    swarm.write("hosts", "m " + address + " 0.0.0.0\n");
+    return has(swarm.run(script, "--dry-run --hosts hosts", kOn).output, "expected NAME ADDRESS");
+  };
+  for (const std::string good :
+       {"192.0.2.255", "2001:DB8::1", "2001:db8:0:0:0:0:0:1", "::ffff:192.0.2.1", "2001:db8::"})
+    CHECK_MESSAGE(!is_refused(good), good);
+  for (const std::string bad : {"5", "cafe", "192.0.2", "192.0.2.256", "192.0.02.1", "192.0.2.1.", "192.0.2.1:22",
+                                "0.0.0.0", "224.0.0.1", "::", "2001:db8:1", "2001::db8::1", "1:2:3:4::5:6:7:8"})
+    CHECK_MESSAGE(is_refused(bad), bad);
+}
+
+TEST_CASE("a column of addresses that is not understood is named") {
+  Cloud cloud;
+  const Run run = cloud.bootstrap("name,address,wan\nm,192.0.2.1,203.0.113.1\nw,192.0.2.2,203.0.113.2\n", "192.0.2.");
+  CHECK(run.code == 0);
+  CHECK(has(run.output, "the column \"wan\" is ignored"));
 }
 
 TEST_CASE("through a jump host, or on request, ssh goes to the private addresses") {

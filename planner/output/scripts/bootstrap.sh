@@ -97,6 +97,7 @@ check_pools() {
 check_addresses() {
   local name missing=() absent=()
   find_ways address_of_machine replace "${machines[@]}"
+  ((${#hosts_files[@]} == 0)) || refuse_shared address_of_machine "${machines[@]}"
   check_pools
   for name in "${machines[@]}"; do
     if [[ $has_json && -z ${listed_address[$name]+listed} ]]; then

@@ -115,37 +115,88 @@ way_options() {
   done
 }
 
-# Prints machine|NAME|ADDRESS|PUBLIC|LISTEN|REST for each row, also of a table as spreadsheets save it: quotes, commas
-# or semicolons, and a heading that gives the order of the columns.
+# Prints machine|NAME|ADDRESS|PUBLIC|LISTEN|REST for each row, also of a table as spreadsheets save it. A heading gives
+# the separator and the order of the columns. Prints ignored|HEADING for a column of addresses that is not understood.
 rows_of_table() {
-  local line cells i name=0 address='' public='' listen=''
-  while IFS= read -r line || [[ $line ]]; do
-    line=${line%%#*} line=${line//\|/ }
-    while [[ $line =~ ^([^\"]*)\"([^\"]*)\"(.*)$ ]]; do
-      line=${BASH_REMATCH[1]}${BASH_REMATCH[2]//[,;]/ }${BASH_REMATCH[3]}
-    done
-    [[ -z $address || $line != *$'\t'* ]] || line=${line//$'\t'/,}
-    if [[ $line == *[,\;$'\t']* ]]; then IFS=$',;\t' read -ra cells <<<"${line// /}"; else read -ra cells <<<"$line"; fi
-    if [[ $line == sep=* || $line != *[[:alnum:]]* ]]; then
-      continue
-    elif [[ $address ]]; then
-      line="${cells[address]-}|${public:+${cells[public]-}}"
-      [[ $line == '|' && $public ]] || echo "machine|${cells[name]-}|$line|${listen:+${cells[listen]-}}"
-      continue
-    fi
-    for i in "${!cells[@]}"; do
-      case ${cells[i],,} in
-        name | host | hostname | node) name=$i ;;
-        address | ip | ipaddress) address=$i ;;
-        public | publicip | public_ip | publicaddress | public_address) public=$i ;;
-        listen*) listen=$i ;;
-      esac
-    done
-    [[ -z $address ]] || continue
-    read -ra cells <<<"${line//[,;]/ }"
-    echo "machine|${cells[0]}|${cells[1]-}||${cells[2]-}|${cells[3]-}"
-    name=0 public='' listen=''
-  done
+  awk '
+    function without_quotes(line,   inside) {
+      while (match(line, /"[^"]*"/)) {
+        inside = substr(line, RSTART + 1, RLENGTH - 2)
+        gsub(/[,;#\t]/, " ", inside)
+        line = substr(line, 1, RSTART - 1) inside substr(line, RSTART + RLENGTH)
+      }
+      return line
+    }
+    function separator_of(line) {
+      if (index(line, "\t")) return "\t"
+      if (index(line, ";")) return ";"
+      if (index(line, ",")) return ","
+      return " "
+    }
+    function is_separated_by(line, separator) {
+      if (separator == " ") return line ~ /^[ \t]*[^,; \t]+[ \t]+[^,; \t]/
+      return index(line, separator)
+    }
+    function cut(line, separator, cells,   count, i) {
+      count = split(line, cells, separator)
+      for (i = 1; i <= count; i++) gsub(/^[ \t]+|[ \t]+$/, "", cells[i])
+      return count
+    }
+    function looks_like_address(cell) { return cell ~ /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+$|^[0-9a-fA-F:]*::[0-9a-fA-F:]*$/ }
+    function has_address(line) { return line ~ /[0-9]\.[0-9]+\.[0-9]|:[0-9a-fA-F]*:/ }
+    function kind_of(title) {
+      title = tolower(title)
+      gsub(/[^a-z0-9]/, "", title)
+      if (title ~ /^(name|host|hostname|node)$/) return "name"
+      if (title ~ /^(address|ip|ipaddress)$/) return "address"
+      if (title ~ /^(private|internal)(ip|ipv4)?(address|addr)?$/) return "private"
+      if (title ~ /^public(ip)?(address)?$/) return "public"
+      if (title ~ /^(public|external|floating|elastic)(ip|ipv4)(address|addr)?$/) return "external"
+      if (title ~ /^listen/) return "listen"
+      return ""
+    }
+    # Fills `titles` and `column`, and returns the number of columns.
+    function read_heading(line, separator,   count, i) {
+      split("", column)
+      count = cut(line, separator, titles)
+      for (i = 1; i <= count; i++) column[kind_of(titles[i])] = i
+      if (!column["name"]) column["name"] = 1
+      if (!column["address"]) column["address"] = column["private"]
+      if (!column["public"]) column["public"] = column["external"]
+      return count
+    }
+    function is_heading(line) {
+      if (has_address(line)) return 0
+      read_heading(line, separator_of(line))
+      return column["address"] || column["public"]
+    }
+    function is_understood(i) {
+      return i == column["name"] || i == column["address"] || i == column["public"] || i == column["listen"]
+    }
+    function print_row(line,   separator, cells, count, i) {
+      separator = separator_of(heading)
+      if (!is_separated_by(line, separator)) separator = separator_of(line)
+      count = cut(line, separator, cells)
+      if (count != read_heading(heading, separator_of(heading)) && separator == "\t" && heading ~ /\t\t/) {
+        read_heading(heading, "\t+") # the tabs align the columns
+        count = cut(line, "\t+", cells)
+      }
+      for (i = 1; i <= count; i++)
+        if (looks_like_address(cells[i]) && i in titles && !is_understood(i) && !told[i]++) print "ignored|" titles[i]
+      if (column["public"] && cells[column["address"]] cells[column["public"]] == "") return
+      print "machine|" cells[column["name"]] "|" cells[column["address"]] "|" cells[column["public"]] "|" cells[column["listen"]]
+    }
+    function print_line(line,   cells) {
+      gsub(/[,;]/, " ", line)
+      split(line, cells, " ")
+      if (kind_of(cells[1]) == "name" && !has_address(line)) print "heading|" line
+      else print "machine|" cells[1] "|" cells[2] "||" cells[3] "|" cells[4]
+    }
+    { line = without_quotes($0); sub(/[ \t]*#.*/, "", line); gsub(/\|/, " ", line) }
+    line ~ /^sep=/ || line !~ /[A-Za-z0-9]/ { next }
+    heading != "" { print_row(line); next }
+    is_heading(line) { heading = line; next }
+    { print_line(line) }'
 }
 
 # rows_of_json NAME...: the same of any outputs. An IP address belongs to the machine whose name is in a key above it, or
@@ -169,6 +220,18 @@ rows_of_json() {
       return (name, kind) in found ? found[name, kind] : ""
     }
     function any_of(name, first, second) { return (name, first) in found ? one(name, first) : one(name, second) }
+    function names_jump_host(key, text) { # bastion_public_ip, but not bastion_instance_type
+      if (key == "jump_host") return 1
+      if (key !~ /^(jump|bastion)(host|box|server)?[0-9]*([-_]|$)/) return 0
+      if (key ~ /private|internal|key|allow|source|gateway|subnet|mac_/) return 0
+      if (text !~ /[.:@]/) return 0
+      if (key !~ /[-_]/) return 1
+      if (key ~ /[-_](e?ips?|(ip)?v[46]|addr|address|public)$/) return 1
+      return key ~ /[-_](host|hostname|box|server|ssh|dns|dns_name|fqdn|endpoint)$/
+    }
+    function is_mistyped_address(key, text) {
+      return key ~ /(^|_)(ip|ipv4|address|public|private)$/ && text ~ /^[0-9]+(\.[0-9]*)+$/
+    }
     function add(name, kind, address) {
       sub(/\/.*/, "", address)
       if (address ~ /^(127\.|169\.254\.|172\.17\.0\.1$|::1$|fe80:)/) return  # of the machine alone
@@ -191,7 +254,8 @@ rows_of_json() {
       if (kind == "") kind = depth == 2 && key[2] == "value" && key[1] == name ? "output" : "plain"
       is_address = text ~ /^[0-9]+\.[0-9]+\.[0-9]+\.[0-9]+(\/[0-9]+)?$/ || text ~ /^[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:]*(\/[0-9]+)?$/
       if (last ~ /name$/ && text in planned) owner[depth] = text
-      else if (last ~ /^(jump|bastion)/ && last !~ /private|key|_id$/ && name == "" && (last == "jump_host" || text ~ /[.:@]/)) print "jump|" text
+      else if (name == "" && names_jump_host(last, text)) { gsub(/\|/, " ", text); print "jump|" text "|" last }
+      else if (is_mistyped_address(tolower(key[depth]), text) && !is_address) add(name, kind, text)
       else if (text ~ /^[0-9.]+\/[1-9][0-9]?$/ && last ~ /cidr|net|vpc|range/) {
         if (last !~ /pool|overlay|ingress|swarm_subnet|ssh|allow/) print "network|" text "|" last
       } else if (is_address && last ~ /ip|addr|public|private|ternal|listen/ && last !~ /gateway|dns|mac|balancer/) add(name, kind, text)
@@ -208,18 +272,83 @@ rows_of_json() {
         if (address == "") address = any_of(name, "private6", public == "" ? "plain6" : "none")
         if (address public == "") address = one(name, "output")
         if (public == "" && (address == "" || address ~ /^(10\.|192\.168\.|172\.|f[cd])/)) public = one(name, "public6")
-        if (address != "" && address in user) print "shared|" name "|" address "|" user[address]
-        user[address] = name
         print "machine|" name "|" address "|" public "|" any_of(name, "listen", "listen6")
       }
     }'
 }
 
+# Docker refuses a number with a leading zero, and ssh reads it as octal.
+is_ipv4() {
+  local number='(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])'
+  [[ $1 =~ ^$number\.$number\.$number\.$number$ ]]
+}
+
+is_ipv6() {
+  local text=$1 group='[0-9a-fA-F]{1,4}' groups
+  if is_ipv4 "${text##*:}"; then text=${text%:*}:0:0; fi
+  if [[ $text != *::* ]]; then
+    [[ $text =~ ^($group:){7}$group$ ]]
+    return
+  fi
+  [[ $text =~ ^($group(:$group)*)?::($group(:$group)*)?$ ]] || return 1
+  read -ra groups <<<"${text//:/ }"
+  ((${#groups[@]} < 8))
+}
+
+is_ip_address() { is_ipv4 "$1" || is_ipv6 "$1"; }
+is_unspecified() { [[ $1 == 0.* || $1 != *[!0:]* ]]; }
+is_for_many() { [[ $1 =~ ^(22[4-9]\.|23[0-9]\.|255\.|[fF][fF][^:][^:]:) ]]; } # multicast and broadcast
+
+is_address_of_machine() {
+  is_ip_address "$1" || return 1
+  ! is_unspecified "$1" || return 1
+  ! is_for_many "$1"
+}
+
+# row_is_usable ADDRESS PUBLIC LISTEN REST: otherwise `fault` may say which value is wrong.
+row_is_usable() {
+  local address
+  fault=''
+  [[ $1$2 ]] || return 1
+  [[ -z $4 ]] || return 1
+  for address in ${1:+"$1"} ${2:+"$2"}; do
+    fault="; ${address//[^[:print:]]/?} is not the address of a machine"
+    is_address_of_machine "$address" || return 1
+  done
+  fault="; ${3//[^[:print:]]/?} is not one"
+  [[ -z $3 ]] || is_ip_address "$3"
+}
+
+# is_jump_host [USER@]HOST[:PORT]
+is_jump_host() {
+  local host=${1##*@} port=22
+  [[ $1 =~ ^[][A-Za-z0-9_.:@][][A-Za-z0-9_.:@-]*$ ]] || return 1
+  if is_ipv6 "$1"; then return 0; fi
+  if [[ $host =~ ^(.*):([0-9]{1,5})$ ]]; then host=${BASH_REMATCH[1]} port=${BASH_REMATCH[2]}; fi
+  ((10#$port >= 1 && 10#$port <= 65535)) || return 1
+  case $host in
+    \[*\]) is_ip_address "${host:1:-1}" ;;
+    *[][:]*) return 1 ;;
+    *[!0-9.]*) return 0 ;;
+    *) is_address_of_machine "$host" ;;
+  esac
+}
+
+# take_jump_host FILE OUTPUT VALUE: the options come first, and then the first such output.
+take_jump_host() {
+  [[ -z $private$jump ]] || return 0
+  if is_jump_host "$3"; then
+    jump=$3
+  else
+    wrong+=("$1: the output $2: the jump host must be [USER@]HOST[:PORT]; give it with --jump, or use --private")
+  fi
+}
+
 # read_hosts FILE NAME...
 # shellcheck disable=SC2034  # only bootstrap.sh needs a LISTEN-ADDRESS
 read_hosts() {
-  local file=$1 text rows kind name address public listen rest known=0 unknown=0
-  local -A planned=()
+  local file=$1 text rows kind name address public listen rest fault known=0 unknown=0
+  local -A planned=() row_of=()
   shift
   [[ -r $file && ! -d $file ]] || { complain "cannot read $file" && exit 2; }
   for name; do planned[$name]=yes; done
@@ -235,13 +364,18 @@ read_hosts() {
     case $kind in
       broken) wrong+=("$file: its JSON is cut off") ;;
       twice) wrong+=("$file: $name has the addresses $address and $public: call the keys address and public") ;;
-      shared) wrong+=("$file: $name and $public both have the address $address") ;;
-      jump) [[ $private ]] || jump=${jump:-$name} ;;
+      heading) wrong+=("$file: none of the columns \"$name\" is understood: call them name, address and public") ;;
+      ignored) complain "note: $file: the column \"$name\" is ignored; only name, address, public and listen are read" ;;
+      jump) take_jump_host "$file" "$address" "$name" ;;
       network) hosts_networks+=("$name $address") ;;
       machine)
-        if [[ -z $name || -z $address$public || $rest || $address$public$listen == *[!0-9a-fA-F.:]* ]]; then
-          wrong+=("$file: $name: expected NAME ADDRESS [LISTEN-ADDRESS], with IP addresses")
+        fault=''
+        if [[ -z $name ]] || ! row_is_usable "$address" "$public" "$listen" "$rest"; then
+          wrong+=("$file: $name: expected NAME ADDRESS [LISTEN-ADDRESS], with IP addresses$fault")
+        elif [[ ${row_of[$name]-} && ${row_of[$name]} != "$address|$public|$listen" ]]; then
+          wrong+=("$file: $name has two rows with different addresses")
         elif [[ ${planned[$name]-} ]]; then
+          row_of[$name]="$address|$public|$listen"
           known=$((known + 1))
           listed_address[$name]=$address listed_public[$name]=$public listed_listen[$name]=$listen
         else
@@ -273,12 +407,26 @@ not_public() {
   wait
 }
 
+# refuse_shared ARRAY NAME...: the array must not give two of these machines the same address.
+refuse_shared() {
+  local -n address_by_name=$1
+  local -A owner=()
+  local name address line
+  for name in "${@:2}"; do
+    address=${address_by_name[$name]-} && address=${address,,}
+    [[ $address ]] || continue
+    line="${hosts_files[*]}: $name and ${owner[$address]-} both have the address $address"
+    if [[ ${owner[$address]-} && ${wrong[*]} != *"$line"* ]]; then wrong+=("$line"); fi
+    owner[$address]=$name
+  done
+}
+
 # find_ways ADDRESSES replace|keep NAME...: fills `way_of`, and adds to `wrong`. ADDRESSES names an array with those of
 # the plan. The file replaces them, unless the script has them in what it installs.
 find_ways() {
   local -n planned_address=$1
   local -A uses=()
-  local how=$2 name file planned listed address public doubtful=() fix='correct the spec and plan again'
+  local how=$2 name file planned listed address public in_files=() doubtful=() fix='correct the spec and plan again'
   shift 2
   for file in "${hosts_files[@]}"; do read_hosts "$file" "$@"; done
   for public in "${public_of[@]}"; do [[ -z $public ]] || uses[$public]+=x; done
@@ -309,12 +457,14 @@ find_ways() {
       [[ $address == "${way_of[$name]}" ]] || doubtful+=("$name=$address")
     fi
   done
+  for name; do [[ -z ${listed_address[$name]+listed} ]] || in_files+=("$name"); done
+  refuse_shared way_of "${in_files[@]}"
   add_ssh_options
   ((${#wrong[@]})) || while IFS='=' read -r name address; do way_of[$name]=$address; done < <(not_public "${doubtful[@]}")
 }
 
 add_ssh_options() {
-  [[ $jump =~ ^([][A-Za-z0-9_.:@][][A-Za-z0-9_.:@-]*)?$ ]] || wrong+=("the jump host must be [USER@]HOST[:PORT]")
+  [[ -z $jump ]] || is_jump_host "$jump" || wrong+=("the jump host must be [USER@]HOST[:PORT]")
   [[ $ssh_user =~ ^([A-Za-z0-9_][A-Za-z0-9_.-]*)?$ ]] || wrong+=("--user needs the name of a user")
   [[ $jump != *:*:* || $jump == *[]@]* ]] || jump="[$jump]"
   [[ -z $jump || $jump == *@* ]] || jump=${ssh_user:+$ssh_user@}$jump
@@ -700,6 +850,7 @@ check_pools() {
 check_addresses() {
   local name missing=() absent=()
   find_ways address_of_machine replace "${machines[@]}"
+  ((${#hosts_files[@]} == 0)) || refuse_shared address_of_machine "${machines[@]}"
   check_pools
   for name in "${machines[@]}"; do
     if [[ $has_json && -z ${listed_address[$name]+listed} ]]; then
