@@ -81,7 +81,8 @@ TEST_CASE("a name stays text in a spreadsheet") {
 }
 
 TEST_CASE("the user data has the keys and the releases of the spec") {
-  const std::string key = "ssh-ed25519 AAAAC3Nz it's: \\\"mine\\\" #1";
+  const std::string key =
+      "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP8pN0c8dK7m2yq0uVw3m3Yx1l0bq9n4c2z8s7t6r5e4 it's: \\\"mine\\\" #1";
   const std::string data = machines("cloud-init", kSpec + "[network]\nssh_keys = \"" + key + "\"\n").out;
   CHECK(data.starts_with("#cloud-config\n"));
   CHECK(has(data, "  - name: swarm\n"));
@@ -96,6 +97,51 @@ TEST_CASE("only the line of a public key is a key") {
   for (const char* key :
        {"~/.ssh/id_ed25519.pub", "-----BEGIN OPENSSH PRIVATE KEY-----", "ssh-rsa AAAAB3\\nruncmd: [x]"})
     CHECK(machines("cloud-init", kSpec + "[network]\nssh_keys = \"" + key + "\"\n").code == 2);
+}
+
+TEST_CASE("a key may end with a line break, and one that is cut off is refused with the reason") {
+  const std::string key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIP8pN0c8dK7m2yq0uVw3m3Yx1l0bq9n4c2z8s7t6r5e4";
+  const auto with = [](const std::string& line) {
+    return machines("cloud-init", kSpec + "[network]\nssh_keys = \"" + line + "\"\n");
+  };
+  REQUIRE(with(key).code == 0);
+  CHECK(with(key + "\\r\\n").out == with(key).out);
+  const Outcome cut = with(key.substr(0, key.size() - 4) + " you@laptop");
+  CHECK(cut.code == 2);
+  CHECK(has(cut.err, "is cut off"));
+}
+
+TEST_CASE("an address of the spec is one that Docker reads") {
+  const auto code_with = [](const std::string& address) {
+    return machines("csv", "[eu.a]\nmanagers = { count = 1, address = [\"" + address + "\"] }\n").code;
+  };
+  for (const char* good : {"192.0.2.1", "2001:DB8::1", "::ffff:192.0.2.1"}) CHECK(code_with(good) == 0);
+  for (const char* bad : {"192.0.2.256", "192.0.2.1:22", "2001:db8:1", "2001::db8::1", ":::", "2001:db8::12345"})
+    CHECK_MESSAGE(code_with(bad) == 2, bad);
+}
+
+TEST_CASE("pools that scale keep their numbered keys, and have ids that do not depend on their order") {
+  const auto spec_of = [](const std::string& first, const std::string& second) {
+    return "[cluster]\nengine = \"27.5\"\n[fra.a]\nmanagers = 3\nworkers = [" + first + ", " + second + "]\n";
+  };
+  const auto pools_of = [](const std::string& spec) { return Json::parse(machines("tfvars", spec).out)["pools"]; };
+  const std::string small = R"({ min = 1, max = 9, cpus = 2, match = "engine.labels.pool=small" })";
+  const std::string large = R"({ min = 1, max = 3, cpus = 64, engine = "28.5", match = "engine.labels.pool=large" })";
+  for (const auto& [one, other] : {std::pair(small, large), {"{ min = 1, cpus = 2 }", "{ min = 1, cpus = 64 }"}}) {
+    const Json pools = pools_of(spec_of(one, other)), swapped = pools_of(spec_of(other, one));
+    CHECK(pools["fra.a-worker-1"]["cpus"] == 2);
+    CHECK(pools["fra.a-worker-1"] == swapped["fra.a-worker-2"]);
+    CHECK(pools["fra.a-worker-2"] == swapped["fra.a-worker-1"]);
+    CHECK(pools["fra.a-worker-1"]["id"] != pools["fra.a-worker-2"]["id"]);
+  }
+  const Json pool = pools_of(spec_of(small, large))["fra.a-worker-2"];
+  CHECK(pool["id"] == "fra.a-worker-pool=large");
+  CHECK(pool["engine"] == "28.5");
+  const std::string data = machines("cloud-init", spec_of(small, large)).out;
+  CHECK(data == machines("cloud-init", spec_of(large, small)).out);
+  CHECK(has(data, "The pool fra.a-worker-pool=large needs another release"));
+  CHECK(has(data, "bootcmd: [\"echo 28.5 >/etc/swarmplan-engine\"]\n"));
+  CHECK_FALSE(has(machines("cloud-init").out, "needs another release"));
 }
 
 TEST_CASE("plan writes both files as machines prints them, and NEXT.md begins with the machines") {

@@ -21,11 +21,27 @@ Shell on_hosts(const std::vector<std::string_view>& names, const Shell& setting)
   return lines + ") " + setting + " ;;\nesac\n";
 }
 
-Shell prepare_script(const model::Cluster& cluster) {
-  std::map<std::string_view, std::int64_t> uses;  // of each release
-  for (const model::Pool& pool : cluster.topology.pools) uses[pool.engine] += pool.scaling ? 1 << 20 : pool.count;
+/// The release of a machine that the user data does not know by name: that of most pools that scale, else of most
+/// nodes.
+std::string_view usual_release(const model::Topology& topology) {
+  std::map<std::string_view, std::int64_t> uses;
+  for (const model::Pool& pool : topology.pools) uses[pool.engine] += pool.scaling ? 1 << 20 : pool.count;
   const auto usual = std::ranges::max_element(uses, {}, [](const auto& each) { return each.second; });
-  const std::string_view release = usual == uses.end() ? "" : usual->first;
+  return usual == uses.end() ? "" : usual->first;
+}
+
+/// Tells the pools that scale how to get their own release.
+Yaml pool_comments(const model::Topology& topology) {
+  std::vector<std::string> lines;
+  for (const ScalingPool& each : pools_with_other_release(topology)) {
+    lines.push_back("The pool " + each.id + " needs another release. For its machines add the line");
+    lines.push_back("  bootcmd: [\"echo " + each.pool->engine + " >/etc/swarmplan-engine\"]");
+  }
+  return lines.empty() ? Yaml() : comment_block(lines);
+}
+
+Shell prepare_script(const model::Cluster& cluster) {
+  const std::string_view release = usual_release(cluster.topology);
   const bool has_haproxy = scripts::missing_haproxy_script(cluster).empty();
   std::map<std::string_view, std::vector<std::string_view>> other_releases;
   std::vector<std::string_view> balancers;
@@ -47,6 +63,8 @@ Yaml user_lines(const model::Network& network) {
   if (network.ssh_keys.empty())
     return "# The spec has no ssh_keys under [network], so log in with the keys that your provider installs.\n";
   Yaml lines("users:\n  - default\n  - name: {}\n    shell: /bin/bash\n", network.ssh_user);
+  // Otherwise useradd fails where a group has the user's name: operator and staff on Debian, admin on Ubuntu.
+  lines += Yaml("    primary_group: {0}\n    groups:\n      - {0}\n", network.ssh_user);
   lines += "    sudo: \"ALL=(ALL) NOPASSWD:ALL\"\n    ssh_authorized_keys:\n";
   for (const std::string& key : network.ssh_keys) lines += Yaml("      - {}\n", key);
   return lines + (network.ssh_user == "root" ? Yaml("disable_root: false\n") : Yaml());
@@ -54,12 +72,21 @@ Yaml user_lines(const model::Network& network) {
 
 }  // namespace
 
+std::vector<ScalingPool> pools_with_other_release(const model::Topology& topology) {
+  const std::string_view usual = usual_release(topology);
+  std::vector<ScalingPool> pools = scaling_pools(topology);
+  std::erase_if(pools, [&](const ScalingPool& each) { return each.pool->engine == usual; });
+  std::ranges::sort(pools, {}, &ScalingPool::id);
+  return pools;
+}
+
 Yaml emit_cloud_init(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   Yaml all = "#cloud-config\n" +
              comment_block({"Prepares a Debian or Ubuntu machine of " + cluster.name + ". Printed by swarmplan.",
                             "Its host name must be its name in the plan. If the provider does not set that, add the",
-                            "lines \"hostname: NAME\" and \"fqdn: NAME\" for each machine."});
+                            "lines \"hostname: NAME\" and \"fqdn: NAME\" for each machine."}) +
+             pool_comments(cluster.topology);
   if (std::ranges::any_of(cluster.topology.nodes,
                           [](const model::Node& node) { return node.id.find('.') != node.id.npos; }))
     all += "prefer_fqdn_over_hostname: true\n";

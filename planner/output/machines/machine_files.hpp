@@ -1,6 +1,7 @@
 #pragma once
 // What to order from a provider, for people and for OpenTofu or Terraform, and how each machine prepares itself.
 #include <cstdint>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -18,6 +19,19 @@ struct Machine {
 
 /// In the order of the spec. Pools that scale have no named machines.
 std::vector<Machine> machines_of(const model::Topology& topology);
+
+/// A pool that scales by itself.
+struct ScalingPool {
+  const model::Pool* pool = nullptr;
+  std::string key;  // "eu.a-worker-2": the second such pool of that place and role
+  std::string id;   // "eu.a-worker-pool=large": the same in any order of the spec
+};
+
+/// In the order of the spec.
+std::vector<ScalingPool> scaling_pools(const model::Topology& topology);
+
+/// Those to which cloud-init.yaml, as it is, gives another release of Docker Engine than the spec.
+std::vector<ScalingPool> pools_with_other_release(const model::Topology& topology);
 
 /// The id of the place of that level around the pool; empty if there is none.
 std::string_view place_at(const model::Topology& topology, const model::Pool& pool, model::Level level);

@@ -1,5 +1,6 @@
-// machines.auto.tfvars.json: maps for `for_each`, an entry a line, so that a diff shows the machines that change. Their
-// keys do not depend on the order of the spec: a key that changes would replace a machine.
+// machines.auto.tfvars.json: maps for `for_each`, an entry a line, so that a diff shows the machines that change. A key
+// that changes replaces what was made of it. So the keys of `pools` stay numbered as the spec lists them, which modules
+// rely on, and each pool also has an `id` that does not depend on that order.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -63,14 +64,13 @@ JsonText machine_entries(const model::Topology& topology, const FurtherKeys& fur
 /// Those that scale by themselves.
 JsonText pool_entries(const model::Topology& topology, const FurtherKeys& further) {
   JsonText map;
-  std::map<std::string, int> uses;
-  for (const model::Pool& pool : topology.pools) {
-    if (!pool.scaling) continue;
-    const std::string name = fmt::format("{}-{}", topology.places[pool.place].id, model::name_of(pool.role));
-    append_entry(map, fmt::format("{}-{}", name, ++uses[name]),
-                 JsonText(R"({}, "count": {}, "min": {}, "max": {}, "match": {})",
+  for (const ScalingPool& each : scaling_pools(topology)) {
+    const model::Pool& pool = *each.pool;
+    append_entry(map, each.key,
+                 JsonText(R"({}, "count": {}, "min": {}, "max": {}, "match": {}, "engine": {}, "id": {})",
                           keys_of_pool(topology, pool, further), pool.count, pool.scaling->min,
-                          pool.scaling->max ? JsonText("{}", *pool.scaling->max) : or_null(""), or_null(pool.match)));
+                          pool.scaling->max ? JsonText("{}", *pool.scaling->max) : or_null(""), or_null(pool.match),
+                          or_null(pool.engine), each.id));
   }
   return map;
 }

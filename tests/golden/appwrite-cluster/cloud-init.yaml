@@ -23,6 +23,9 @@ write_files:
         'nyc-1' | 'sgp-1') packages=haproxy ;;
       esac
 
+      # A machine of a pool that scales has no planned name, so its user data may write its release into this file.
+      [ ! -f /etc/swarmplan-engine ] || release=$(cat /etc/swarmplan-engine)
+
       # shellcheck disable=SC1091
       . /etc/os-release
       [ "$ID" = debian ] || [ "$ID" = ubuntu ] || fail "this is $ID, and only Debian and Ubuntu are prepared"
@@ -35,11 +38,19 @@ write_files:
         >/etc/apt/sources.list.d/docker.sources
       apt-get -q -o Acquire::Retries=5 update
 
-      # The newest version that begins with the numbers of the release, such as 5:28.5.2-1~debian.12~bookworm for 28.5.
-      version=$(apt-cache madison docker-ce | awk -v release="$release" '{
-        parts = split(release, wanted, "."); split(substr($3, index($3, ":") + 1), has, /[^0-9]+/)
-        for (i = 1; i <= parts; i++) if (wanted[i] + 0 != has[i] + 0) next
-        print $3; exit }')
+      # The newest version that begins with the numbers of a release, such as 5:28.5.2-1~debian.12~bookworm for 28.5.
+      newest_of() {
+        apt-cache madison docker-ce | awk -v release="$1" '{
+          parts = split(release, wanted, "."); split(substr($3, index($3, ":") + 1), has, /[^0-9]+/)
+          for (i = 1; i <= parts; i++) if (wanted[i] + 0 != has[i] + 0) next
+          print $3; exit }'
+      }
+      version=$(newest_of "$release")
+      if [ -z "$version" ]; then # Docker has not packaged every patch release, such as 26.1.5
+        series=$(echo "$release" | cut -d. -f1,2)
+        echo "swarmplan: Docker has no package of $release, so the newest of $series is looked for" >&2
+        version=$(newest_of "$series")
+      fi
       [ -n "$version" ] || fail "Docker has no Docker Engine $release for $ID $VERSION_CODENAME: choose another image or engine"
       # shellcheck disable=SC2086  # a list of words
       apt-get -q -y -o DPkg::Lock::Timeout=600 install "docker-ce=$version" "docker-ce-cli=$version" containerd.io \
