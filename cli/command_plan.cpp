@@ -69,6 +69,26 @@ Message layout_words(const Written& written, const planner::pipeline::Planned& p
   return words;
 }
 
+void tell_of_undoing(const std::string& directory, Streams& streams) {
+  tell(streams, "{}: an earlier run was interrupted; its changes were undone first\n", directory);
+}
+
+/// What an interrupted run left behind is in no manifest yet, and looks like the user's until it is undone.
+std::vector<std::string> files_to_leave_out(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
+                                            Streams& streams) {
+  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
+  if (names.empty() || arguments.check || !undo_interrupted_run(arguments.directory)) return names;
+  tell_of_undoing(arguments.directory, streams);
+  return names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
+}
+
+Message left_out_words(const std::vector<std::string>& left_out, const std::string& directory) {
+  Message words;
+  for (const std::string& name : left_out)
+    words += Message("kept {}/{}: it is your own file; move it away if you want the plan's\n", directory, name);
+  return words;
+}
+
 /// Compares and writes nothing.
 ExitCode check(const PlanArguments& arguments, const planner::pipeline::Planned& planned, Streams& streams) {
   const Written differences = compare_artifacts(arguments.directory, planned.artifacts);
@@ -91,23 +111,27 @@ ExitCode command(const PlanArguments& arguments, Streams& streams) {
   planner::model::InputFiles inputs = input_files(read, arguments.variables, {}, bounds_of(arguments.root));
   inputs.typed.variables = typed_options({}, arguments.variables);
   inputs.spec_from_plan = spec_folder_from(arguments.directory, arguments.spec);
-  const planner::pipeline::Planned planned =
-      planner::pipeline::plan(text, file, inputs, streams.columns_out.value_or(planner::text::kPageWidth));
+  const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
+  planner::pipeline::Planned planned = planner::pipeline::plan(text, file, inputs, columns);
   read[file] = text;
   if (!planned.valid) return report_invalid(planned.findings, read, streams);
+  const std::vector<std::string> left_out = files_to_leave_out(arguments, planned, streams);
+  if (!left_out.empty()) planned = planner::pipeline::plan(text, file, inputs, columns, left_out);
+  if (arguments.check) tell(streams, left_out_words(left_out, arguments.directory));
   if (arguments.check) return check(arguments, planned, streams);
   if (arguments.diff)  // first, for it shows the edit for which a file is refused
     print(streams,
           diff_of(compare_artifacts(arguments.directory, planned.artifacts), planned.artifacts, arguments.directory),
           Look::diff);
-  const Written written = write_artifacts(arguments.directory, planned.artifacts, arguments.force,
-                                          spec_from(inputs.spec_from_plan, arguments.spec));
-  if (written.recovered)
-    tell(streams, "{}: an earlier run was interrupted; its changes were undone first\n", arguments.directory);
+  Written written = write_artifacts(arguments.directory, planned.artifacts, arguments.force,
+                                    spec_from(inputs.spec_from_plan, arguments.spec));
+  for (const std::string& name : left_out) std::erase(written.kept, name);
+  if (written.recovered) tell_of_undoing(arguments.directory, streams);
   if (!arguments.diff) print(streams, planned.summary, Look::report);
   streams.out.flush();
   if (!arguments.diff) tell(streams, "\n");
   tell(streams, layout_words(written, planned, is_stream(arguments.spec) ? "-" : arguments.spec));
+  tell(streams, left_out_words(left_out, arguments.directory));
   tell(streams, written_words(written, planned.artifacts, arguments.directory));
   if (!planned.relabel.empty())
     tell(streams, "note: {}.\nRun {}/labels.sh again before the deploy.\n", planned.relabel, arguments.directory);

@@ -32,6 +32,15 @@ bool is_from_plan(const std::string& name, const std::string& content, const std
   return planner::text::sha1_of(content) == hash && planner::pipeline::has_plan_head(name, content);
 }
 
+/// Whether the file in the artifact's place is the artifact, or an earlier one, edited or not.
+bool began_as_artifact(const fs::path& directory, const planner::model::Artifact& artifact) {
+  const std::optional<std::string> content = content_of(directory / artifact.path);
+  if (!content) return false;
+  if (*content == artifact.content) return true;
+  return manifest_in(directory).files.contains(artifact.path) &&
+         planner::pipeline::has_plan_head(artifact.path, *content);
+}
+
 /// `--force` replaces files, but never folders.
 void refuse_folders(const fs::path& directory, std::span<const planner::model::Artifact> artifacts) {
   const auto check = [&](const fs::path& path) {
@@ -121,6 +130,20 @@ std::vector<std::string> files_of_plan(const std::string& directory) {
       names.push_back(name);
   return names;
 }
+
+std::vector<std::string> names_taken_by_user(const std::string& directory,
+                                             std::span<const planner::model::Artifact> artifacts, bool force) {
+  std::vector<std::string> names;
+  for (const planner::model::Artifact& artifact : artifacts) {
+    if (!planner::pipeline::is_later_plan_file(artifact.path)) continue;
+    const std::optional<struct stat> info = look_at(fs::path(directory) / artifact.path);
+    if (!info) continue;
+    if (S_ISDIR(info->st_mode) || (!force && !began_as_artifact(directory, artifact))) names.push_back(artifact.path);
+  }
+  return names;
+}
+
+bool undo_interrupted_run(const std::string& directory) { return Transaction(directory).recovered(); }
 
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts) {
   return compare(directory, artifacts, manifest_in(directory));

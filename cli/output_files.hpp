@@ -27,6 +27,14 @@ struct Written {
   bool recovered = false;              // an earlier run was interrupted, and its changes were undone first
 };
 
+/// The artifacts that a plan must leave out: later releases added them, and the folder has something else of that name,
+/// which swarmplan did not write. With `force` only folders count. Writes nothing.
+std::vector<std::string> names_taken_by_user(const std::string& directory,
+                                             std::span<const planner::model::Artifact> artifacts, bool force);
+
+/// Undoes the changes of a run that was interrupted. Returns whether there was one.
+bool undo_interrupted_run(const std::string& directory);
+
 /// Returns what `write_artifacts` would do. Writes nothing and refuses nothing.
 Written compare_artifacts(const std::string& directory, std::span<const planner::model::Artifact> artifacts);
 

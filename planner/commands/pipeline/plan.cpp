@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <iterator>
 
 #include "planner/base/docker/passwords.hpp"
@@ -83,7 +84,8 @@ void name_from_outside(const std::string& folder, report::Report& report) {
 
 }  // namespace
 
-Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, int columns) {
+Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs, int columns,
+             const std::vector<std::string>& left_out) {
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::spec, "plan"))
     return {false, {}, {std::move(*refused)}, {}};
   // The files of a plan name the spec and its compose files as they are called in the spec's folder.
@@ -97,7 +99,9 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
   Planned planned{true, {}, {}, {}, relabel_words(report.facts)};
   report.columns = text::kPageWidth;
   report.facts.typed = {};  // the files do not depend on the command line
+  report.left_out = left_out;
   for (const emit::Emitter& emitter : emit::all_emitters()) {
+    if (std::ranges::count(left_out, emitter.file) > 0) continue;
     if (emitter.file.empty() || !fits(emitter, report.facts.cluster.control)) continue;
     if (emitter.missing != nullptr && !emitter.missing(report.facts.cluster).empty()) continue;
     const bool lists_services = emitter.needs == emit::Needs::stack && emitter.file.ends_with(".yml");
@@ -115,6 +119,16 @@ Planned plan(std::string_view text, std::string_view file, const model::InputFil
 bool is_plan_file(std::string_view name) {
   return !name.empty() &&
          std::ranges::find(emit::all_emitters(), name, &emit::Emitter::file) != emit::all_emitters().end();
+}
+
+bool is_later_plan_file(std::string_view name) {
+  // The files of 0.3.0. This list never grows.
+  constexpr auto kEarlierFiles = std::to_array<std::string_view>(
+      {"report.txt",   "report.json", "report.html",  "stack.yml",    "compose.yml",   "edge.yml",
+       "services.sh",  "labels.sh",   "bootstrap.sh", "wireguard.sh", "firewall.sh",   "haproxy.sh",
+       "dns.json",     "dns.csv",     "gdnsd.conf",   "gdnsd.zone",   "powerdns.zone", "route53.json",
+       "octodns.yaml", "bunny.json",  "diagram.svg",  "diagram.mmd",  "RUNBOOK.md",    "NEXT.md"});
+  return is_plan_file(name) && std::ranges::count(kEarlierFiles, name) == 0;
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,

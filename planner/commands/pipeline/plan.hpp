@@ -16,16 +16,20 @@ struct Planned {
   bool valid = false;                      // false: `findings` has only errors in the spec or in the compose files
   std::vector<model::Artifact> artifacts;  // in the order of the emitters
   std::vector<text::Finding> findings;
-  std::string summary;  // the text report
+  std::string summary;       // the text report
   std::string relabel = {};  // why labels.sh must run before the deploy; empty if the levels are all that it needs
 };
 
-/// `columns`: of the summary; the files have 80.
+/// `columns`: of the summary; the files have 80. `left_out`: files in whose place the folder has the user's own.
 Planned plan(std::string_view text, std::string_view file, const model::InputFiles& inputs = {},
-             int columns = text::kPageWidth);
+             int columns = text::kPageWidth, const std::vector<std::string>& left_out = {});
 
 /// Whether plans have a file of this name.
 bool is_plan_file(std::string_view name);
+
+/// Whether plans have had this file only since a release after 0.3.0. A call of `plan` may be older than the file, and
+/// so must not fail if its folder has the user's own file of this name.
+bool is_later_plan_file(std::string_view name);
 
 /// People give the names of a plan's files to their own files too. Whether the content is as swarmplan prints a file of
 /// this name; false for all other names.

@@ -20,6 +20,7 @@
 #include "planner/output/emit/emitter.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/languages/markdown_text.hpp"
+#include "planner/output/machines/machine_files.hpp"
 #include "planner/output/runbook/runbook_steps.hpp"
 #include "planner/output/scripts/firewall_flows.hpp"
 #include "planner/output/scripts/script_files.hpp"
@@ -38,7 +39,27 @@ Markdown command_on_spec(const rules::Facts& facts, std::string_view command, st
       fmt::format("swarmplan {} {}{}", command, text::shell_word(deployment::spec_name(facts)), option));
 }
 
-Markdown machines_step(const rules::Facts& facts) {
+/// A file of the plan by its name; by the command that prints it if the folder has another file of that name.
+Markdown machines_file(const report::Report& report, std::string_view file, std::string_view option) {
+  if (std::ranges::count(report.left_out, file) == 0) return markdown_code(file);
+  return "the output of " + command_on_spec(report.facts, "machines", option);
+}
+
+Markdown left_out_notes(const report::Report& report) {
+  Markdown text;
+  for (const std::string& file : report.left_out)
+    text += Markdown("{} in this folder is your own file, and no part of this plan.\n\n", markdown_code(file));
+  return text;
+}
+
+Markdown other_release_note(const model::Topology& topology) {
+  if (machines::pools_with_other_release(topology).empty()) return "";
+  return "   - Some pools that scale need another release of Docker Engine. The head of the user data has the line to "
+         "add for each.\n";
+}
+
+Markdown machines_step(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
   const model::Network& network = facts.cluster.network;
   const Markdown login =
       network.ssh_keys.empty()
@@ -46,15 +67,16 @@ Markdown machines_step(const rules::Facts& facts) {
           : Markdown("It adds the user {} with your keys.", markdown_code(network.ssh_user));
   return Markdown(
       "1. Create the machines:\n\n"
-      "   - {}, in the folder of the spec, lists them. `machines.auto.tfvars.json` has them for OpenTofu or Terraform, "
-      "with the ports to open.\n"
+      "   - {}, in the folder of the spec, lists them. For OpenTofu or Terraform, {} has them with the ports to open.\n"
       "   - Give each its planned name as its host name.\n"
-      "   - Give each `cloud-init.yaml` as its user data: it installs Docker Engine on Debian or Ubuntu in a few "
-      "minutes. {}\n"
+      "   - Give each {} as its user data: it installs Docker Engine on Debian or Ubuntu in a few minutes. {}\n{}"
+      "   - The user data installs the newest containerd.io with every engine. A container may then open only 1024 "
+      "files, unless its service sets `ulimits`.\n"
       "   - Add `--trust-new-hosts` to the first script that you run, and `--jump HOST` to each if the machines have "
-      "no "
-      "public addresses.\n\n",
-      command_on_spec(facts, "machines"), login);
+      "no public addresses.\n\n",
+      command_on_spec(facts, "machines"), machines_file(report, "machines.auto.tfvars.json", " --format tfvars"),
+      machines_file(report, "cloud-init.yaml", " --format cloud-init"), login,
+      other_release_note(facts.cluster.topology));
 }
 
 Markdown review_words() {
@@ -307,7 +329,7 @@ Markdown mesh_section(const rules::Facts& facts) {
 
 Markdown centralized(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  Markdown text = review_words() + machines_step(facts) + bootstrap_step(facts.cluster) + labels_step();
+  Markdown text = review_words() + machines_step(report) + bootstrap_step(facts.cluster) + labels_step();
   const Markdown grants = grants_step(facts.stack);
   text += grants;
   int number = grants.empty() ? 4 : 5;
@@ -331,10 +353,11 @@ Markdown centralized(const report::Report& report) {
          "where you can read it when the Swarm is down.\n";
 }
 
-Markdown decentralized(const rules::Facts& facts) {
+Markdown decentralized(const report::Report& report) {
+  const rules::Facts& facts = report.facts;
   const model::RoleCounts counts = model::count_roles(facts.cluster.topology);
   Markdown text =
-      "`report.txt` says what each loss leaves, and `diagram.svg` shows the layout.\n\n" + machines_step(facts);
+      "`report.txt` says what each loss leaves, and `diagram.svg` shows the layout.\n\n" + machines_step(report);
   const Markdown data = data_step(facts.cluster, 2);
   text += data.empty() ? unplanned_data_step(2) : data;
   const bool placeholder = has_placeholder(facts.cluster.services);
@@ -368,12 +391,12 @@ Markdown decentralized(const rules::Facts& facts) {
 
 Markdown emit_next_markdown(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  Markdown text = "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n";
+  Markdown text = "# " + Markdown::of(facts.cluster.name) + ": what to do next\n\n" + left_out_notes(report);
   if (facts.cluster.control == model::Control::centralized && !facts.quorum)
     return text +
            "The layout has no manager, so there is no Swarm to make: these files cannot be used yet. Give three zones "
            "`managers = 1` each, and plan again.\n";
-  return text + (facts.cluster.control == model::Control::centralized ? centralized(report) : decentralized(facts));
+  return text + (facts.cluster.control == model::Control::centralized ? centralized(report) : decentralized(report));
 }
 
 }  // namespace planner::emit

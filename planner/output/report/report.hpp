@@ -1,5 +1,6 @@
 #pragma once
 // The input of the emitters: the facts and the findings of the rules.
+#include <string>
 #include <vector>
 
 #include "planner/analysis/failure/service_losses.hpp"
@@ -14,6 +15,7 @@ struct Report {
   std::vector<text::Finding> findings;
   std::vector<failure::ServiceLoss> services = {};  // the worst loss of each level; empty: not judged
   int columns = text::kPageWidth;                   // of the text report
+  std::vector<std::string> left_out = {};           // files of the plan in whose place the folder has the user's own
 };
 
 }  // namespace planner::report
