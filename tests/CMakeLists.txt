@@ -87,6 +87,8 @@ add_oracle_test(NAME bootstrap_on_engines ENGINE
   COMMAND ${SWARM}/bootstrap_on_engines $<TARGET_FILE:swarmplan> ${SWARM}/bootstrap.toml)
 set(MACHINES ${CMAKE_SOURCE_DIR}/tests/machines)
 add_oracle_test(NAME cloud_init_offline ENGINE COMMAND ${MACHINES}/cloud_init_offline $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME upgrade_on_apt COMMAND ${MACHINES}/upgrade_on_apt)
+add_oracle_test(NAME logins_against_tools COMMAND ${PYTHON} ${MACHINES}/logins_against_tools.py $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME example_on_opentofu SLOW tools COMMAND ${MACHINES}/example_on_opentofu $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME migrate_on_newer_engines NEWER COST 2000
   COMMAND ${SWARM}/migrate_on_engines $<TARGET_FILE:swarmplan> ${NEWER_ENGINE})
