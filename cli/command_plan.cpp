@@ -76,10 +76,10 @@ void tell_of_undoing(const std::string& directory, Streams& streams) {
 /// What an interrupted run left behind is in no manifest yet, and looks like the user's until it is undone.
 std::vector<std::string> files_to_leave_out(const PlanArguments& arguments, const planner::pipeline::Planned& planned,
                                             Streams& streams) {
-  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
+  std::vector<std::string> names = names_taken_by_user(arguments.directory, planned.artifacts);
   if (names.empty() || arguments.check || !undo_interrupted_run(arguments.directory)) return names;
   tell_of_undoing(arguments.directory, streams);
-  return names_taken_by_user(arguments.directory, planned.artifacts, arguments.force);
+  return names_taken_by_user(arguments.directory, planned.artifacts);
 }
 
 Message left_out_words(const std::vector<std::string>& left_out, const std::string& directory) {

@@ -132,13 +132,13 @@ std::vector<std::string> files_of_plan(const std::string& directory) {
 }
 
 std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts, bool force) {
+                                             std::span<const planner::model::Artifact> artifacts) {
   std::vector<std::string> names;
   for (const planner::model::Artifact& artifact : artifacts) {
     if (!planner::pipeline::is_later_plan_file(artifact.path)) continue;
     const std::optional<struct stat> info = look_at(fs::path(directory) / artifact.path);
     if (!info) continue;
-    if (S_ISDIR(info->st_mode) || (!force && !began_as_artifact(directory, artifact))) names.push_back(artifact.path);
+    if (S_ISDIR(info->st_mode) || !began_as_artifact(directory, artifact)) names.push_back(artifact.path);
   }
   return names;
 }

@@ -28,9 +28,9 @@ struct Written {
 };
 
 /// The artifacts that a plan must leave out: later releases added them, and the folder has something else of that name,
-/// which swarmplan did not write. With `force` only folders count. Writes nothing.
+/// which swarmplan did not write. Writes nothing.
 std::vector<std::string> names_taken_by_user(const std::string& directory,
-                                             std::span<const planner::model::Artifact> artifacts, bool force);
+                                             std::span<const planner::model::Artifact> artifacts);
 
 /// Undoes the changes of a run that was interrupted. Returns whether there was one.
 bool undo_interrupted_run(const std::string& directory);

@@ -91,6 +91,7 @@ TEST_CASE("a folder or a link under the name of a later file is kept too") {
   CHECK(fs::is_symlink(folder.path / "machines.auto.tfvars.json"));
   CHECK(run({"plan", specs().front(), "-o", folder.path.string(), "--force"}).code == 0);
   CHECK(fs::is_directory(folder.path / "cloud-init.yaml"));
+  CHECK(fs::is_symlink(folder.path / "machines.auto.tfvars.json"));
 }
 
 TEST_CASE("the user's own stack.yml, and an edit of the plan's cloud-init.yaml, stop the run without --force") {

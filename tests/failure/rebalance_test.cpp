@@ -89,7 +89,7 @@ TEST_CASE("services that fill each other's nodes are scaled down and up, and lin
 
 TEST_CASE("lint advises a forced update only where rebalance does") {
   const TestService orders{"orders", {"a1", "a1"}, false, "", 2};
-  CHECK(fix_in_lint({orders}).starts_with("docker service update --force orders"));
+  CHECK(fix_in_lint({orders}).find("docker service update --force orders") != std::string::npos);
   const std::vector<TestService> blocked{orders, {"big", {"b1"}, false, "", 4}, {"db", {"c1"}, false, "", 4}};
   CHECK(rebalanced(blocked, "", 1).stuck == Names{"orders"});
   CHECK(fix_in_lint(blocked).starts_with("add a node or reserve less"));

@@ -150,6 +150,46 @@ TEST_CASE("the running service counts, not the stack file that was changed since
   CHECK(has(plan(), "moves the only task of app_wiki without a gap"));
 }
 
+TEST_CASE("a stack file does not hide the volume of the running service") {
+  Json container = kChecked;
+  container["Mounts"] = {{{"Type", "volume"}, {"Source", "app_pages"}, {"Target", "/data"}}};
+  const Given given(dump_with_wiki("start-first", container), "services: {wiki: {image: 'wiki:5'}}\n");
+  CHECK(effects() == Effects{{"w1", {"stops wiki"}}});
+  CHECK_FALSE(has(plan(), "without a gap"));
+}
+
+TEST_CASE("an upgrade names what it breaks in the services of stack files") {
+  const Given given(node_list(),
+                    "services:\n  proxy: {image: 'traefik:v2.10', command: [--providers.docker.swarmMode],"
+                    " volumes: ['/var/run/docker.sock:/var/run/docker.sock']}\n");
+  CHECK(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "29.1.0", "--format", "sh"}), "breaks=yes"));
+  CHECK_FALSE(has(printed({"maintain", "swarm.txt", "stack.yml", "--engine", "28.5.2"}), "BREAKS"));
+}
+
+TEST_CASE("another stack is not taken for that of the files") {
+  const std::vector<std::vector<std::string>> pastes{{"other_db.1 mysql:8 w1"},
+                                                     {"prod_db.1 postgres:16 w1", "test_db.1 postgres:16 w2"}};
+  for (const std::vector<std::string>& tasks : pastes) {
+    const Given given(node_list() + task_list(tasks), kStackFile);
+    CHECK(has(plan(), "STACK stands for"));
+  }
+  const Given given(node_list() + task_list(kTasks), kStackFile);
+  CHECK(has(printed({"maintain", "swarm.txt", "--stack", "prod=stack.yml"}), "check the names in --stack"));
+  CHECK(run({"maintain", "swarm.txt", "--stack", "prod=stack.yml", "--format", "sh"}).code == 2);
+}
+
+TEST_CASE("migrate takes the volumes that a paste does not show from the new spec") {
+  const Given given(node_list() + task_list(kTasks), kStackFile);
+  std::string spec = "[cluster]\nname = \"my_app\"\n[stack]\ncompose = \"stack.yml\"\n";
+  for (const std::string name : {"m1", "m2", "m3", "w2", "w3"})
+    spec += fmt::format("[[eu.a.nodes]]\nhostname = \"{}\"\nrole = \"{}\"\nlabels = {{ db = \"true\" }}\n", name,
+                        name[0] == 'm' ? "manager" : "worker");
+  given.folder.write("new.toml", spec);
+  const Outcome outcome = run({"migrate", "swarm.txt", "new.toml", "--format", "json"});
+  REQUIRE_MESSAGE(outcome.code == 1, outcome.err);
+  CHECK(Json::parse(outcome.out)["held_back"][0]["node"] == "w1");
+}
+
 TEST_CASE("the node of a single database gets the short way") {
   const Given given(node_list() + task_list(kTasks), kStackFile);
   for (const std::string& text : {plan(), printed({"maintain", "swarm.txt"})}) {

@@ -173,6 +173,23 @@ TEST_CASE("a database is not on a new node, so not all of its old nodes are drai
   CHECK_FALSE(says(from, to, "replica"));
 }
 
+TEST_CASE("a drained node is not removed while a database waits for it") {
+  const std::string db =
+      "[services.db]\nimage = \"postgres:16\"\nreplicas = 1\nvolumes = [\"db:/var/lib/postgresql/data\"]\n"
+      "where = \"node.hostname == a2\"\n";
+  const std::string drained = "[[eu.a.nodes]]\nhostname = \"a2\"\nrole = \"worker\"\navailability = \"drain\"\n";
+  CHECK(plan(spec("a1* a3", db) + drained, spec("a1* a3"))["held_back"][0]["why"] ==
+        "a2 is not removed, because a task of shop_db waits for a node, and its data may be on this one.");
+}
+
+TEST_CASE("the script asks before the last task of a Vault stops whose seal is not known") {
+  const std::string vault =
+      "[services.vault]\nimage = \"hashicorp/vault:1.17\"\nreplicas = 2\ncommand = \"server -config /c.hcl\"\n";
+  const std::string from = spec("a1* a2 a3", vault), to = spec("a1* a4 a5", vault);
+  CHECK(says(from, to, "it is not known whether shop_vault keeps working"));
+  CHECK(answer(from, to, "sh").content.find("  risk a3 shop_vault ") != std::string::npos);
+}
+
 TEST_CASE("an optional service that stops is named, and holds nothing back") {
   const std::string services =
       "[services.web]\nimage = \"web:1\"\nreplicas = 2\n"

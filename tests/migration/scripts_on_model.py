@@ -400,6 +400,13 @@ class ForcedUpdates(ScriptTest):
         self.run_script(0, "--reboot")
         self.assertEqual((len(self.changed("force")), self.service.policy), (2, policy))
 
+    def test_consent_to_an_interruption_drains_without_a_move(self):
+        self.start_slow(health=True, policy=(1, "start-first", "pause"))
+        self.behind_its_back("b2", availability="drain")
+        self.run_script(0, "--reboot", "--allow=missing:b2", "--allow=shop_web",
+                        harm=[("replica", "shop_web"), ("gap", "shop_web")])
+        self.assertEqual(self.changed("force"), [])
+
     def test_migrate_moves_it_too(self):
         self.start_slow(health=True, policy=(1, "start-first", "pause"))
         self.write({"new.toml": spec_of(nodes("a1* b1* c1* b2"))})

@@ -60,6 +60,9 @@ TEST_CASE("outputs of many shapes give the private address to the Swarm and the 
         std::string("name\t\tnote\tip\tpublic\nm\t\ta, b; c\t192.0.2.1\t203.0.113.1\nw\t\t\t192.0.2.2\t203.0.113.2\n"),
         std::string("name\t\taddress\t\tpublic\nm\t192.0.2.1\t203.0.113.1\nw\t192.0.2.2\t203.0.113.2\n"),
         std::string("name,note,private_ip,public-ip\nm,\"#1\",192.0.2.1,203.0.113.1\nw,a;b,192.0.2.2,203.0.113.2\n"),
+        std::string("name, address,\tpublic\nm, 192.0.2.1,\t203.0.113.1\nw, 192.0.2.2,\t203.0.113.2\n"),
+        std::string("No,Server name,ip,public,a;b\n1,m,192.0.2.1,203.0.113.1,c;d\n2,w,192.0.2.2,203.0.113.2,\n"),
+        std::string("NAME  PRIVATE IP  PUBLIC IP\nm  192.0.2.1  203.0.113.1\nw  192.0.2.2 203.0.113.2\nx  0.0.0.0\n"),
         std::string("name ip public note\nm 192.0.2.1 203.0.113.1 a, b\nw,192.0.2.2,203.0.113.2\n"),
         std::string("name,role,address,public\r\n'm,x,192.0.2.1,203.0.113.1\r\nw,x,192.0.2.2,203.0.113.2\r\n")}) {
     Cloud cloud;
@@ -87,6 +90,8 @@ TEST_CASE("what is wrong with the outputs is reported before any machine is aske
            {"m 192.0.2.1\nw 192.0.2.1\n", "w and m both have the address 192.0.2.1"},
            {"name,ip,public\nm,192.0.2.1,203.0.113.1\nw,192.0.2.1,203.0.113.2\n", "both have the address 192.0.2.1"},
            {"name,ip,public\nm,192.0.2.1,203.0.113.1\nw,192.0.2.2,203.0.113.1\n", "both have the address 203.0.113.1"},
+           {"m 192.0.2.1\nw 127.0.1.1\n", "other machines cannot reach it at 127.0.1.1"},
+           {"machines = {\n  \"m\" = \"192.0.2.1\"\n}\n", "print it with: tofu output -json"},
            {"m 192.0.2.1\nm 192.0.2.2\n", "m has two rows with different addresses"},
            {"name,cpus,address\nm,0,5,192.0.2.1\n", "5 is not the address of a machine"},
            {"name,address\nm,192.0.2.1 5\n", "192.0.2.1 5 is not the address of a machine"},

@@ -81,6 +81,27 @@ class Notes {
                                   migration_.proved == roles::Proved::nothing ? "exposed states" : "steps"));
   }
 
+  /// Of the services whose tasks a drain stops.
+  void on_updates() {
+    std::set<std::string> drained;
+    for (const Step& step : migration_.steps)
+      if (step.action == Action::drain) drained.insert(step.effect.stopped.begin(), step.effect.stopped.end());
+    std::vector<std::string> limited, unchecked;
+    for (const failure::ApprovedService& service : migration_.approved.services) {
+      const std::string name = stackfile::deployed_name(from_.stack.name, service.name);
+      if (!drained.contains(name) || service.waits_for_tasks() || service.need != failure::Need::needed) continue;
+      if (service.updatable && service.few_restarts && service.replicas > 1) limited.push_back(name);
+      if (service.starts_first) unchecked.push_back(name);
+    }
+    add(limited,
+        "A drain counts as a restart, and the restart policy of {} limits restarts. The script would move the tasks "
+        "by a forced update instead, but stops there without a health check or an update delay. Add one of them "
+        "first, or give it --allow update:SERVICE.");
+    add(unchecked,
+        "With a health check, the script would move {} without a gap. If the image has one, give it --allow "
+        "update:SERVICE.");
+  }
+
   void on_sizes() {
     if (!migration_.resized.empty()) notes.push_back(how_to_resize(migration_.resized, to_.file));
   }
@@ -164,6 +185,7 @@ std::vector<std::string> notes_on(const Migration& migration, const Side& from, 
   notes.on_layouts();
   notes.on_labels();
   notes.on_managers();
+  notes.on_updates();
   notes.on_sizes();
   notes.on_heartbeat();
   notes.on_engines();

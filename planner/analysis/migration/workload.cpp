@@ -85,6 +85,7 @@ Workload::Workload(const Side& from, const Side& to, const Hosts& hosts)
   start_ = &base_ == &from ? application::find_parts(from.cluster, from.stack) : now();
   add_services();
   if (&base_ == &from) add_tasks(hosts);
+  if (std::ranges::any_of(base_.stack.services, &model::Service::listed)) learn_data_of_target();
 }
 
 void Workload::add_services() {
@@ -109,6 +110,16 @@ void Workload::add_services() {
     running.constraints = docker::read_placement(service.constraints).constraints;
     services_.push_back(std::move(running));
   }
+}
+
+/// A list of tasks shows no volumes, but the target may have the same services.
+void Workload::learn_data_of_target() {
+  std::map<std::string, std::string> data;
+  for (const Part& part : application::find_parts(to_.cluster, to_.stack).parts)
+    if (part.kind == Kind::service && part.tie == Tie::data && part.optional == model::Optional::no)
+      data.emplace(stackfile::deployed_name(to_.stack.name, part.id), part.data.what);
+  for (Running& running : services_)
+    if (running.service->listed && data.contains(running.name)) running.data_in_target = data.at(running.name);
 }
 
 void Workload::add_tasks(const Hosts& hosts) {
@@ -157,11 +168,18 @@ void Workload::add_service(const Running& running, std::size_t host, Effect& eff
   }
   const Hit hit = hit_on(running.part, host);
   const Part& part = *hit.part;
+  if (!running.data_in_target.empty() && running.seen && hit.outcome.left == 0) {
+    effect.stops.push_back(
+        fmt::format("{} would lose its data: {} says that {}", running.name, to_.file, running.data_in_target));
+    return;
+  }
+  if (hit.outcome.cause == Cause::settings && part.required && part.if_restarted) effect.sealed.push_back(running.name);
   const bool leaves_data = application::may_leave_data(part);
   if (leaves_data) effect.data.push_back(running.name);
   if (!leaves_data && !part.is_member() && !running.service->is_global() && part.members == 1 && part.is_guarded())
     effect.single.push_back(running.name);
-  if (part.is_member() && !holds_back(hit)) return;  // its quorum speaks for it
+  if (part.is_member() && !holds_back(hit)) return;    // its quorum speaks for it
+  if (running.service->listed && leaves_data) return;  // nothing else is known of it
   add_hit(hit, stackfile::deployed_name(base_.stack.name, part.id), effect);
 }
 
@@ -174,6 +192,20 @@ void Workload::add_entry(std::size_t host, Effect& effect) const {
   const application::Loss loss{{}, application::united(drained_, runs_of(host))};
   if (const Hit hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
     add_hit(hit, application::part_name(entry), effect);
+}
+
+/// A node that was drained earlier still has the data of the tasks that wait for it.
+void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
+  const model::Topology& start = from_.cluster.topology;
+  const model::Pool& pool = start.pools[start.nodes[*hosts_[host].from].pool];
+  if (&base_ != &from_ || pool.availability != model::Availability::drain) return;
+  for (const Running& running : services_) {
+    const Part& part = start_.parts[running.part];
+    if (part.up >= part.members || running.service->listed || !application::may_leave_data(part)) continue;
+    if (running.constraints.empty() || !docker::may_run(nodes_[host].attributes, running.constraints)) continue;
+    (part.optional == model::Optional::declared ? effect.cautions : effect.stops)
+        .push_back(fmt::format("a task of {} waits for a node, and its data may be on this one", running.name));
+  }
 }
 
 /// The parts that stop when the machine is switched off, although none of their tasks is on it.
@@ -196,8 +228,9 @@ Effect Workload::effect(std::size_t host, const NodeState& next) const {
     if (stops(running, host, next)) add_service(running, host, effect);
   if (next.availability != model::Availability::drain) return effect;
   if (nodes_[host].availability != model::Availability::drain) add_entry(host, effect);
-  if (!hosts_[host].to && !hosts_[host].down && next.attributes.role == nodes_[host].attributes.role)
-    add_storage_users(host, effect);  // it leaves next
+  if (hosts_[host].to || hosts_[host].down || next.attributes.role != nodes_[host].attributes.role) return effect;
+  add_waiting_data(host, effect);  // the host leaves next
+  add_storage_users(host, effect);
   return effect;
 }
 

@@ -27,6 +27,7 @@ struct Effect {
   std::vector<std::string> stranded = {};  // of those: they are needed, and no other node may run them
   std::vector<std::string> stops = {};     // other needed parts that stop or may stop, each as a clause
   std::vector<std::string> cautions = {};  // optional parts that stop, and parts of which it is not known; the same
+  std::vector<std::string> sealed = {};    // of `stopped`: their last task may stop, and a new one may stay sealed
   bool may_be_spared = false;              // a part stops only with some placements
 
   bool stops_a_part() const { return !stranded.empty() || !stops.empty(); }
@@ -53,9 +54,11 @@ class Workload {
     std::optional<std::size_t> quorum = {};
     std::vector<docker::Constraint> constraints = {};
     std::optional<std::set<std::size_t>> seen = {};  // the hosts of its tasks; nullopt: any that may run it
+    std::string data_in_target = {};  // of a service that is only listed: what the target says of its data, a clause
   };
 
   void add_services();
+  void learn_data_of_target();
   void add_tasks(const Hosts& hosts);
   bool stops(const Running& running, std::size_t host, const NodeState& next) const;
   const application::Application& now() const;
@@ -63,6 +66,7 @@ class Workload {
   application::Hit hit_on(std::size_t part, std::size_t host) const;
   void add_service(const Running& running, std::size_t host, Effect& effect) const;
   void add_entry(std::size_t host, Effect& effect) const;
+  void add_waiting_data(std::size_t host, Effect& effect) const;
   void add_storage_users(std::size_t host, Effect& effect) const;
 
   const Side &from_, &to_;

@@ -28,7 +28,8 @@ bool harms_written_service(const rules::Rule& rule) {
   return rules::informs_judge(rule) && !is_about_written_keys(rule);
 }
 
-std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stackfile::Stack& stack) {
+std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stackfile::Stack& stack,
+                                             rules::RuleFilter filter) {
   stackfile::StackFile file = stackfile::read_stack(std::move(stack.tree), "stack.yml");
   file.planned = !cluster.live && !cluster.as_written;
   // As in `lint`, the rules get no nodes that are made up, and none whose labels are not known.
@@ -39,9 +40,6 @@ std::vector<text::Finding> findings_in_stack(const model::Cluster& cluster, stac
   capacity::StackOnLayout rooms;
   if (has_nodes) rooms.rooms = capacity::rooms_of(cluster.topology, file.services);
   const rules::FileAndLayout input{file, has_nodes ? &rooms : nullptr, has_nodes ? cluster : no_nodes, {&file, 1}};
-  const rules::RuleFilter filter = cluster.as_written ? harms_written_service
-                                   : cluster.live     ? harms_running_service
-                                                      : harms_planned_service;
   std::vector<text::Finding> findings = rules::run_rules({.files = {&input, 1}}, filter);
   stack.tree = std::move(file.root);
   return findings;
@@ -106,15 +104,23 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
     findings = findings_in_files(cluster, stack, inputs);
   else if (!cluster.live)
     findings = findings_in_spec(cluster, stack);
+  const rules::RuleFilter filter = cluster.as_written ? harms_written_service
+                                   : cluster.live     ? harms_running_service
+                                                      : harms_planned_service;
   if (cluster.control == model::Control::centralized &&
       !std::ranges::all_of(cluster.services, &model::Service::placeholder))
-    std::ranges::move(findings_in_stack(cluster, stack), std::back_inserter(findings));
+    std::ranges::move(findings_in_stack(cluster, stack, filter), std::back_inserter(findings));
   cluster.hazards = rules::hazards_of(findings, stack.services);
 }
 
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
   find_hazards(cluster, stack, inputs);
   std::erase_if(cluster.hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
+}
+
+std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster) {
+  stackfile::Stack stack = stackfile::make_stack(cluster);
+  return findings_in_stack(cluster, stack, [](const rules::Rule& rule) { return rule.running; });
 }
 
 void add_hazards_of_tasks(rules::Facts& facts) {

@@ -13,6 +13,9 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
 /// The same for planned stops, which also spare a service that seems not to work.
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs);
 
+/// What the rules on running services find in those of the cluster, wherever these were read.
+std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster);
+
 /// Adds those on tasks that are pending, which need Facts::capacity and Facts::dump. A simulation counts such tasks
 /// itself.
 void add_hazards_of_tasks(rules::Facts& facts);

@@ -16,12 +16,18 @@
 namespace planner::pipeline {
 namespace {
 
-std::vector<text::Finding> findings_with(Opened opened, std::vector<model::EngineGroup> engines, std::string_view file,
-                                         const model::InputFiles& inputs) {
-  opened.cluster->engines = std::move(engines);
+std::vector<text::Finding> findings_of(Opened opened, std::string_view file, const model::InputFiles& inputs) {
   Assessed assessed = assess(std::move(opened), file, inputs, {.chance = false, .within = 1});
   std::vector<text::Finding> findings = std::move(assessed.compose);
   std::ranges::copy(assessed.report->findings, std::back_inserter(findings));
+  return findings;
+}
+
+std::vector<text::Finding> findings_with(Opened opened, std::vector<model::EngineGroup> engines, std::string_view file,
+                                         const model::InputFiles& inputs) {
+  opened.cluster->engines = std::move(engines);
+  std::vector<text::Finding> findings = opened.cluster->as_written ? findings_after_deploy(*opened.cluster)
+                                                                   : findings_of(std::move(opened), file, inputs);
   // The upgrade lists the faults of a release itself, and engines differ during every upgrade.
   std::erase_if(findings, [](const text::Finding& finding) {
     return finding.severity == text::Severity::info || finding.rule == "engine-release-faulty" ||
@@ -114,7 +120,7 @@ StepsAnswer maintain(const NamedText& layout, const std::string& engine, const S
   changes::Maintained maintained = plan_order(side);
   maintained.command = wanted.command;
   if (!engine.empty()) {
-    maintained.upgrade = plan_upgrade(open_layout(layout.text, layout.name, inputs), engine, layout.name, inputs);
+    maintained.upgrade = plan_upgrade(opened, engine, layout.name, inputs);
     leave_out_upgraded(maintained.order, opened.cluster->topology, engine);
   }
   return {{},

@@ -56,7 +56,6 @@ void add_other_services(const model::Cluster& running, const Names& names, model
     cluster.quorums.push_back(quorum);
     if (taken) cluster.quorums.back().id = quorum.services.front();
   }
-  add_definitions(running.objects.volumes, cluster.objects.volumes);
   add_definitions(running.objects.networks, cluster.objects.networks);
 }
 
@@ -65,6 +64,7 @@ void follow_running(const model::Service& running, model::Service& written) {
   written.mode = running.mode;
   if (!running.is_global()) written.replicas = running.replicas;
   if (running.listed) return;
+  written.volumes = running.volumes;
   written.constraints = running.constraints;
   written.preferences = running.preferences;
   written.max_per_node = running.max_per_node;
@@ -80,6 +80,7 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
   const model::Cluster& shown = *running.cluster;
   std::map<std::string_view, std::size_t> in_dump;
   for (std::size_t i = 0; i < shown.services.size(); ++i) in_dump.emplace(shown.services[i].name, i);
+  add_definitions(shown.objects.volumes, cluster.objects.volumes);
   model::Live& live = *cluster.live;
   std::map<std::size_t, std::size_t> in_cluster;
   std::vector<std::string> missing;
@@ -102,14 +103,16 @@ void add_tasks(const Opened& running, model::Cluster& cluster) {
       live.tasks.push_back({found->second, task.node, task.restarts});
   if (live.shows_tasks && !missing.empty())
     cluster.as_written->assumed.push_back(
-        fmt::format("The input does not show the tasks of {}, so they may be on any node that may run them.",
+        fmt::format("The input does not show the tasks of {}, so they may be on any node that may run them. If they "
+                    "belong to another stack, give its file with --stack NAME=FILE.",
                     text::enumerate(missing)));
 }
 
-/// For the updates that have not ended.
+/// For the updates that have not ended, and the services of which only the number of replicas is known.
 void add_dumped_services(const live::Dump& running, live::Dump& dump) {
   for (const live::DumpedService& service : running.services)
     if (!service.listed) dump.services.push_back(service);
+  dump.counts = running.counts;
 }
 
 }  // namespace
@@ -121,6 +124,12 @@ Opened open_running(std::string_view text, std::string_view file, const model::I
   if (stack == model::kUnknownStack) return opened;  // none of these services runs
   const Opened running = open_dump(text, file, inputs);
   const Names others(opened.left_out.begin(), opened.left_out.end());
+  if (!others.empty() && others.size() == running.cluster->services.size()) {
+    opened.cluster->as_written->assumed.push_back(
+        fmt::format("No service of the stack files runs under its name. The Swarm has {}: check the names in --stack.",
+                    text::enumerate(opened.left_out)));
+    return opened;
+  }
   if (!others.empty()) {
     if (stack.empty() && std::ranges::count(opened.cluster->as_written->stacks, "") > 0) return opened;
     opened = open_stacks(without_services(running, others), file, with_stack_name(inputs, stack));

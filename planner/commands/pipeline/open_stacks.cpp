@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "planner/base/docker/image_name.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
@@ -113,13 +114,33 @@ void name_hosts(const live::Dump& dump, std::vector<model::Service>& services) {
       if (constraint) constraint = {live::by_host_name(*constraint, dump, names), constraint.where};
 }
 
+/// A list of tasks shows so little that one equal name may be chance: some image must be the same too.
+bool may_be_same(const model::Service& written, const live::DumpedService& running) {
+  const std::optional<docker::ImageName> own = docker::parse_image_name(*written.image);
+  const std::optional<docker::ImageName> other = docker::parse_image_name(*running.image);
+  return !running.listed || written.image.has_variable() || !own || !other || own->path == other->path;
+}
+
+/// The name of the stack that runs the services `unnamed`; empty if it is not known.
+std::string running_stack(const live::Dump& dump, const std::vector<model::Service>& services,
+                          const std::set<std::string>& unnamed) {
+  std::string stack = live::stack_with(dump, unnamed);
+  std::map<std::string, const model::Service*> written;
+  for (const model::Service& service : services)
+    written.emplace(stackfile::deployed_name(stack, service.name), &service);
+  const auto is_written = [&](const live::DumpedService& running) {
+    return written.contains(running.name) && may_be_same(*written.at(running.name), running);
+  };
+  return std::ranges::any_of(dump.services, is_written) ? stack : "";
+}
+
 /// The stack gets the room that the other tasks have not reserved, as in `lint`.
 void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& opened) {
   model::Cluster& cluster = *opened.cluster;
   std::set<std::string> replaced, unnamed;  // the services of stacks with and without --stack
   for (const model::Service& service : cluster.services)
     (service.stack().empty() ? unnamed : replaced).insert(service.name);
-  const std::string stack = live::stack_with(dump, unnamed);
+  const std::string stack = running_stack(dump, cluster.services, unnamed);
   if (!stack.empty() && cluster.as_written->stack == model::kUnknownStack) cluster.as_written->stack = stack;
   for (const std::string& name : unnamed)
     if (!stack.empty()) replaced.insert(stackfile::deployed_name(stack, name));

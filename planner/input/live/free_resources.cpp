@@ -32,7 +32,9 @@ std::string stack_with(const Dump& dump, const std::set<std::string>& services) 
   for (const DumpedService& service : dump.services)
     for (const std::string& stack : stacks_of(service, services)) ++stacks[stack];
   const auto most = std::ranges::max_element(stacks, {}, [](const auto& entry) { return entry.second; });
-  return most == stacks.end() ? "" : most->first;
+  if (most == stacks.end()) return "";
+  const bool tied = std::ranges::count_if(stacks, [&](const auto& entry) { return entry.second == most->second; }) > 1;
+  return tied && std::ranges::any_of(dump.services, &DumpedService::listed) ? "" : most->first;
 }
 
 Dump with_free_resources(Dump dump, const std::set<std::string>& replaced) {

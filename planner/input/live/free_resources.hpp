@@ -8,7 +8,7 @@
 namespace planner::live {
 
 /// A stack file does not have the name of its stack. Returns the running stack that has most of these services; empty
-/// if no stack has any.
+/// if no stack has any, or if several stacks of a list of tasks have as many.
 std::string stack_with(const Dump& dump, const std::set<std::string>& services);
 
 /// Takes from each node what its tasks have reserved, except the tasks of the services that the deploy replaces.

@@ -31,7 +31,4 @@ bool is_snapshot(const Dump& dump);
 /// True if a service without a task in the dump does not run. False for a dump of nodes and services alone.
 bool shows_tasks(const Dump& dump);
 
-/// True if `swarmplan snapshot` printed it, so that it has all services.
-bool is_snapshot(const Dump& dump);
-
 }  // namespace planner::live

@@ -80,7 +80,8 @@ bool must_write_alone(const model::Service& service) {
 /// Without a command the images start a server for development, which unseals itself.
 model::Sealed sealed_of(const model::Service& service) {
   const std::string image = image_word(service);
-  if (image != "vault" && image != "vault-enterprise" && image != "openbao") return model::Sealed::no;
+  if (image != "vault" && image != "vault-enterprise" && image != "hashicorp-vault" && image != "openbao")
+    return model::Sealed::no;
   const ProgramSettings settings = settings_of(service);
   if (!settings.runs({"server"}) || settings.runs({"-dev"}) || settings.find({"seal_type"}) != nullptr ||
       has_word(settings.text, {"\"seal\"", "seal \"", "unseal", "autounseal"}))

@@ -87,6 +87,7 @@ has_limited_restarts() {
 check_restarts() {
   if is_updated_when "$1" never; then problem "$1" "Swarm would not replace a task of $1"; fi
   [[ $sparing ]] || return 0
+  if may_be_incomplete "$1"; then return 0; fi
   has_limited_restarts "$1" || return 0
   if has_one_replica "$1"; then return 0; fi
   if may_force_for_restarts "$1"; then return 0; fi
@@ -136,7 +137,7 @@ count_member_in_task() {
   fi
   if [[ $2 == '*' ]]; then
     place="$1@*"
-    used[$place]=${used[$place]-$(surplus_of "$1" "${@:3}")}
+    [[ ${used[$place]-} ]] || used[$place]=$(surplus_of "$1" "${@:3}")
   else
     place=$1@${id_of[$2]-none}
   fi
@@ -172,8 +173,6 @@ check_quorum() {
 }
 
 # ---- All of it
-
-risks=() # NODE OPTION SENTENCE, for each risk that only the plan sees
 
 find_risks() {
   local name index

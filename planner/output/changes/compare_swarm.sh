@@ -20,12 +20,15 @@
 #                                        never        although Swarm replaces no task that a drain stops
 #   quorum  NAME KEEP SEAT...          KEEP members must go on; a seat is SERVICE@NODE, SERVICE@* on any node, or
 #                                      @NODE for a host; SERVICE@? may have moved, and does not count
+#   risk    NODE OPTION SENTENCE       what only the plan sees; it stops the script unless --allow OPTION accepts it
+# `askable` has the managers that the script asks. `unwatched` has the quorums that need --check.
 ## [functions]
 
 # ---- The approved state
 
 declare -A planned_as=() need_of=() least=() mounts_of=() held_by=() has_check=() delay_of=() updated_when=()
 declare -A keep_of=() seats_of=()
+risks=()
 
 # plain WORD...: sets `plain` to the words in the form of `settings_of`.
 plain() {
@@ -37,6 +40,7 @@ plain() {
 
 machine() { planned_as[$1]=$2 address_of[$1]=$3 public_of[$1]=$4; }
 service() { need_of[$1]=$2 least[$1]=$3; }
+risk() { risks+=("$@"); }
 checked() { has_check[$1]=yes; }
 delayed() { delay_of[$1]=$2; }
 updates() { updated_when[$1]=" ${*:2} "; }
@@ -151,7 +155,8 @@ compare_nodes() {
   for name in "${!planned_as[@]}"; do
     id=${id_of[$name]-none}
     if node_is_as_planned "$name" "$id"; then continue; fi
-    found="${state_of[$id]-not in the Swarm}${availability_of[$id]+ with the availability ${availability_of[$id]}}"
+    found='not in the Swarm'
+    if [[ ${state_of[$id]-} ]]; then found="${state_of[$id]} with the availability ${availability_of[$id]}"; fi
     problem "missing:$name" "the node $name is $found"
   done
 }
@@ -227,12 +232,14 @@ may_take_longer() {
 }
 
 wait_for_plan() {
-  local short
+  local short rest
   short=$(short_patience)
   if holds_within "$short" is_as_planned; then return 0; fi
   may_take_longer "$short" || return 0
   say "      waiting, because ${problems[0]}"
-  holds_in_time "$((update_due ? patience : patience - short))" is_as_planned || true
+  rest=$((patience - short))
+  if ((update_due)); then rest=$patience; fi
+  holds_in_time "$rest" is_as_planned || true
 }
 
 # Stops the script unless the Swarm is, or soon becomes, as the plan expects.

@@ -6,6 +6,9 @@
 # Runs on the operator's machine, not on a node. Needs bash 4.4 or later; `maintain.sh --help` explains the options.
 # Printed by swarmplan maintain. Every remote command goes through ssh, or the program that SWARMPLAN_ON names.
 #
+# To review it, read the plan, which ends at usage(), and then start at "The run", near the end. Lines with "# ----"
+# divide the rest.
+#
 # Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2034,SC2119,SC2120,SC2254,SC2317
 set -euo pipefail
@@ -64,7 +67,6 @@ own_option() {
 }
 
 batch() { batches+=("$*"); }
-risk() { risks+=("$@"); }
 step_stops() { true; }
 
 one_at_a_time() {
@@ -139,6 +141,7 @@ command_on() { on_machine "$1" sh -c "$2" sh "$1"; }
 was_told_to_reboot() { [[ ${noted[boot/$1]-} ]]; }
 has_member_on_host() { [[ " ${seats_of[*]} " == *" @$1 "* ]]; }
 
+# has_release VERSION: 28.5 means 28.5.2 and 28.5+dfsg1, but not 28.50.
 has_release() {
   [[ $release ]] || return 1
   [[ $1 == "$release"?([!0-9]*) ]]

@@ -32,6 +32,9 @@ Terminal emit_maintenance_text(const Maintained& maintained, int columns);
 JsonText emit_maintenance_json(const Maintained& maintained);
 Shell emit_maintenance_script(const Maintained& maintained);
 
+/// The node of a service with one replica; empty if the input does not show it.
+std::string only_node_of(const Maintained& maintained, const application::Part& part);
+
 /// How to take the nodes of services that have one replica and data on their node, by hand.
 report::Section single_copy_section(const Maintained& maintained);
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <iterator>
+#include <map>
 #include <set>
 
 #include "planner/base/text/wording.hpp"
@@ -64,6 +65,16 @@ Section upgrade_verdict(const Maintained& maintained) {
   return section;
 }
 
+/// The deployed names of the services that may have all their replicas on the batch, and that an update can move.
+std::vector<std::string> gathered_on(const Maintained& maintained, const failure::RebootBatch& batch) {
+  std::vector<std::string> names;
+  if (batch.needs.interrupted.empty()) return names;
+  for (const failure::ApprovedService& service : maintained.approved.services)
+    if (service.updatable && service.waits_for_tasks() && std::ranges::count(batch.needs.interrupted, service.name) > 0)
+      names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
+  return names;
+}
+
 Section batches_section(const Maintained& maintained, bool only_warnings) {
   const model::Topology& topology = maintained.layout.cluster.topology;
   Section section{"Order", {}};
@@ -84,6 +95,12 @@ Section batches_section(const Maintained& maintained, bool only_warnings) {
         "", fmt::format("{}.", number), 0});
     if (!effects.empty())
       section.blocks.emplace_back(Paragraph{"this " + text::enumerate(effects) + ".", "CAREFUL:", "", 1});
+    if (const std::vector<std::string> gathered = gathered_on(maintained, batch); !gathered.empty())
+      section.blocks.emplace_back(Paragraph{
+          fmt::format("To keep {} running, the script first pauses the node and moves one task at a time with `docker "
+                      "service update --force --update-parallelism 1`.",
+                      text::enumerate(gathered)),
+          "", "", 1});
   }
   return section;
 }
@@ -153,16 +170,46 @@ bool is_interrupted(const failure::ApprovedService& service) {
   return service.replicas == 1 && service.need == failure::Need::needed && !service.strays() && !service.starts_first;
 }
 
+/// Each with its node, if that is known: "shop_db (on wrk-1)".
+std::vector<std::string> interrupted_services(const Maintained& maintained) {
+  std::map<std::string_view, const application::Part*> parts;
+  for (const application::Part& part : maintained.application.parts)
+    if (part.kind == application::Kind::service) parts.emplace(part.id, &part);
+  std::vector<std::string> names;
+  for (const failure::ApprovedService& service : maintained.approved.services) {
+    if (!is_interrupted(service)) continue;
+    names.push_back(stackfile::deployed_name(maintained.layout.stack.name, service.name));
+    const auto part = parts.find(service.name);
+    if (const std::string node = part == parts.end() ? "" : only_node_of(maintained, *part->second); !node.empty())
+      names.back() += " (on " + node + ")";
+  }
+  return names;
+}
+
+/// Those that `docker service ls` lists, and of which the plan knows nothing else.
+std::vector<std::string> only_counted(const Maintained& maintained) {
+  std::vector<std::string> names;
+  const stackfile::Stack& stack = maintained.layout.stack;
+  if (maintained.layout.dump == nullptr || !maintained.knows_services()) return names;
+  std::set<std::string> known;
+  for (const model::Service& service : stack.services) known.insert(stackfile::deployed_name(stack.name, service.name));
+  for (const live::ReplicaCount& count : maintained.layout.dump->counts)
+    if (count.wanted > 0 && !known.contains(count.service)) names.push_back(count.service);
+  std::ranges::sort(names);
+  return names;
+}
+
 void add_service_notes(const Maintained& maintained, std::vector<std::string>& notes) {
   using Service = failure::ApprovedService;
   const auto add = [&](bool (*is)(const Service&), std::string_view words) {
     add_note(services_where(maintained, is), words, notes);
   };
-  add(is_interrupted,
-      "A drain interrupts each service with one replica: {}. The script stops there, unless --allow names it.");
+  add_note(interrupted_services(maintained),
+           "A drain interrupts each service with one replica: {}. The script stops there, unless --allow names it.",
+           notes);
   add([](const Service& each) { return is_interrupted(each) && each.updatable; },
-      "If two tasks of {} may run at once, set the update order to start-first and add a health check. The script then "
-      "moves the task without a gap.");
+      "To move {} without a gap, add a health check and set `order: start-first` in `update_config`. Do that only if "
+      "the program may run twice for a moment.");
   add(moves_without_gap, "Before a drain, the script moves the only task of {} without a gap.");
   add([](const Service& each) { return each.starts_first && !each.waits_for_tasks(); },
       "With the update order start-first, {} can move before a drain without a gap: pause the node, and run `docker "
@@ -222,6 +269,10 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
     notes.emplace_back(
         "The services are not known, so take one node at a time. The script takes every writable mount for data, and "
         "needs every service to be complete before and after each node.");
+  add_note(only_counted(maintained),
+           "The input does not show the tasks of {}, so the order does not spare them. Add the output of `docker "
+           "service ps` for them.",
+           notes);
   add_service_notes(maintained, notes);
   return notes;
 }
@@ -259,7 +310,8 @@ report::Story maintenance_story(const Maintained& maintained, int columns, bool 
   Section notes{"Notes", {}};
   for (std::string& note : maintenance_notes(maintained)) notes.blocks.emplace_back(item(std::move(note)));
   if (maintained.layout.stack.name == model::kUnknownStack && cluster.as_written)
-    notes.blocks.emplace_back(item("STACK stands for the name under which the stack is deployed."));
+    notes.blocks.emplace_back(
+        item("STACK stands for the name under which the stack is deployed; `--stack NAME=FILE` gives it."));
   if (!notes.blocks.empty()) story.sections.push_back(std::move(notes));
   if (cluster.as_written) story.sections.push_back(report::assumed_section(cluster, maintained.application));
   if (only_warnings) return story;

@@ -7,6 +7,9 @@
 # Printed by swarmplan migrate. Every remote command goes through ssh, or the program that SWARMPLAN_ON names. A join
 # token goes through its standard input and is never printed.
 #
+# To review it, read the plan, which ends at usage(), and then start at "The run", near the end. Lines with "# ----"
+# divide the rest.
+#
 # Label values and Docker templates are in single quotes on purpose:
 # shellcheck disable=SC1003,SC2004,SC2015,SC2016,SC2030,SC2031,SC2034,SC2254,SC2317
 set -euo pipefail
@@ -245,7 +248,7 @@ do_join() {
 is_done_label() {
   local word labels format='{{range $k, $v := .Spec.Labels}}{{$k}}={{$v}}{{println}}{{end}}'
   [[ $id ]] || return 1
-  [[ ${availability_of[$id]} == "${1:-${availability_of[$id]}}" ]] || return 1
+  if [[ $1 ]]; then [[ ${availability_of[$id]} == "$1" ]] || return 1; fi
   labels=$'\n'$(swarm node inspect --format "$format" "$id")$'\n'
   for word in "${@:2}"; do
     case $word in

@@ -1,4 +1,6 @@
 // migrate.sh: runs the steps of a migration, and checks the Swarm before each of them.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <set>
 
@@ -74,6 +76,16 @@ Shell script_steps(const migration::Migration& plan) {
   return lines + "}\n";
 }
 
+/// What the judge does not know of a step, and the script cannot see in the tasks.
+Shell risks_of(const migration::Migration& plan) {
+  Shell lines;
+  for (const migration::Step& step : plan.steps)
+    for (const std::string& name : step.effect.sealed)
+      lines += Shell("  risk {} {} {}\n", plan.all.hosts[step.host].known_as, name,
+                     fmt::format("a new task of {} may stay sealed: first see that one on another node serves", name));
+  return lines;
+}
+
 /// If the start does not show the services, no step may stop a member of a quorum that the target has: where they run
 /// is not known.
 Shell services_of(const Migrated& migrated) {
@@ -98,7 +110,8 @@ Shell emit_migration_script(const Migrated& migrated) {
   script += embedded::migrate_sh::head + script_steps(plan);
   script += warnings_function(migration_story(migrated, text::kPageWidth, true));
   script += nodes_function(machines_of(migrated) + stages_of(plan));
-  script += "approved_services() {\n  :\n" + services_of(migrated) + "}\n" + embedded::migrate_sh::usage;
+  script +=
+      "approved_services() {\n  :\n" + services_of(migrated) + risks_of(plan) + "}\n" + embedded::migrate_sh::usage;
   append_watch_functions(script, "migrate.sh", migrated.to.cluster.network);
   return script + embedded::migrate_sh::steps + embedded::migrate_sh::main;
 }

@@ -101,7 +101,7 @@ Section verdict_of(const Migrated& migrated) {
   else if (idle)
     add("NOTHING TO DO:", "both layouts have the same nodes, roles, labels and availability.");
   else if (plan.stages.size() == 1)
-    add("", "The managers stay the same.");
+    add("", plan.held_back.empty() ? "The managers stay the same." : "The steps change no manager.");
   else if (!exposed.empty())
     add(text::upper(text::counted(static_cast<int>(exposed.size()), "exposed state")) + ":",
         fmt::format("after {} {} the Swarm survives less than both layouts do.{} Do not pause there.",
@@ -211,12 +211,17 @@ std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
   std::vector<std::string> reasons = held.effect.stops;
   if (!held.effect.stranded.empty())
     reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
+  constexpr std::size_t kReasonsShown = 5;
+  if (const std::size_t all = reasons.size(); all > kReasonsShown + 1) {
+    reasons.resize(kReasonsShown);
+    reasons.push_back(fmt::format("and for {} more reasons", all - kReasonsShown));
+  }
   const char* done = held.action == Action::drain     ? "drained"
                      : held.action == Action::promote ? "promoted"
                      : held.action == Action::demote  ? "demoted"
                      : held.action == Action::leave   ? "removed"
                                                       : "relabelled";
-  return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name, done, text::enumerate(reasons));
+  return fmt::format("{} is not {}, because {}.", plan.all.hosts[held.host].name, done, fmt::join(reasons, "; "));
 }
 
 report::Story migration_story(const Migrated& migrated, int columns, bool only_warnings) {

@@ -55,11 +55,11 @@ starts_first() {
 # A forced update would keep a replica running while it moves the last ones off the nodes of this step.
 can_move_last_replicas() {
   if keeps_task "$1"; then return 1; fi
+  if is_allowed "$1"; then return 1; fi
   if has_one_replica "$1"; then
     starts_first "$1" || return 1
     can_move_all "$1" start-first
   else
-    if is_allowed "$1"; then return 1; fi
     can_move_all "$1" gathered
   fi
 }

@@ -34,13 +34,6 @@ struct OnNode {
   std::vector<SingleCopy> copies;
 };
 
-std::string node_of(const Maintained& maintained, const Part& part) {
-  if (!application::is_determined(maintained.application, part)) return kSomeNode;
-  const std::vector<application::SpotIndex> spots = application::member_spots(maintained.application, part);
-  const std::optional<model::NodeIndex> node = maintained.application.spots[spots.front()].node;
-  return node ? maintained.layout.cluster.topology.nodes[*node].id : kSomeNode;
-}
-
 /// Other nodes may have a label that the input does not show.
 bool is_pinned(const failure::ApprovedService& service, const model::Topology& topology) {
   const auto is_label = [](const std::string& setting) { return setting.starts_with("node.labels."); };
@@ -72,7 +65,8 @@ std::vector<OnNode> by_node(const Maintained& maintained) {
   std::vector<OnNode> nodes;
   std::map<std::string, std::size_t> numbers;
   for (SingleCopy& copy : single_copies(maintained)) {
-    const std::string node = node_of(maintained, *copy.part);
+    const std::string known = only_node_of(maintained, *copy.part);
+    const std::string node = known.empty() ? kSomeNode : known;
     const std::size_t number = node == kSomeNode ? nodes.size() : numbers.emplace(node, nodes.size()).first->second;
     if (number == nodes.size()) nodes.push_back({node, {}});
     nodes[number].copies.push_back(std::move(copy));
@@ -141,9 +135,10 @@ void add_way(const Maintained& maintained, const application::Users& users, cons
     steps.add_command({"docker", "service", "ps", "--filter", "desired-state=running", names.front()});
   }
   add_pins(here, steps);
-  steps.add(fmt::format("Do all that needs no restart first. Then drain the node, {} it, and make it active again:",
-                        maintained.upgrade ? "upgrade" : "reboot"));
+  steps.add("Do all work that needs no restart first, because the outage begins with the drain:");
   steps.add_command({"docker", "node", "update", "--availability", "drain", here.node});
+  steps.add(fmt::format("When its tasks have stopped, {} the node. When it is Ready again:",
+                        maintained.upgrade ? "upgrade" : "reboot"));
   steps.add_command({"docker", "node", "update", "--availability", "active", here.node});
   for (const SingleCopy& copy : here.copies)
     if (!copy.restarts) steps.add_command({"docker", "service", "update", "--force", copy.name});
@@ -155,13 +150,19 @@ void add_way(const Maintained& maintained, const application::Users& users, cons
 
 }  // namespace
 
+std::string only_node_of(const Maintained& maintained, const Part& part) {
+  const application::Application& application = maintained.application;
+  if (!maintained.layout.cluster.has_layout() || part.up != 1 || !part.checked()) return "";
+  if (!application::is_determined(application, part)) return "";
+  const std::optional<model::NodeIndex> node = application.spots[application::member_spots(application, part)[0]].node;
+  return node ? maintained.layout.cluster.topology.nodes[*node].id : "";
+}
+
 Section single_copy_section(const Maintained& maintained) {
   std::vector<OnNode> nodes = by_node(maintained);
   std::set<std::string> in_order{kSomeNode};
   for (const failure::RebootBatch& batch : maintained.order.batches)
     for (std::string& name : names_in(maintained, batch)) in_order.insert(std::move(name));
-  if (!maintained.layout.cluster.has_layout())
-    for (OnNode& here : nodes) here.node = kSomeNode;
   std::erase_if(nodes, [&](const OnNode& here) { return !in_order.contains(here.node); });
   Section section{"Nodes with the only copy of some data", {}};
   const application::Users users(maintained.application);

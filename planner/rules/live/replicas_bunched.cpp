@@ -40,8 +40,11 @@ std::string update_words(const live::DumpedService& service, const failure::Reba
   const bool updates = !service.update_state.empty() && !service.update_state.ends_with("completed");
   if (updates) return "let its update end first; then swarmplan rebalance prints the command that spreads the tasks";
   const bool may_have_data = service.placement_unknown || !rebalancing.update.risk.empty();
-  return fmt::format("{}{}; swarmplan rebalance lists all such services, in an order that leaves room for each",
-                     may_have_data ? "if its tasks keep no data on their nodes: " : "",
+  const char* first = rebalancing.waits_for_tasks || service.listed
+                          ? ""
+                          : "add a health check or an update delay, unless the image has a health check; then ";
+  return fmt::format("{}{}{}; swarmplan rebalance lists all such services, in an order that leaves room for each",
+                     may_have_data ? "if its tasks keep no data on their nodes: " : "", first,
                      failure::command_of(rebalancing.update));
 }
 
@@ -98,9 +101,11 @@ std::optional<text::Finding> judge(const live::DumpedService& service, const Nod
                                   ? fmt::format("on nodes without the label {}", label)
                                   : fmt::format("where {} is {}", label, text::shortened(fullest.first));
     const Way way = ways.of(service);
+    const bool reserves = service.reserved().nano_cpus() > 0 || *service.reserved().memory > 0;
+    const std::string taker = reserves ? "a node" : live::name_of(**other);  // that one may be full
     const std::string elsewhere = way.full
                                       ? "the other nodes have no room for them"
-                                      : fmt::format("{} elsewhere could take some{}", live::name_of(**other),
+                                      : fmt::format("{} elsewhere could take some{}", taker,
                                                     service.placement_unknown ? " unless a constraint forbids it" : "");
     return text::Finding{.severity = 2 * fullest.second > on.size() ? text::Severity::warning : text::Severity::info,
                          .message = fmt::format("{}: {}its {} tasks run {}, and {}: one loss stops {}", service.name,

@@ -128,6 +128,7 @@ rows_of_table() {
       return index(line, separator)
     }
     function cut(line, separator, cells,   count, i) {
+      if (separator == "  +") sub(/^ +/, "", line)
       count = split(line, cells, separator)
       for (i = 1; i <= count; i++) gsub(/^[ \t]+|[ \t]+$/, "", cells[i])
       return count
@@ -137,7 +138,7 @@ rows_of_table() {
     function kind_of(title) {
       title = tolower(title)
       gsub(/[^a-z0-9]/, "", title)
-      if (title ~ /^(name|host|hostname|node)$/) return "name"
+      if (title ~ /^(host|node|(host|node|server|machine|instance|vm)?name)$/) return "name"
       if (title ~ /^(address|ip|ipaddress)$/) return "address"
       if (title ~ /^(private|internal)(ip|ipv4)?(address|addr)?$/) return "private"
       if (title ~ /^public(ip)?(address)?$/) return "public"
@@ -155,19 +156,30 @@ rows_of_table() {
       if (!column["public"]) column["public"] = column["external"]
       return count
     }
+    # The separator that gives the most known columns, which must have an address among them. Empty if none does.
+    function separator_of_heading(line,   separators, i, known, most, best) {
+      split("\t|;|,|  +| ", separators, "|")
+      for (i = 1; i <= 5; i++) {
+        read_heading(line, separators[i])
+        if (!column["address"] && !column["public"]) continue
+        known = (kind_of(titles[column["name"]]) == "name") + !!column["address"] + !!column["public"] + !!column["listen"]
+        if (known > most + 0) { most = known; best = separators[i] }
+      }
+      return best == "  +" && cut(line, best, titles) == cut(line, " ", titles) ? " " : best
+    }
     function is_heading(line) {
       if (has_address(line)) return 0
-      read_heading(line, separator_of(line))
-      return column["address"] || column["public"]
+      heading_separator = separator_of_heading(line)
+      return heading_separator != ""
     }
     function is_understood(i) {
       return i == column["name"] || i == column["address"] || i == column["public"] || i == column["listen"]
     }
     function print_row(line,   separator, cells, count, i) {
-      separator = separator_of(heading)
+      separator = heading_separator == "  +" ? " " : heading_separator # a name or an address has no blank
       if (!is_separated_by(line, separator)) separator = separator_of(line)
       count = cut(line, separator, cells)
-      if (count != read_heading(heading, separator_of(heading)) && separator == "\t" && heading ~ /\t\t/) {
+      if (count != read_heading(heading, heading_separator) && separator == "\t" && heading ~ /\t\t/) {
         read_heading(heading, "\t+") # the tabs align the columns
         count = cut(line, "\t+", cells)
       }
@@ -216,7 +228,7 @@ rows_of_json() {
       if (key ~ /private|internal|key|allow|source|gateway|subnet|mac_/) return 0
       if (text !~ /[.:@]/) return 0
       if (key !~ /[-_]/) return 1
-      if (key ~ /[-_](e?ips?|(ip)?v[46]|addr|address|public)$/) return 1
+      if (key ~ /[-_](e?ips?|(ip)?v[46]|addr|address|public|external|proxy)$/) return 1
       return key ~ /[-_](host|hostname|box|server|ssh|dns|dns_name|fqdn|endpoint)$/
     }
     function is_mistyped_address(key, text) {
@@ -334,6 +346,12 @@ take_jump_host() {
   fi
 }
 
+# What OpenTofu and Terraform print without -json begins with NAME = VALUE.
+is_plain_output() { [[ $1 =~ ^[[:space:]]*[A-Za-z_][A-Za-z0-9_-]*\ =\  ]]; }
+
+# The addresses that /etc/hosts has for a machine itself.
+is_loopback() { [[ $1 =~ ^(127\.0\.[01]\.1|::1)$ ]]; }
+
 # read_hosts FILE NAME...
 # shellcheck disable=SC2034  # only bootstrap.sh needs a LISTEN-ADDRESS
 read_hosts() {
@@ -343,7 +361,9 @@ read_hosts() {
   [[ -r $file && ! -d $file ]] || { complain "cannot read $file" && exit 2; }
   for name; do planned[$name]=yes; done
   text=$(tr -d '\000\200-\377' <"$file" | tr '\r' '\n') # UTF-16 too
-  if [[ $text =~ ^[[:space:]]*[[{] ]]; then
+  if is_plain_output "$text"; then
+    complain "$file: this is not JSON; print it with: tofu output -json" && exit 2
+  elif [[ $text =~ ^[[:space:]]*[[{] ]]; then
     has_json=yes rows=$(rows_of_json "$@" <<<"$text")
   else
     rows=$(rows_of_table <<<"$text")
@@ -360,7 +380,11 @@ read_hosts() {
       network) hosts_networks+=("$name $address") ;;
       machine)
         fault=''
-        if [[ -z $name ]] || ! row_is_usable "$address" "$public" "$listen" "$rest"; then
+        if [[ $name && -z ${planned[$name]-} && $address == 0.0.0.0 ]]; then
+          unknown=$((unknown + 1)) # a spare machine
+        elif [[ ${planned[${name:-.}]-} && $# -gt 1 ]] && is_loopback "$address"; then
+          wrong+=("$file: $name: other machines cannot reach it at $address")
+        elif [[ -z $name ]] || ! row_is_usable "$address" "$public" "$listen" "$rest"; then
           wrong+=("$file: $name: expected NAME ADDRESS [LISTEN-ADDRESS], with IP addresses$fault")
         elif [[ ${row_of[$name]-} && ${row_of[$name]} != "$address|$public|$listen" ]]; then
           wrong+=("$file: $name has two rows with different addresses")
