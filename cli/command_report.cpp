@@ -41,7 +41,8 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");
   const std::string emitter = "report-" + arguments.format + (details ? "-details" : "");
   planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
-  const planner::lint::LintInput asked = lint_input_of(input);
+  planner::lint::LintInput asked = lint_input_of(input);
+  asked.fixes = arguments.format == "json" || arguments.format == "html";  // the others only count those findings
   if (has_lint_settings(asked, read, streams)) files.typed.lint = " --no-config";
   std::vector<planner::text::Finding> linted;
   if (!input.stacks.empty()) {

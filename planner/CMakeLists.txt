@@ -3,7 +3,7 @@ include(planner/embed.cmake)
 include(planner/rooms.cmake)
 include(planner/rules/registry.cmake)
 
-add_library(planner STATIC ${CMAKE_BINARY_DIR}/rule_pages.cpp)
+add_library(planner STATIC $<TARGET_OBJECTS:rule_pages>)
 
 # Values and formats that everything else uses.
 room(planner/base/text)

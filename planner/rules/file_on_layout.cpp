@@ -46,7 +46,7 @@ bool states_no_data_stays(const FileAndLayout& in, const model::Service& service
   return stated && *stated <= stackfile::Reach::all;
 }
 
-std::optional<Facts> facts_of_file(const FileAndLayout& in) {
+std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   if (in.judged == nullptr || in.stack.planned || in.judged->stack.services.empty()) return std::nullopt;
   Facts facts;
   model::Cluster& cluster = facts.cluster;
@@ -77,7 +77,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in) {
   cluster.shared = facts.stack.shared;
   for (model::Service& service : cluster.services)
     service.on = {model::Role::manager, model::Role::loadbalancer, model::Role::worker};
-  facts.fixes = fixes::find_fixes(facts.judged());
+  if (with_fixes) facts.fixes = fixes::find_fixes(facts.judged());
   return facts;
 }
 

@@ -15,6 +15,6 @@ bool states_no_data_stays(const FileAndLayout& in, const model::Service& service
 
 /// The application and its verdict, as if the file were deployed on the layout that it is given with. Nullopt without a
 /// layout, and for the stack of that layout itself.
-std::optional<Facts> facts_of_file(const FileAndLayout& in);
+std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes);
 
 }  // namespace planner::rules

@@ -62,5 +62,8 @@ add_custom_command(OUTPUT ${CMAKE_BINARY_DIR}/rule_pages.cpp
   WORKING_DIRECTORY ${CMAKE_SOURCE_DIR}
   COMMENT "Embedding the pages of the rules"
   VERBATIM)
-# It is compiled alone, so that a change to a page recompiles nothing else.
-set_source_files_properties(${CMAKE_BINARY_DIR}/rule_pages.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+# A library of its own: a target that generates a source waits for all its dependencies before it compiles anything, and
+# a change to a page recompiles nothing else.
+add_library(rule_pages OBJECT ${CMAKE_BINARY_DIR}/rule_pages.cpp)
+target_include_directories(rule_pages PRIVATE ${CMAKE_SOURCE_DIR})
+target_link_libraries(rule_pages PRIVATE own_warnings third_party)

@@ -35,6 +35,7 @@ struct FileAndLayout {
   const capacity::StackOnLayout* judged = nullptr;  // null without a spec
   const model::Cluster& layout;                     // of the spec given with the file; otherwise empty
   std::span<const stackfile::StackFile> files;      // all that are judged together, as docker stack deploy -c A -c B
+  const Facts* facts = nullptr;                     // from facts_of_file; null if that has none
 };
 
 /// A stack with a known capacity: the spec's own, or a stack file given with the spec.

@@ -61,7 +61,7 @@ class AnyJudge {
         part_(part),
         any_(any),
         before_(before),
-        choices_(list_choices(application, topology, part, any)) {}
+        choices_(list_choices(application, topology, part, any, before)) {}
 
   AnyOutcome judge();
 

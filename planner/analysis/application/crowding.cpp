@@ -27,17 +27,12 @@ using capacity::saturated_sum;
 constexpr double kRounding = 1e-9;  // a sum of shares such as 3 × 1/3 must not fall below 1
 
 /// A generic resource that a pool does not state is absent. CPUs and memory that it does not state are unlimited.
-std::int64_t amount_in(const model::Pool& pool, const std::string& name) {
+std::int64_t amount_in(const model::Pool& pool, std::string_view name) {
   if (name == "cpus") return pool.cpus ? std::llround(std::min(*pool.cpus, 1e9) * 1e9) : kUnbounded;
   if (name == "memory") return pool.memory.value_or(kUnbounded);
   if (name.starts_with(':')) return 1;
   const auto has = std::ranges::find(pool.generic, name, &std::pair<std::string, std::int64_t>::first);
   return has == pool.generic.end() ? 0 : has->second;
-}
-
-std::int64_t need_of(const Demand& demand, const std::string& name) {
-  const auto found = demand.needs.find(name);
-  return found == demand.needs.end() ? 0 : found->second;
 }
 
 }  // namespace
@@ -55,8 +50,8 @@ Needs needs_of(const model::Service& service) {
   return needs;
 }
 
-std::string host_port_of(const model::Service& service) {
-  for (const auto& [name, amount] : needs_of(service))
+std::string host_port_of(const Needs& needs) {
+  for (const auto& [name, amount] : needs)
     if (name.starts_with(':')) return name.substr(1);
   return "";
 }
@@ -68,26 +63,54 @@ int room_for(const Needs& needs, const model::Pool& pool, int most) {
   return static_cast<int>(room);
 }
 
+/// By the number of a demand: the largest share of filling a node that all its tasks together can have.
+class Crowding::Shares {
+ public:
+  void raise(std::size_t demand, double share) {
+    if (demand >= shares_.size()) shares_.resize(demand + 1, 0);
+    if (shares_[demand] == 0 && share > 0) demands_.push_back(demand);
+    shares_[demand] = std::max(shares_[demand], share);
+  }
+  void raise_to(const Shares& other) {
+    for (const std::size_t demand : other.demands_) raise(demand, other.shares_[demand]);
+  }
+  void clear() {
+    for (const std::size_t demand : demands_) shares_[demand] = 0;
+    demands_.clear();
+  }
+  /// How many nodes they can fill.
+  double nodes() const {
+    double sum = 0;
+    for (const std::size_t demand : demands_) sum += shares_[demand];
+    return std::floor(sum + kRounding);
+  }
+
+ private:
+  std::vector<double> shares_;
+  std::vector<std::size_t> demands_;  // those with a share
+};
+
 /// What the other tasks can do to one node.
 struct Crowding::Pressure {
-  bool full = false;                            // the global tasks alone fill it
-  bool safe = true;                             // all that may come to it do not
-  std::map<const Demand*, double> shares = {};  // of filling it, by all tasks with that demand
+  bool full = false;  // the global tasks alone fill it
+  bool safe = true;   // all that may come to it do not
 };
 
 bool Crowding::fits(const Alike& alike, int Demand::*tasks) {
-  Needs sum;
-  for (const auto* each : alike.demands)
-    for (const auto& [name, amount] : each->first.needs)
-      sum[name] = saturated_sum(sum[name], saturated_product(amount, std::int64_t{each->first.*tasks} * each->second));
-  return room_for(sum, *alike.pool, 1) > 0;
+  return std::ranges::all_of(alike.takers, [&](const auto& resource) {
+    std::int64_t sum = 0;
+    for (const Taker& each : resource.second)
+      sum = saturated_sum(sum, saturated_product(each.need, std::int64_t{each.demand->*tasks} * each.services));
+    return sum <= amount_in(*alike.pool, resource.first);
+  });
 }
 
 Crowding::Crowding(const model::Topology& topology, Application& application, const std::vector<Demand>& demands)
     : application_(application) {
   for (const Demand& demand : demands) ++demands_[demand];
-  std::map<SetIndex, std::vector<const std::pair<const Demand, int>*>> by_set;
-  for (const auto& each : demands_) by_set[each.first.spots].push_back(&each);
+  std::map<SetIndex, std::vector<Taker>> by_set;
+  for (std::size_t number = 0; const auto& [demand, services] : demands_)
+    by_set[demand.spots].push_back({&demand, services, number++});
   IndexedVector<SpotIndex, std::vector<SetIndex>> sets_of(by_set.empty() ? 0 : application.spots.size());
   for (const auto& [set, own] : by_set)
     for (const SpotIndex spot : application.sets[set]) sets_of[spot].push_back(set);
@@ -102,7 +125,9 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
       Alike& alike = alike_.emplace_back(Alike{&pool});
       for (const SetIndex set : sets_of[spot]) {
         alike_in_[set].push_back(found->second);
-        alike.demands.insert(alike.demands.end(), by_set[set].begin(), by_set[set].end());
+        for (const Taker& each : by_set[set])
+          for (const auto& [name, need] : each.demand->needs)
+            alike.takers[name].push_back({each.demand, each.services, each.number, need});
       }
       alike.fits_all = fits(alike, &Demand::limit);
       all_even_ = all_even_ && fits(alike, &Demand::even);
@@ -111,29 +136,30 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
   }
 }
 
-Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own) {
+/// `own` is a key of `demands_`.
+Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, Shares& shares) {
   Pressure pressure;
+  const auto others = [&](const Taker& each) { return each.services - (each.demand == &own ? 1 : 0); };
   for (const auto& [name, amount] : own.needs) {
     std::int64_t spare = amount_in(*alike.pool, name), unit = 0, most = 0;
     if (spare == kUnbounded) continue;
-    const auto others = [&](const auto* each) { return each->second - (each->first == own ? 1 : 0); };
-    for (const auto* each : alike.demands) {
-      const std::int64_t need = others(each) > 0 ? need_of(each->first, name) : 0;
-      const std::int64_t on_node = saturated_product(need, std::int64_t{each->first.limit} * others(each));
-      if (each->first.global) spare = std::max<std::int64_t>(spare - on_node, 0);
-      if (each->first.global) continue;
+    const std::vector<Taker>& takers = alike.takers.at(name);
+    for (const Taker& each : takers) {
+      if (others(each) == 0) continue;
+      const std::int64_t on_node = saturated_product(each.need, std::int64_t{each.demand->limit} * others(each));
+      if (each.demand->global) spare = std::max<std::int64_t>(spare - on_node, 0);
+      if (each.demand->global) continue;
       most = saturated_sum(most, on_node);
-      unit = std::gcd(unit, need);
+      if (unit == 0 || each.need % unit != 0) unit = std::gcd(unit, each.need);
     }
     spare -= amount;
     pressure.full = pressure.full || spare < 0;
     if (spare < 0 || most <= spare) continue;
     pressure.safe = false;
-    const auto fills = static_cast<double>((spare / unit + 1) * unit);
-    for (const auto* each : alike.demands) {
-      const double share = std::min(1.0, static_cast<double>(need_of(each->first, name)) / fills);
-      double& largest = pressure.shares[&each->first];
-      if (!each->first.global) largest = std::max(largest, share * each->first.tasks * others(each));
+    const std::int64_t fills = (spare / unit + 1) * unit;
+    for (const Taker& each : takers) {
+      const double share = std::min(1.0, static_cast<double>(each.need) / static_cast<double>(fills));
+      if (!each.demand->global) shares.raise(each.number, share * each.demand->tasks * others(each));
     }
   }
   return pressure;
@@ -144,29 +170,26 @@ std::optional<Room> Crowding::room_of(const Demand& demand) {
   const std::vector<std::size_t>& kinds = alike_in_[demand.spots];
   if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
     return found->second;
+  const Demand& own = demands_.find(demand)->first;
   std::vector<SpotIndex> open, safe;
-  std::map<const Demand*, double> shares;  // each on the node where it does most
-  double kind_by_kind = 0, together = 0;
+  Shares here, anywhere;  // the second has each on the node where it does most
+  double kind_by_kind = 0;
   for (const std::size_t kind : kinds) {
     const Alike& alike = alike_[kind];
-    const Pressure pressure = pressure_on(alike, demand);
+    here.clear();
+    const Pressure pressure = pressure_on(alike, own, here);
     if (pressure.full) continue;
     open.insert(open.end(), alike.spots.begin(), alike.spots.end());
     if (pressure.safe) safe.insert(safe.end(), alike.spots.begin(), alike.spots.end());
-    double sum = 0;
-    for (const auto& [other, share] : pressure.shares) {
-      sum += share;
-      shares[other] = std::max(shares[other], share);
-    }
-    kind_by_kind += std::min(std::floor(sum + kRounding), static_cast<double>(alike.spots.size()));
+    anywhere.raise_to(here);
+    kind_by_kind += std::min(here.nodes(), static_cast<double>(alike.spots.size()));
   }
-  for (const auto& [other, share] : shares) together += share;
   const auto as_set = [&](std::vector<SpotIndex> spots) {
+    if (spots.size() == application_.sets[demand.spots].size()) return demand.spots;
     std::ranges::sort(spots);
-    return spots.size() == application_.sets[demand.spots].size() ? demand.spots
-                                                                  : application_.sets.push_back(std::move(spots));
+    return application_.sets.push_back(std::move(spots));
   };
-  const int full = static_cast<int>(std::min(kind_by_kind, std::floor(together + kRounding)));
+  const int full = static_cast<int>(std::min(kind_by_kind, anywhere.nodes()));
   return found->second = Room{as_set(std::move(open)), as_set(std::move(safe)), full, !all_even_};
 }
 

@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "planner/analysis/application/application.hpp"
@@ -17,7 +18,8 @@ using Needs = std::map<std::string, std::int64_t>;
 Needs needs_of(const model::Service& service);
 
 /// "2379/tcp": a port of the node that the service takes, so that no other task with it runs there. Empty if none.
-std::string host_port_of(const model::Service& service);
+std::string host_port_of(const Needs& needs);
+inline std::string host_port_of(const model::Service& service) { return host_port_of(needs_of(service)); }
 
 /// How many tasks with these needs fit on an empty node of the pool; at most `most`.
 int room_for(const Needs& needs, const model::Pool& pool, int most);
@@ -43,17 +45,25 @@ class Crowding {
   std::optional<Room> room_of(const Demand& demand);
 
  private:
+  /// The services with one demand, and how much each of their tasks takes of a resource.
+  struct Taker {
+    const Demand* demand = nullptr;
+    int services = 0;
+    std::size_t number = 0;  // of the demand
+    std::int64_t need = 0;
+  };
   /// Spots of one size that the same services may use.
   struct Alike {
     const model::Pool* pool = nullptr;
     std::vector<SpotIndex> spots = {};
-    std::vector<const std::pair<const Demand, int>*> demands = {};
-    bool fits_all = false;  // wherever Swarm puts the tasks
+    std::map<std::string_view, std::vector<Taker>> takers = {};  // by resource
+    bool fits_all = false;                                       // wherever Swarm puts the tasks
   };
+  class Shares;
   struct Pressure;
 
   static bool fits(const Alike& alike, int Demand::*tasks);
-  static Pressure pressure_on(const Alike& alike, const Demand& own);
+  static Pressure pressure_on(const Alike& alike, const Demand& own, Shares& shares);
 
   Application& application_;
   std::map<Demand, int> demands_;  // with the number of services that have it

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <set>
+#include <unordered_set>
 
 #include "planner/analysis/application/spots.hpp"
 
@@ -14,15 +14,24 @@ namespace {
 
 constexpr std::size_t kPartingSteps = 400'000;  // spots and links, over all losses that are tried
 
-/// Leaves out lists of more than `largest` spots that only a restart depends on: the loss cannot take them.
+/// Leaves out lists of more than `largest` spots that only a restart depends on: the loss cannot take them. If it is
+/// `single`, one machine and nothing else, a restart follows only the loss of a member, so the room does not count.
 std::vector<const std::vector<SpotIndex>*> spots_that_matter(const Application& application, const Part& part,
-                                                             std::size_t largest) {
+                                                             std::size_t largest, bool single) {
   std::vector<const std::vector<SpotIndex>*> lists = spots_of(application, part);
+  const auto leave_out = [&](SetIndex set) {
+    const auto found = std::ranges::find(lists, &application.sets[set]);
+    if (found != lists.end()) lists.erase(found);
+  };
   bool restarts = false;
   for (const Group& group : part.groups) {
     restarts = restarts || group.restarts_on.has_value();
-    if (group.restarts_on && group.attempts == 0 && application.sets[*group.restarts_on].size() > largest)
-      lists.erase(std::ranges::find(lists, &application.sets[*group.restarts_on]));
+    if (group.restarts_on && (group.attempts == 0 || single) && application.sets[*group.restarts_on].size() > largest)
+      leave_out(*group.restarts_on);
+    if (single && group.room && !group.room->at_deploy) {
+      leave_out(group.room->open);
+      leave_out(group.room->safe);
+    }
   }
   const Part* swarm = find_part(application, Kind::swarm);
   if ((restarts || application.links) && swarm != nullptr && swarm->up > 0)
@@ -31,37 +40,51 @@ std::vector<const std::vector<SpotIndex>*> spots_that_matter(const Application& 
   return lists;
 }
 
-std::vector<Losable> machines_for(const Application& application, const Part& part, int count, bool joint) {
+std::vector<Losable> machines_for(const Application& application, const Part& part, int count, bool joint,
+                                  bool single) {
   const std::vector<std::pair<SpotIndex, int>> holders = most_on_spots(application, part);
   std::vector<Losable> machines;
   for (const auto& [spot, members] : holders)
     if (application.spots[spot].machine) machines.push_back({std::nullopt, spot, members});
-  std::set<SpotIndex> others;
+  std::unordered_set<int> others;
   const auto add = [&](SpotIndex spot) {
     const bool fresh = application.spots[spot].machine && !application.spots[spot].down &&
                        !std::ranges::binary_search(holders, spot, {}, &std::pair<SpotIndex, int>::first) &&
-                       others.insert(spot).second;
+                       others.insert(spot.value()).second;
     if (fresh) machines.push_back({std::nullopt, spot, 0});
     return fresh;
   };
   for (const std::vector<SpotIndex>* set :
-       spots_that_matter(application, part, joint ? application.spots.size() : at(count)))
+       spots_that_matter(application, part, joint ? application.spots.size() : at(count), single))
     for (const SpotIndex spot : *set) add(spot);
   for (SpotIndex spot; count > 0 && application.spots.has(spot); ++spot)
     if (application.spots[spot].pool && add(spot)) --count;
   return machines;
 }
 
+using Traits = std::map<SpotIndex, std::vector<int>>;
+
+/// Once for each time that `spots` has a machine. It goes through the shorter of the two.
+void add_trait(const std::vector<SpotIndex>& spots, int trait, Traits& traits) {
+  if (spots.size() > traits.size()) {
+    for (auto& [spot, own] : traits) own.insert(own.end(), std::ranges::equal_range(spots, spot).size(), trait);
+    return;
+  }
+  for (const SpotIndex spot : spots)
+    if (const auto found = traits.find(spot); found != traits.end()) found->second.push_back(trait);
+}
+
 }  // namespace
 
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
-                                 const AnyLoss& any) {
+                                 const AnyLoss& any, const Loss& before) {
   std::vector<Choice> choices;
   IndexedVector<model::DomainIndex, int> most;
+  const bool single = any.size() == 1 && any.front().second == 1 && before.without_tasks.empty() && !application.links;
   for (const auto& [level, count] : any) {
     Choice choice{{}, 0, level == model::name_of(model::Level::node)};
     if (choice.machines) {
-      choice.among = machines_for(application, part, count, any.size() > 1);
+      choice.among = machines_for(application, part, count, any.size() > 1, single);
     } else {
       if (most.empty()) most = most_in_domains(application, part);
       for (const model::DomainIndex domain : topology.domains.indices())
@@ -75,12 +98,10 @@ std::vector<Choice> list_choices(const Application& application, const model::To
 }
 
 void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice) {
-  const auto sets = spots_that_matter(application, part, application.spots.size());
-  std::map<SpotIndex, std::vector<int>> traits;
+  const auto sets = spots_that_matter(application, part, application.spots.size(), false);
+  Traits traits;
   for (const Losable& one : choice.among) traits[one.spot] = {contains(before.without_tasks, one.spot) ? 1 : 0};
-  for (std::size_t set = 0; set < sets.size(); ++set)
-    for (const SpotIndex spot : *sets[set])
-      if (const auto found = traits.find(spot); found != traits.end()) found->second.push_back(static_cast<int>(set));
+  for (std::size_t set = 0; set < sets.size(); ++set) add_trait(*sets[set], static_cast<int>(set), traits);
   if (application.links)  // each relay serves other regions
     for (const SpotIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
   joint = joint || (application.links && !application.links->relays.empty());
@@ -122,7 +143,7 @@ Parting parting_of(const Application& application, const model::Topology& topolo
   if (links.parted) return Parting::sometimes;
   const bool plain = before.places.empty() && count_in(links.relays, before.down) == 0;
   if (const auto known = links.parting.find(any); plain && known != links.parting.end()) return known->second;
-  std::vector<Choice> choices = list_choices(application, topology, {}, any);
+  std::vector<Choice> choices = list_choices(application, topology, {}, any, before);
   bool parts =
       std::erase_if(choices, [](const Choice& choice) { return choice.machines; }) > 0 && !links.relays.empty();
   std::int64_t domains = 0, ways = 1;

@@ -15,9 +15,9 @@ struct Choice {
 };
 
 /// One for each level of `any` that the layout has. Of the machines that do not matter to the part it lists only as
-/// many as are chosen.
+/// many as are chosen. The loss comes on top of `before`.
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
-                                 const AnyLoss& any);
+                                 const AnyLoss& any, const Loss& before);
 
 /// Keeps only `choice.count` of the machines that are interchangeable for the part after `before`. With `joint` they
 /// must also be in the same domains.

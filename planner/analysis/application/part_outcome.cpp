@@ -42,30 +42,24 @@ struct Taken {
   void add(const Taken& more) { *this = {at_worst + more.at_worst, at_best + more.at_best}; }
 };
 
-Taken taken_from(const Application& application, const Group& group, const SpotRuns& runs) {
+Taken taken_from(const Application& application, const Group& group, const LostSpots& gone) {
   if (group.branches.empty()) {
-    const int lost = count_in(group.fixed, runs);
+    const int lost = count_in(group.fixed, gone.runs());
     return {lost, lost};
   }
   MostOn lost(group.count), left(group.count);
   for (const Branch& branch : group.branches) {
-    const std::vector<SpotIndex>& spots = application.sets[branch.spots];
-    const int count = count_in(spots, runs);
+    const int count = gone.lost_of(branch.spots);
     lost.add(branch, count);
-    left.add(branch, static_cast<int>(spots.size()) - count);
+    left.add(branch, static_cast<int>(application.sets[branch.spots].size()) - count);
   }
   return {lost.members(), group.count - left.members()};
 }
 
-int left_of(const Application& application, SetIndex set, const SpotRuns& lost) {
-  return static_cast<int>(application.sets[set].size()) - count_in(application.sets[set], lost);
-}
-
 /// How many of the spots that are left are certain to have room for a task.
-int spots_with_room(const Application& application, const Group& group, const SpotRuns& lost) {
+int spots_with_room(const Group& group, const LostSpots& gone) {
   if (!group.room) return std::numeric_limits<int>::max();
-  return std::max(left_of(application, group.room->open, lost) - group.room->full,
-                  left_of(application, group.room->safe, lost));
+  return std::max(gone.left_of(group.room->open) - group.room->full, gone.left_of(group.room->safe));
 }
 
 /// What a loss takes from all groups of a part.
@@ -78,28 +72,28 @@ struct Count {
   bool touched = false;          // the loss takes a spot that the part may use
   double wait_s = 0;             // the longest that the settings of a movable group add to its restart
 
-  void add(const Application& application, const Group& group, const SpotRuns& runs, const SpotRuns& down);
+  void add(const Application& application, const Group& group, const LostSpots& gone, const LostSpots& down);
 };
 
-void Count::add(const Application& application, const Group& group, const SpotRuns& runs, const SpotRuns& down) {
-  const auto is_down = [&](SpotIndex spot) { return application.spots[spot].down || contains(down, spot); };
+void Count::add(const Application& application, const Group& group, const LostSpots& gone, const LostSpots& down) {
+  const auto is_down = [&](SpotIndex spot) { return application.spots[spot].down || contains(down.runs(), spot); };
   if (std::ranges::any_of(group.servers, is_down)) {
     lost.add({group.count, group.count});
     obstacle = Cause::server;
     return;
   }
-  const Taken taken = taken_from(application, group, runs);
+  const Taken taken = taken_from(application, group, gone);
   lost.add(taken);
   touched = touched || taken.at_worst > 0;
-  const int with_room = spots_with_room(application, group, runs);
+  const int with_room = spots_with_room(group, gone);
   if (group.room && group.room->at_deploy && with_room < group.count - taken.at_worst) {
     waiting += group.count - taken.at_worst - with_room;
     obstacle = std::max(obstacle, Cause::room);
   }
   if (!group.restarts_on || taken.at_worst == 0) return;
-  const int nodes_lost = count_in(application.sets[*group.restarts_on], runs);
+  const int nodes_lost = gone.lost_of(*group.restarts_on);
   if (nodes_lost == std::ssize(application.sets[*group.restarts_on])) return;
-  const int dead = count_in(application.sets[*group.restarts_on], down);
+  const int dead = down.lost_of(*group.restarts_on);
   const bool held = group.holds_volume && taken_from(application, group, down).at_worst > 0;  // a drain releases it
   movable.add({taken.at_worst, held ? 0 : taken.at_best});
   wait_s = std::max(wait_s, group.waits.after(dead, nodes_lost > dead));
@@ -128,34 +122,37 @@ struct Judge {
   const Application& application;
   const Part& part;
   const Loss& loss;
+  const LostSpots& loss_down;           // Loss::down
+  const LostSpots& loss_without_tasks;  // Loss::without_tasks
 
   Outcome with_unplaced_nodes() const;
   Outcome with_any_leader() const;
   Outcome among_themselves() const;
-  Outcome without(const SpotRuns& down, const SpotRuns& without_tasks, bool restarts = true) const;
+  Outcome without(const LostSpots& down, const LostSpots& without_tasks, bool restarts = true) const;
+  Outcome also_without(const SpotRuns& more) const;
   std::optional<double> restart_time() const;
-  Cause doubt_of(const Count& count, int left, int back, const SpotRuns& down) const;
+  Cause doubt_of(const Count& count, int left, int back, const LostSpots& down) const;
 };
 
 /// Nullopt if the managers have no quorum.
 std::optional<double> Judge::restart_time() const {
   const Part* swarm = find_part(application, Kind::swarm);
   if (swarm == nullptr) return std::nullopt;
-  const Outcome managers = Judge{application, *swarm, loss}.with_any_leader();
+  const Outcome managers = Judge{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
   if (managers.stops()) return std::nullopt;
   const bool same_leader = managers.left == swarm->up && !loss.partition;
   return same_leader ? application.restart_s : application.restart_new_leader_s;
 }
 
-Cause Judge::doubt_of(const Count& count, int left, int back, const SpotRuns& down) const {
+Cause Judge::doubt_of(const Count& count, int left, int back, const LostSpots& down) const {
   if (part.always) return part.always->cause;
   if (part.if_lost && count.lost.at_worst > 0) return part.if_lost->cause;
   if (part.if_restarted && left < part.needs) return part.if_restarted->cause;
   if (!loss.places.empty() && left + back - part.unseen < part.needs) return Cause::place;
-  return part.unsure && count_in(application.sets[*part.unsure], down) > 0 ? Cause::place : Cause::none;
+  return part.unsure && down.lost_of(*part.unsure) > 0 ? Cause::place : Cause::none;
 }
 
-Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool restarts) const {
+Outcome Judge::without(const LostSpots& down, const LostSpots& without_tasks, bool restarts) const {
   Count count;
   for (const Group& group : part.groups)  // a drain stops tasks, and a drained load balancer serves no clients
     count.add(application, group, group.services.empty() && part.kind != Kind::entry ? down : without_tasks, down);
@@ -182,9 +179,15 @@ Outcome Judge::without(const SpotRuns& down, const SpotRuns& without_tasks, bool
   return outcome;
 }
 
+Outcome Judge::also_without(const SpotRuns& more) const {
+  const SpotRuns down = united(loss.down, more);
+  const SpotRuns without_tasks = united(loss.without_tasks, more);
+  return without({application, down}, {application, without_tasks});
+}
+
 /// Voters need each other, not the leader. It is not known on which side a member restarts, so none counts.
 Outcome Judge::among_themselves() const {
-  Outcome outcome = without(loss.down, loss.without_tasks, false);
+  Outcome outcome = without(loss_down, loss_without_tasks, false);
   if (outcome.cause == Cause::no_managers) outcome.cause = Cause::too_few;
   if (outcome.cause == Cause::server) return outcome;
   const LargestSide side = largest_side(application, part, loss);
@@ -197,12 +200,11 @@ Outcome Judge::among_themselves() const {
 }
 
 Outcome Judge::with_any_leader() const {
-  if (!loss.partition) return without(loss.down, loss.without_tasks);
-  const Outcome own = part.votes() ? among_themselves() : without(loss.down, loss.without_tasks);
+  if (!loss.partition) return without(loss_down, loss_without_tasks);
+  const Outcome own = part.votes() ? among_themselves() : without(loss_down, loss_without_tasks);
   if (part.kind == Kind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised())) return own;
   std::vector<Outcome> views;
-  for (const SpotRuns& unreached : loss.partition->unreached)
-    views.push_back(without(united(loss.down, unreached), united(loss.without_tasks, unreached)));
+  for (const SpotRuns& unreached : loss.partition->unreached) views.push_back(also_without(unreached));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
   const Outcome in_doubt{State::unknown, Cause::partition, own.left, own.left_at_best};
   // The voters may go on by themselves, on a side that the services do not reach.
@@ -219,8 +221,7 @@ Outcome Judge::with_any_leader() const {
   if (!worst.stops() || own.stops()) return worst;
   worst.cause = Cause::partition;
   worst.cut_off = own.left >= part.needs;
-  if (const std::optional<SpotRuns>& apart = loss.partition->apart;
-      apart && !without(united(loss.down, *apart), united(loss.without_tasks, *apart)).stops())
+  if (const std::optional<SpotRuns>& apart = loss.partition->apart; apart && !also_without(*apart).stops())
     worst.state = State::unknown;
   return worst;
 }
@@ -232,7 +233,9 @@ Outcome Judge::with_unplaced_nodes() const {
     if (application.maybe_in.has(place)) unplaced = united(unplaced, *application.maybe_in[place]);
   if (unplaced.empty() || !outcome.promised()) return outcome;
   const Loss more{united(loss.down, unplaced), united(loss.without_tasks, unplaced), loss.places, loss.partition};
-  const Outcome worst = Judge{application, part, more}.with_any_leader();
+  const LostSpots down(application, more.down);
+  const LostSpots without_tasks(application, more.without_tasks);
+  const Outcome worst = Judge{application, part, more, down, without_tasks}.with_any_leader();
   outcome.state = std::min(worst.state, State::unknown);
   outcome.cause = worst.stops() ? Cause::place : worst.cause;
   outcome.seconds = worst.seconds;
@@ -247,11 +250,15 @@ std::string_view name_of(State state) {
 }
 
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss) {
+  return LossJudge(application, loss).outcome_of(part);
+}
+
+Outcome LossJudge::outcome_of(const Part& part) const {
   if (part.gap == Gap::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
-  Outcome outcome = Judge{application, part, loss}.with_unplaced_nodes();
+  Outcome outcome = Judge{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
   for (const std::size_t each : part.includes)
-    include(application.parts[each], outcome_of(application, application.parts[each], loss), outcome);
+    include(application_.parts[each], outcome_of(application_.parts[each]), outcome);
   return outcome;
 }
 

@@ -9,6 +9,7 @@
 
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/links_after.hpp"
+#include "planner/analysis/application/spots.hpp"
 
 namespace planner::application {
 
@@ -64,6 +65,24 @@ struct Outcome {
 
 /// Costs a binary search for each fixed member and branch of the part, and of the Swarm if the part depends on it.
 Outcome outcome_of(const Application& application, const Part& part, const Loss& loss);
+
+/// The same for many parts and one loss. What the loss takes of the nodes that they share is counted once.
+class LossJudge {
+ public:
+  /// Keeps the references.
+  LossJudge(const Application& application, const Loss& loss)
+      : application_(application),
+        loss_(loss),
+        down_(application, loss.down),
+        without_tasks_(application, loss.without_tasks) {}
+
+  Outcome outcome_of(const Part& part) const;
+
+ private:
+  const Application& application_;
+  const Loss& loss_;
+  LostSpots down_, without_tasks_;
+};
 
 /// Makes the outcome of a part that the entry includes its own, if it is worse.
 void include(const Part& included, const Outcome& its, Outcome& entry);

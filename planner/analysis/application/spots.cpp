@@ -131,6 +131,15 @@ int count_in(std::span<const SpotIndex> spots, const SpotRuns& runs) {
   return static_cast<int>(count);
 }
 
+int LostSpots::lost_of(SetIndex set) const {
+  constexpr std::size_t kQuicklyCounted = 4;
+  const std::vector<SpotIndex>& spots = application_.sets[set];
+  if (std::min(spots.size(), runs_.size()) <= kQuicklyCounted) return count_in(spots, runs_);
+  const auto [found, fresh] = known_.try_emplace(set);
+  if (fresh) found->second = count_in(spots, runs_);
+  return found->second;
+}
+
 IndexedVector<model::DomainIndex, int> most_in_domains(const Application& application, const Part& part) {
   IndexedVector<model::DomainIndex, int> most(application.in_domain.size(), 0), of_branch = most;
   for (const Group& group : part.groups) {

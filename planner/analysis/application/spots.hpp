@@ -1,5 +1,6 @@
 #pragma once
 // Numbers the spots of a layout, and counts those that a loss takes.
+#include <map>
 #include <span>
 #include <vector>
 
@@ -32,6 +33,22 @@ bool contains(const SpotRuns& runs, SpotIndex spot);
 
 /// How many of `spots`, which are sorted, lie in `runs`.
 int count_in(std::span<const SpotIndex> spots, const SpotRuns& runs);
+
+/// Lost spots, with the number that each large set has among them. Many parts share such a set.
+class LostSpots {
+ public:
+  /// Keeps the references.
+  LostSpots(const Application& application, const SpotRuns& runs) : application_(application), runs_(runs) {}
+
+  const SpotRuns& runs() const { return runs_; }
+  int lost_of(SetIndex set) const;
+  int left_of(SetIndex set) const { return static_cast<int>(application_.sets[set].size()) - lost_of(set); }
+
+ private:
+  const Application& application_;
+  const SpotRuns& runs_;
+  mutable std::map<SetIndex, int> known_;
+};
 
 /// By domain: an upper bound of the members that its loss takes.
 IndexedVector<model::DomainIndex, int> most_in_domains(const Application& application, const Part& part);

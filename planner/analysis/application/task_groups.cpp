@@ -23,8 +23,8 @@
 namespace planner::application {
 namespace {
 
-int most_per_node(const model::Service& service) {
-  if (service.is_global() || !host_port_of(service).empty()) return 1;
+int most_per_node(const model::Service& service, const Needs& needs) {
+  if (service.is_global() || !host_port_of(needs).empty()) return 1;
   const int limit = model::bounded(service.max_per_node.value_or(0));
   return limit > 0 ? std::min(limit, service.count()) : service.count();
 }
@@ -59,9 +59,10 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
   for (SpotIndex spot(cluster.topology.nodes.size()); application.spots.has(spot); ++spot)
     if (const auto pool = application.spots[spot].pool) first_of_pool_.emplace(*pool, spot);
   std::vector<Demand> demands;
+  services_.reserve(stack.services.size());
   for (const model::Service& service : stack.services)
-    if (!needs_of(service).empty() && (service.is_global() || service.count() > 0))
-      demands.push_back(demand_of(service));
+    if (const Placeable& placed = services_.emplace_back(placeable(service)); placed.demand)
+      demands.push_back(*placed.demand);
   crowding_.emplace(cluster.topology, application, demands);
   if (!as_seen || !cluster.live || !cluster.live->shows_tasks) return;
   seen_.resize(stack.services.size());  // no service of a running Swarm is split
@@ -74,9 +75,16 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
   for (std::vector<SpotIndex>& spots : seen_) std::ranges::sort(spots);
 }
 
-const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) {
+TaskGroups::Placeable TaskGroups::placeable(const model::Service& service) {
   const stackfile::Eligible& eligible = nodes_->of(service);
-  const auto [found, fresh] = usable_.try_emplace({&eligible, needs_of(service)});
+  const Needs needs = needs_of(service);
+  Placeable placed{service, eligible, usable_for(eligible, needs), needs, most_per_node(service, needs)};
+  if (!needs.empty() && (service.is_global() || service.count() > 0)) placed.demand = demand_of(placed);
+  return placed;
+}
+
+const TaskGroups::Usable& TaskGroups::usable_for(const stackfile::Eligible& eligible, const Needs& needs) {
+  const auto [found, fresh] = usable_.try_emplace({&eligible, needs});
   Usable& usable = found->second;
   if (!fresh) return usable;
   const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
@@ -84,7 +92,7 @@ const TaskGroups::Usable& TaskGroups::usable_for(const model::Service& service) 
   for (const stackfile::NodeRun& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     const bool active = pool.availability == model::Availability::active;
-    if (room_for(found->first.second, pool, 1) == 0) continue;
+    if (room_for(needs, pool, 1) == 0) continue;
     usable.may_grow = usable.may_grow || (active && pool.scaling);
     if (!active || pool.down) usable.away += active || picked ? run.count : 0;
     const SpotIndex first = pool.scaling ? first_of_pool_.at(run.pool) : spot_of(run.first);
@@ -109,10 +117,11 @@ const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, S
       service.count() == 1 ? std::vector<std::string>() : model::values_of(service.preferences);
   std::erase_if(labels, [&](const std::string& label) {
     const auto [found, fresh] = values_.try_emplace(label);
+    if (!fresh) return found->second < 2;
     std::set<std::string_view> values;
     for (const stackfile::NodeRun& run : nodes_->all())
-      if (fresh && run.count > 0) values.insert(branch_of(nodes_->attributes(run.pool), label));
-    if (fresh) found->second = static_cast<int>(values.size());
+      if (run.count > 0) values.insert(branch_of(nodes_->attributes(run.pool), label));
+    found->second = static_cast<int>(values.size());
     return found->second < 2;
   });
   const auto [found, fresh] = spreads_.try_emplace({spots, labels}, Spread{{spots}});
@@ -129,10 +138,22 @@ bool TaskGroups::is_seen(std::size_t service) const {
   return !seen_.empty() && !std::ranges::binary_search(cluster_.live->not_shown, service);
 }
 
-Demand TaskGroups::demand_of(const model::Service& service) {
-  Tasks tasks{{}, service.count(), usable_for(service).spots, ""};
-  Demand demand{tasks.eligible, needs_of(service), service.is_global(), service.count(), most_per_node(service), 1};
-  if (!demand.global) place_evenly(service, tasks);
+const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex spots) {
+  const auto [found, fresh] = by_room_.try_emplace({spots, placed.needs, placed.limit});
+  if (!fresh) return found->second;
+  std::map<int, std::vector<SpotIndex>> lists;
+  for (const SpotIndex spot : application_.sets[spots])
+    lists[room_for(placed.needs, pool_of(spot), placed.limit)].push_back(spot);
+  for (auto& [room, list] : lists)
+    found->second[room] = lists.size() == 1 ? spots : application_.sets.push_back(std::move(list));
+  return found->second;
+}
+
+Demand TaskGroups::demand_of(const Placeable& placed) {
+  const model::Service& service = placed.service;
+  Tasks tasks{{}, service.count(), placed.usable.spots, ""};
+  Demand demand{tasks.eligible, placed.needs, service.is_global(), service.count(), placed.limit, 1};
+  if (!demand.global) place_evenly(placed, tasks);
   for (const Branch& branch : tasks.group.branches) demand.even = std::max(demand.even, branch.per_spot);
   return demand;
 }
@@ -158,26 +179,20 @@ Tasks TaskGroups::on_hosts() {
 }
 
 /// One branch for each number of tasks that a node can hold.
-void TaskGroups::place_anywhere(const model::Service& service, Tasks& tasks) {
-  const int limit = most_per_node(service);
-  const Needs needs = needs_of(service);
-  std::map<int, std::vector<SpotIndex>> by_room;
-  for (const SpotIndex spot : application_.sets[tasks.eligible])
-    by_room[room_for(needs, pool_of(spot), limit)].push_back(spot);
+void TaskGroups::place_anywhere(const Placeable& placed, Tasks& tasks) {
   Group& group = tasks.group;
-  for (auto& [room, spots] : by_room) {
-    const SetIndex set = by_room.size() == 1 ? tasks.eligible : application_.sets.push_back(std::move(spots));
+  for (const auto& [room, set] : by_room(placed, tasks.eligible)) {
     const int most = times_up_to(room, size_of(set), tasks.wanted);
     group.branches.push_back({set, room, 0, most});
     group.count += std::min(most, tasks.wanted - group.count);
   }
 }
 
-void TaskGroups::place_evenly(const model::Service& service, Tasks& tasks) {
-  const int limit = most_per_node(service);
+void TaskGroups::place_evenly(const Placeable& placed, Tasks& tasks) {
+  const int limit = placed.limit;
   const int count = tasks.group.count = times_up_to(limit, size_of(tasks.eligible), tasks.wanted);
   if (count == 0) return;
-  const Spread& spread = spread_of(service, tasks.eligible);
+  const Spread& spread = spread_of(placed.service, tasks.eligible);
   const int share = count / spread.values;
   int most = share + (count % spread.values == 0 ? 0 : 1), rest = count;
   // The share of a branch without room goes to any other.
@@ -196,20 +211,18 @@ void TaskGroups::place_evenly(const model::Service& service, Tasks& tasks) {
 
 /// Some nodes may be full. Swarm still uses every branch that has room before it uses one twice, if there are as many
 /// tasks as values, and within a branch every node.
-void TaskGroups::place_crowded(const model::Service& service, Tasks& tasks) {
+void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
   const Room& room = *tasks.group.room;
-  const Spread& spread = spread_of(service, tasks.eligible);
-  const Needs needs = needs_of(service);
+  const Spread& spread = spread_of(placed.service, tasks.eligible);
   const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));  // that are certain to have room
   std::vector<std::int64_t> sizes;
   std::int64_t all = 0;
   for (const SetIndex spots : spread.branches) {
     Branch& branch = tasks.group.branches.emplace_back(Branch{spots, 0, 0, 0});
     std::int64_t holds = 0;
-    for (const SpotIndex spot : application_.sets[spots]) {
-      const int here = room_for(needs, pool_of(spot), most_per_node(service));
-      branch.per_spot = std::max(branch.per_spot, here);
-      holds += here;
+    for (const auto& [each, set] : by_room(placed, spots)) {
+      branch.per_spot = std::max(branch.per_spot, each);
+      holds += std::int64_t{each} * size_of(set);
     }
     branch.most = model::bounded(holds);
     all += holds;
@@ -236,18 +249,19 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     tasks.group.services = {spec.declared_name()};
     return tasks;
   }
-  const Usable& usable = usable_for(spec);
+  const Placeable& placed = services_[service];
+  const Usable& usable = placed.usable;
   Tasks tasks{{{spec.declared_name()}, 0, {}, {}},
               spec.is_global() ? size_of(usable.spots) + usable.away : spec.count(),
               usable.spots,
-              nodes_->of(spec).undecided,
+              placed.eligible.undecided,
               usable.may_grow,
-              nodes_->of(spec).unseen};
+              placed.eligible.unseen};
   tasks.seen = is_seen(service);
   Group& group = tasks.group;
   if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
   group.waits = restart_waits_of(spec, cluster_.engines);
-  if (!needs_of(spec).empty() && tasks.wanted > 0) group.room = crowding_->room_of(demand_of(spec));
+  if (placed.demand && tasks.wanted > 0) group.room = crowding_->room_of(*placed.demand);
   if (tasks.seen) {
     group.fixed = seen_[service];
     group.count = static_cast<int>(group.fixed.size());
@@ -259,7 +273,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
     if (group.attempts > 0 && !tasks.used_up) group.attempts -= restarts_[service];
   } else if (!tasks.unseen_labels.empty()) {
     if (spec.is_global()) tasks.wanted = std::min(tasks.wanted, spec.count());
-    const int nodes = size_of(tasks.eligible), limit = most_per_node(spec);
+    const int nodes = size_of(tasks.eligible), limit = placed.limit;
     group.count = times_up_to(limit, nodes, tasks.wanted);
     const bool one_node =
         std::ranges::any_of(tasks.unseen_labels, [](const std::string& each) { return each.starts_with("node.ip="); });
@@ -268,11 +282,11 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
   } else if (spec.is_global()) {
     place_on_each(tasks);
   } else if (votes && tasks.wanted > 0) {
-    place_anywhere(spec, tasks);
+    place_anywhere(placed, tasks);
   } else if (group.room && group.room->at_deploy) {
-    place_crowded(spec, tasks);
+    place_crowded(placed, tasks);
   } else {
-    place_evenly(spec, tasks);
+    place_evenly(placed, tasks);
   }
   if (usable.with_paused && !group.branches.empty() && !(spec.is_global() && tasks.unseen_labels.empty()))
     group.branches = {

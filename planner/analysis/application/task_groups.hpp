@@ -4,6 +4,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -48,14 +49,27 @@ class TaskGroups {
     bool nested = false;  // a further label divides the branches
   };
 
-  const Usable& usable_for(const model::Service& service);
+  /// What the placement of a service starts from.
+  struct Placeable {
+    const model::Service& service;
+    const stackfile::Eligible& eligible;
+    const Usable& usable;
+    Needs needs;
+    int limit = 0;                      // of its tasks on one node
+    std::optional<Demand> demand = {};  // nullopt if it needs nothing, or has no task
+  };
+  using ByRoom = std::map<int, SetIndex>;  // spots by the number of tasks that each can hold
+
+  Placeable placeable(const model::Service& service);
+  const Usable& usable_for(const stackfile::Eligible& eligible, const Needs& needs);
+  const ByRoom& by_room(const Placeable& placed, SetIndex spots);
   const Spread& spread_of(const model::Service& service, SetIndex spots);
   bool is_seen(std::size_t service) const;
-  Demand demand_of(const model::Service& service);
+  Demand demand_of(const Placeable& placed);
   Tasks on_hosts();
-  void place_anywhere(const model::Service& service, Tasks& tasks);
-  void place_evenly(const model::Service& service, Tasks& tasks);
-  void place_crowded(const model::Service& service, Tasks& tasks);
+  void place_anywhere(const Placeable& placed, Tasks& tasks);
+  void place_evenly(const Placeable& placed, Tasks& tasks);
+  void place_crowded(const Placeable& placed, Tasks& tasks);
   void place_on_each(Tasks& tasks) const;
   const model::Pool& pool_of(SpotIndex spot) const { return cluster_.topology.pools[*application_.spots[spot].pool]; }
   int size_of(SetIndex spots) const { return static_cast<int>(application_.sets[spots].size()); }
@@ -68,6 +82,8 @@ class TaskGroups {
   std::map<std::pair<const stackfile::Eligible*, Needs>, Usable> usable_;
   std::map<std::vector<SpotIndex>, SetIndex> sets_;  // those of `usable_`
   std::map<std::pair<SetIndex, std::vector<std::string>>, Spread> spreads_;
+  std::map<std::tuple<SetIndex, Needs, int>, ByRoom> by_room_;
+  std::vector<Placeable> services_;
   std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
   std::optional<Crowding> crowding_;
   std::vector<std::vector<SpotIndex>> seen_;  // by service: the nodes of its tasks that are up

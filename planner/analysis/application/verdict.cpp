@@ -90,7 +90,7 @@ void Surveyor::note(const Part& part, const Outcome& outcome, const std::string&
 Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const {
   const int count = stops == Often::always ? static_cast<int>(application_.spots.size()) : 1;
   Machines fatal;
-  for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}})) {
+  for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}}, {})) {
     std::ranges::sort(choice.among, {}, &Losable::spot);
     for (const Losable& machine : choice.among)
       if (const Outcome outcome = outcome_of(application_, part, loss_of(application_, machine)); outcome.stops())
@@ -148,8 +148,9 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
     domains += counts ? 1 : 0;
     if (whole) verdict_.whole.push_back(index);
     if (counts && !whole) losses.domains.emplace_back(index, Hits());
+    const LossJudge judge(application_, loss);
     for (Part& part : application_.parts) {
-      const Outcome outcome = outcome_of(application_, part, loss);
+      const Outcome outcome = judge.outcome_of(part);
       if (part.checked() && outcome.stops()) part.fatal.push_back(index);
       if (counts && part.required) worst = std::max(worst, outcome.state);
       if (!counts || whole) continue;

@@ -50,6 +50,7 @@ void add_address_shortages(const CapacityModel& model, const std::vector<std::in
 std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster,
                                                            const stackfile::Stack& stack) {
   std::map<const model::Service*, AddressRisk> risks;
+  if (tight_networks(cluster, stack).empty()) return risks;
   const std::optional<CapacityModel> model = model_capacity(cluster, stack);
   if (!model) return risks;
   std::vector<std::int64_t> all;

@@ -24,16 +24,21 @@ std::int64_t nano_cpus(double cpus) {
   return cpus >= 9e9 ? kUnbounded - 1 : static_cast<std::int64_t>(std::llround(cpus * kNano));
 }
 
+/// The kinds of task that may run on a node, in lists of those with the same constraints.
+using Users = std::vector<const std::vector<std::size_t>*>;
+
 struct ModelMaker {
   const model::Topology& topology;
   CapacityModel model = {};
   std::vector<bool> unsized = {};  // by resource
-  std::map<std::pair<Amounts, std::vector<bool>>, int> kinds = {};
+  std::map<std::pair<Amounts, Users>, int> kinds = {};
+  std::vector<std::vector<std::size_t>> tasks_of = {};  // by kind of node; sorted
 
   void add_service(const model::Service& service);
   void name_resources();
   Amounts sizes_of(const model::Pool& pool) const;
-  void add_run(model::PoolIndex pool, model::NodeIndex first, int count, std::vector<bool> may);
+  void add_kind(const Amounts& has, const Users& users);
+  void add_run(model::PoolIndex pool, model::NodeIndex first, int count, Users users);
   bool add_nodes();
   void index_tasks(const std::vector<model::DataQuorum>& quorums);
 };
@@ -90,14 +95,25 @@ Amounts ModelMaker::sizes_of(const model::Pool& pool) const {
   return has;
 }
 
-void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int count, std::vector<bool> may) {
-  if (std::ranges::find(may, true) == may.end()) return;
-  Amounts has = sizes_of(topology.pools[pool]);
-  for (std::size_t resource = 0; resource < has.size(); ++resource)
-    for (std::size_t task = 0; task < may.size() && has[resource] == kUnbounded; ++task)
-      if (may[task] && model.question.tasks[task].needs[resource] > 0) unsized[resource] = true;
-  const auto [found, fresh] = kinds.emplace(std::pair(has, may), static_cast<int>(model.question.nodes.size()));
-  if (fresh) model.question.nodes.push_back({0, std::move(has), std::move(may)});
+void ModelMaker::add_kind(const Amounts& has, const Users& users) {
+  std::vector<std::size_t>& tasks = tasks_of.emplace_back();
+  for (const std::vector<std::size_t>* some : users) tasks.insert(tasks.end(), some->begin(), some->end());
+  if (!std::ranges::is_sorted(tasks)) std::ranges::sort(tasks);
+  std::vector<bool> may(model.services.size(), false);
+  for (const std::size_t task : tasks) {
+    may[task] = true;
+    for (std::size_t resource = 0; resource < has.size(); ++resource)
+      if (has[resource] == kUnbounded && model.question.tasks[task].needs[resource] > 0) unsized[resource] = true;
+  }
+  model.question.nodes.push_back({0, has, std::move(may)});
+}
+
+void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int count, Users users) {
+  if (users.empty()) return;
+  std::ranges::sort(users, {}, [](const std::vector<std::size_t>* tasks) { return tasks->front(); });
+  const auto [found, fresh] = kinds.try_emplace({sizes_of(topology.pools[pool]), std::move(users)},
+                                                static_cast<int>(model.question.nodes.size()));
+  if (fresh) add_kind(found->first.first, found->first.second);
   model.question.nodes[at(found->second)].count += count;
   model.runs.push_back({pool, first, count, found->second});
 }
@@ -107,7 +123,6 @@ bool ModelMaker::add_nodes() {
   std::map<const stackfile::Eligible*, std::vector<std::size_t>> tasks;  // of services with the same constraints
   for (std::size_t task = 0; task < model.services.size(); ++task)
     tasks[&nodes.of(*model.services[task])].push_back(task);
-  using Users = std::vector<const std::vector<std::size_t>*>;
   IndexedVector<model::PoolIndex, Users> of_pool(topology.pools.size());
   std::map<model::NodeIndex, Users> of_node;  // where constraints tell the nodes of a pool apart
   std::size_t looks = 0;
@@ -118,21 +133,20 @@ bool ModelMaker::add_nodes() {
       if (whole) of_pool[run.pool].push_back(&users);
       for (const model::NodeIndex node : IndexRange(run.first, whole ? 0 : run.count)) of_node[node].push_back(&users);
     }
-  const auto may = [&](const Users& users, std::vector<bool> result) {
-    for (const std::vector<std::size_t>* some : users)
-      for (const std::size_t task : *some) result[task] = true;
-    return result;
+  const auto both = [](Users users, const Users& more) {
+    users.insert(users.end(), more.begin(), more.end());
+    return users;
   };
   for (const stackfile::NodeRun& run : nodes.all()) {
     const model::Pool& pool = topology.pools[run.pool];
     if (pool.down || pool.availability != model::Availability::active) continue;
-    const std::vector<bool> everywhere = may(of_pool[run.pool], std::vector<bool>(model.services.size(), false));
+    const Users& everywhere = of_pool[run.pool];
     const auto apart = of_node.lower_bound(run.first);
     if (pool.scaling || apart == of_node.end() || apart->first >= run.first + run.count)
       add_run(run.pool, run.first, run.count, everywhere);
     else
       for (const model::NodeIndex node : model::nodes_of(pool))
-        add_run(run.pool, node, 1, may(of_node[node], everywhere));
+        add_run(run.pool, node, 1, both(everywhere, of_node[node]));
     if (model.question.nodes.size() > kKindsAtMost) return false;
   }
   return true;
@@ -143,8 +157,7 @@ void ModelMaker::index_tasks(const std::vector<model::DataQuorum>& quorums) {
   for (std::size_t kind = 0; kind < model.question.nodes.size(); ++kind) {
     const NodeKind& nodes = model.question.nodes[kind];
     NodeRoom rest{nodes.has, {}};
-    for (std::size_t task = 0; task < model.services.size(); ++task) {
-      if (!nodes.may[task]) continue;
+    for (const std::size_t task : tasks_of[kind]) {
       model.kinds_of[task].push_back(static_cast<int>(kind));
       if (!model.limited || model.competing) continue;
       TaskKind tasks = model.question.tasks[task];
@@ -164,27 +177,40 @@ void ModelMaker::index_tasks(const std::vector<model::DataQuorum>& quorums) {
   }
 }
 
-/// Networks that can never be too small, whatever is lost, are left out.
+std::int64_t count_swarm_nodes(const model::Topology& topology) {
+  std::int64_t nodes = 0;
+  for (const model::Pool& pool : topology.pools)
+    if (pool.in_swarm) nodes += pool.scaling ? pool.scaling->min : pool.node_count;
+  return nodes;
+}
+
 void add_networks(const model::Cluster& cluster, const stackfile::Stack& stack, CapacityModel& model) {
-  for (const model::Pool& pool : cluster.topology.pools)
-    if (pool.in_swarm) model.swarm_nodes += pool.scaling ? pool.scaling->min : pool.node_count;
-  for (OverlayNetwork& network : overlay_networks(stack, cluster.network)) {
+  model.swarm_nodes = count_swarm_nodes(cluster.topology);
+  for (OverlayNetwork& network : tight_networks(cluster, stack)) {
     TightNetwork tight;
-    std::int64_t most = 1 + model.swarm_nodes;  // an update may start one task more
     for (const model::Service* service : network.services) {
       const auto kind = std::ranges::lower_bound(model.services, service);
       tight.tasks.push_back(static_cast<int>(kind - model.services.begin()));
-      const TaskKind& task = model.question.tasks[at(tight.tasks.back())];
-      most += 2 * (task.global ? model.swarm_nodes : task.count);
       if (has_virtual_ip(*service)) ++tight.virtual_ips;
     }
-    if (network.external || most + tight.virtual_ips <= network.addresses) continue;
     tight.network = std::move(network);
     model.networks.push_back(std::move(tight));
   }
 }
 
 }  // namespace
+
+std::vector<OverlayNetwork> tight_networks(const model::Cluster& cluster, const stackfile::Stack& stack) {
+  const std::int64_t nodes = count_swarm_nodes(cluster.topology);
+  std::vector<OverlayNetwork> networks = overlay_networks(stack, cluster.network);
+  std::erase_if(networks, [&](const OverlayNetwork& network) {
+    std::int64_t most = 1 + nodes;  // an update may start one task more
+    for (const model::Service* service : network.services)
+      most += 2 * (service->is_global() ? nodes : service->count()) + (has_virtual_ip(*service) ? 1 : 0);
+    return network.external || most <= network.addresses;
+  });
+  return networks;
+}
 
 std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack) {
   if (cluster.control == model::Control::decentralized) return std::nullopt;

@@ -46,6 +46,9 @@ struct CapacityModel {
   std::int64_t swarm_nodes = 0;  // including drained ones
 };
 
+/// The stack's own networks, without those that can never be too small, whatever is lost.
+std::vector<OverlayNetwork> tight_networks(const model::Cluster& cluster, const stackfile::Stack& stack);
+
 /// Ignores jobs, because their tasks end and free their resources. `stack` must outlive the result. Returns nullopt if
 /// the user has no service to place, or if the layout is too large.
 std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack);

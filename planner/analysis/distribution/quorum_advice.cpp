@@ -6,7 +6,6 @@
 
 #include "planner/analysis/application/crowding.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
-#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::distribution {
 namespace {
@@ -57,8 +56,8 @@ Seating quorum_seating(const model::Cluster& cluster, const application::Applica
 
 }  // namespace
 
-QuorumRoom room_of_quorum(const model::Cluster& cluster, const application::Application& application,
-                          const application::Part& part) {
+QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
+                          const application::Application& application, const application::Part& part) {
   const model::Topology& topology = cluster.topology;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   QuorumRoom room;
@@ -68,16 +67,16 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const application::Appl
         (!cluster.residency || cluster.residency->only_named ||
          model::lies_in(topology, pool.place, cluster.residency->places)))
       room.pools.insert(index);
-  const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(topology);
   for (const model::Service& member : cluster.services) {
     if (cluster.control != model::Control::centralized || std::ranges::count(stated.services, member.name) == 0)
       continue;
     model::Service free{.constraints = member.constraints, .on = member.on, .arch = member.arch};
     std::erase_if(free.constraints, stackfile::picks_nodes);
     const std::vector<model::PoolIndex> eligible = stackfile::eligible_pools(topology, free, nodes);
+    const application::Needs needs = application::needs_of(member);
     std::erase_if(room.pools, [&](model::PoolIndex pool) {
       return !std::ranges::binary_search(eligible, pool) || topology.pools[pool].role == model::Role::loadbalancer ||
-             application::room_for(application::needs_of(member), topology.pools[pool], 1) == 0;
+             application::room_for(needs, topology.pools[pool], 1) == 0;
     });
   }
   const bool all_known = application::is_determined(application, part);

@@ -6,6 +6,7 @@
 
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/distribution/advice.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::distribution {
 
@@ -17,8 +18,8 @@ struct QuorumRoom {
 };
 
 /// The members that Swarm cannot place elsewhere, and the pools that may run members if no constraint picks nodes.
-QuorumRoom room_of_quorum(const model::Cluster& cluster, const application::Application& application,
-                          const application::Part& part);
+QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmNodes& nodes,
+                          const application::Application& application, const application::Part& part);
 
 struct QuorumAdvice {
   Seating seating;

@@ -51,9 +51,9 @@ struct ZoneBatches {
     const application::Application& all = needs.application();
     if (application::find_part(all, application::Kind::quorum) == nullptr) return true;
     const application::Loss loss = application::loss_of(all, topology, stopped.nodes, {}, {});
+    const application::LossJudge judge(all, loss);
     return std::ranges::none_of(all.parts, [&](const application::Part& part) {
-      return part.kind == application::Kind::quorum && part.checked() &&
-             application::outcome_of(all, part, loss).left < part.up - 1;
+      return part.kind == application::Kind::quorum && part.checked() && judge.outcome_of(part).left < part.up - 1;
     });
   }
 
@@ -137,13 +137,18 @@ class Rehearsed {
   }
   std::vector<ServiceIndex> all_in(const placement::State& state, const std::vector<NodeIndex>& batch) const {
     std::vector<ServiceIndex> services;
-    for (const ServiceIndex service : state.services.indices()) {
-      int all = 0, inside = 0;
-      state.services[service].on_node.for_each([&](NodeIndex, int tasks) { all += tasks; });
-      for (const NodeIndex node : batch) inside += state.services[service].on_node[node];
-      if (!swarm_.layout.services[service].global && all > 1 && inside == all) services.push_back(service);
+    for (const NodeIndex node : batch)
+      for (const placement::TaskIndex task : placement::tasks_on(state, node))
+        if (state.tasks[task].wanted) services.push_back(state.tasks[task].service);
+    std::ranges::sort(services);
+    std::vector<ServiceIndex> whole;
+    for (auto first = services.begin(); first != services.end();) {
+      const auto end = std::upper_bound(first, services.end(), *first);
+      const int all = state.services[*first].on_node.total();
+      if (!swarm_.layout.services[*first].global && all > 1 && end - first == all) whole.push_back(*first);
+      first = end;
     }
-    return services;
+    return whole;
   }
   std::set<ServiceIndex> all_in_some_batch(const placement::State& state) const {
     std::set<ServiceIndex> services;

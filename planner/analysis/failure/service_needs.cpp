@@ -18,8 +18,6 @@ using application::Kind;
 using application::Part;
 using application::State;
 
-constexpr std::size_t kFewSpots = 16;  // a part that depends on more is asked about every set
-
 void add_once(std::vector<std::string>& names, const std::string& name) {
   if (std::ranges::find(names, name) == names.end()) names.push_back(name);
 }
@@ -120,17 +118,11 @@ void ServiceNeeds::mark(const application::Spot& spot, int trait) {
 
 void ServiceNeeds::index_needs(View& view) {
   const application::Application& all = view.parts;
-  view.on_spot.resize(all.spots.size());
   std::set<const std::vector<application::SpotIndex>*> marked;
   for (std::size_t need = 0; need < view.needs.size(); ++need) {
     const Part& part = all.parts[view.needs[need].parts.front()];
-    const std::vector<const std::vector<application::SpotIndex>*> lists = application::spots_of(all, part);
-    const bool few =
-        part.checked() && std::ranges::all_of(lists, [](auto* spots) { return spots->size() <= kFewSpots; });
-    if (!few) view.wide.push_back(need);
-    for (const std::vector<application::SpotIndex>* spots : lists) {
-      for (const application::SpotIndex spot : few ? std::span(*spots) : std::span<const application::SpotIndex>())
-        view.on_spot[spot].push_back(need);
+    view.touched.add(all, part);
+    for (const std::vector<application::SpotIndex>* spots : application::spots_of(all, part)) {
       if ((moves_freely(part) && spots == &part.groups.front().fixed) || !marked.insert(spots).second) continue;
       for (const application::SpotIndex spot : *spots) mark(all.spots[spot], next_trait_);
       ++next_trait_;
@@ -180,17 +172,11 @@ std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::S
 
 /// Without `broken` it returns at the first part that does not.
 bool ServiceNeeds::parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const {
-  const bool everywhere = loss.partition || !loss.places.empty();
-  std::vector<bool> asked(view.needs.size(), everywhere);
-  for (const std::size_t need : view.wide) asked[need] = true;
-  for (const application::SpotRun& run : loss.without_tasks)
-    for (application::SpotIndex spot = run.first; spot < run.end; ++spot)
-      for (const std::size_t need : view.on_spot[spot]) asked[need] = true;
-  for (std::size_t i = 0; i < asked.size(); ++i) {
-    if (!asked[i]) continue;
+  const application::LossJudge judge(view.parts, loss);
+  for (const std::size_t i : view.touched.by(loss)) {
     const Need& need = view.needs[i];
     const Part& first = view.parts.parts[need.parts.front()];
-    const application::Outcome outcome = application::outcome_of(view.parts, first, loss);
+    const application::Outcome outcome = judge.outcome_of(first);
     if (state_of(outcome) <= need.allowed) continue;
     if (broken == nullptr) return false;
     for (const std::size_t part : need.parts) {

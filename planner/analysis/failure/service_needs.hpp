@@ -7,6 +7,7 @@
 
 #include "planner/analysis/application/find_parts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
+#include "planner/analysis/application/touched_parts.hpp"
 #include "planner/analysis/capacity/room_left.hpp"
 #include "planner/analysis/failure/failure.hpp"
 
@@ -82,8 +83,7 @@ class ServiceNeeds {
   struct View {
     application::Application parts;
     std::vector<Need> needs = {};
-    std::vector<std::size_t> wide = {};  // needs that are asked about every set
-    IndexedVector<application::SpotIndex, std::vector<std::size_t>> on_spot = {};  // the others
+    application::TouchedParts touched = {};  // numbers the needs
   };
 
   void add_view(application::Placed placed);

@@ -84,7 +84,8 @@ std::string on_members(const Asked& asked) {
   if (part.members <= part.needs)
     return fmt::format("it needs all its members. Run it with {} members, each on a node of its own",
                        text::number_word(std::max(3, part.needs + 1)));
-  const distribution::QuorumRoom room = distribution::room_of_quorum(asked.cluster(), asked.now.application, part);
+  const distribution::QuorumRoom room =
+      distribution::room_of_quorum(asked.cluster(), asked.nodes, asked.now.application, part);
   if (room.pools.empty()) return "";
   const std::optional<distribution::QuorumAdvice> found =
       distribution::advise_on_quorum(asked.cluster(), asked.now.application, asked.now.verdict, part, room);

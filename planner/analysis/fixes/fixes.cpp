@@ -68,10 +68,11 @@ const std::vector<Recipe>& recipes() {
 class Base {
  public:
   explicit Base(const Judged& judged)
-      : judged_(judged), standing_(standing_of(judged)), nodes_(stackfile::swarm_nodes(judged.cluster.topology)) {
+      : judged_(judged),
+        standing_(standing_of(judged)),
+        nodes_(stackfile::swarm_nodes(judged.cluster.topology)),
+        index_(judged) {
     for (const application::Part& part : judged.application.parts) parts_.emplace(id_of(part), &part);
-    for (std::size_t i = 0; i < judged.cluster.services.size(); ++i)
-      services_.emplace(judged.cluster.services[i].name, i);
     for (const application::Weakness& weak : judged.verdict.weaknesses)
       if (weak.hit.outcome.stops()) causes_.emplace(weak.hit.part, weak.hit.outcome.cause);
     for (const auto* goals : {&judged.verdict.missed_survival, &judged.verdict.missed_application})
@@ -89,11 +90,13 @@ class Base {
 
   Asked ask(const PartId& id) const {
     const application::Part& part = *parts_.at(id);
-    const auto service = services_.find(part.id);
     const auto cause = causes_.find(&part);
     const bool is_service = part.kind == application::Kind::service && !part.stands_for_all;
-    return {judged_, part, nodes_,
-            is_service && service != services_.end() ? std::optional(service->second) : std::nullopt,
+    return {judged_,
+            part,
+            nodes_,
+            index_,
+            is_service ? index_.service(part.id) : std::nullopt,
             cause == causes_.end() ? Cause::too_few : cause->second};
   }
 
@@ -101,8 +104,8 @@ class Base {
   Judged judged_;
   Standing standing_;
   stackfile::SwarmNodes nodes_;
+  ClusterIndex index_;
   std::map<PartId, const application::Part*> parts_;
-  std::map<std::string_view, std::size_t> services_;
   std::map<const application::Part*, Cause> causes_;
 };
 
@@ -226,6 +229,7 @@ class FixSearch {
       for (const auto& [id, fix] : batch) untried_.insert(id);
     if (batch.empty() || trials_ == 0) return;
     --trials_;
+    if (getenv("TRIALS")) fprintf(stderr, "T%d:%zu ", int(&recipe - recipes().data()), batch.size());
     std::unique_ptr<Trial> trial = trial_of(batch);
     auto after = std::make_unique<Base>(trial->judged());
     if (!what_gets_worse(base().standing(), after->standing()).empty()) {

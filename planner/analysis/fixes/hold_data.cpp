@@ -23,7 +23,7 @@ std::optional<model::NodeIndex> node_with_data(const Asked& asked) {
 
 /// The services that mount one of its local volumes read-only. The judge takes such a mount for one without data.
 std::vector<std::string> readers_of_volumes(const Asked& asked, const model::Service& writer) {
-  const stackfile::DataPlaces places(asked.now.stack);
+  const stackfile::DataPlaces& places = asked.index.data_places();
   std::set<std::string> volumes;
   for (const model::Mount& mount : writer.volumes)
     if (mount.type == "volume" && places.of(writer, mount).reach == stackfile::Reach::node)

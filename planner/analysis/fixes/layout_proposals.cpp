@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <set>
 
 #include "planner/analysis/application/spots.hpp"
@@ -68,13 +69,18 @@ model::Labels labels_of_place(const model::Topology& topology, const model::Pool
 
 std::vector<model::NodeIndex> nodes_of(const Asked& asked) {
   const application::Application& all = asked.now.application;
-  std::set<application::SpotIndex> spots;
+  std::vector<application::SpotIndex> spots;
+  const auto add = [&](const std::vector<application::SpotIndex>& more) {
+    std::vector<application::SpotIndex> both;
+    std::ranges::set_union(spots, more, std::back_inserter(both));
+    spots = std::move(both);
+  };
   for (const application::Group& group : asked.part.groups) {
-    spots.insert(group.fixed.begin(), group.fixed.end());
-    for (const application::Branch& branch : group.branches)
-      spots.insert(all.sets[branch.spots].begin(), all.sets[branch.spots].end());
-    if (group.restarts_on) spots.insert(all.sets[*group.restarts_on].begin(), all.sets[*group.restarts_on].end());
+    add(group.fixed);
+    for (const application::Branch& branch : group.branches) add(all.sets[branch.spots]);
+    if (group.restarts_on) add(all.sets[*group.restarts_on]);
   }
+  spots.erase(std::unique(spots.begin(), spots.end()), spots.end());
   std::vector<model::NodeIndex> nodes;
   for (const application::SpotIndex spot : spots)
     if (const auto node = all.spots[spot].node) nodes.push_back(*node);
@@ -93,8 +99,12 @@ std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vecto
   std::vector<model::DomainIndex> shared = all.domains_of[application::spot_of(present.front())];
   for (const model::NodeIndex node : present) shared = holding(std::move(shared), node);
   std::vector<model::NodeIndex> chosen;
+  const auto count_shared = [&](model::NodeIndex node) {
+    const std::vector<model::DomainIndex>& own = all.domains_of[application::spot_of(node)];
+    return std::ranges::count_if(shared, [&](auto domain) { return std::ranges::binary_search(own, domain); });
+  };
   while (chosen.size() < kMostNewNodes) {
-    const model::NodeIndex next = std::ranges::min(others, {}, [&](auto node) { return holding(shared, node).size(); });
+    const model::NodeIndex next = std::ranges::min(others, {}, count_shared);
     if (!chosen.empty() && holding(shared, next).size() == shared.size()) break;
     shared = holding(std::move(shared), next);
     chosen.push_back(next);

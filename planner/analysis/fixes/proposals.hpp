@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/analysis/fixes/cluster_index.hpp"
 #include "planner/analysis/fixes/fixes.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
 
@@ -13,6 +14,7 @@ struct Asked {
   const Judged& now;
   const application::Part& part;
   const stackfile::SwarmNodes& nodes;
+  const ClusterIndex& index;
   std::optional<std::size_t> service;  // of a part that is one: its index in Cluster::services
   application::Cause cause;            // why its smallest loss stops it
 

@@ -94,13 +94,13 @@ std::vector<std::string> choose_nodes(const Asked& asked, const QuorumRoom& room
 /// Empty if the placement of one of them cannot be changed.
 std::vector<MemberService> member_services(const Asked& asked) {
   const application::Application& all = asked.now.application;
-  const std::vector<model::Service>& services = asked.cluster().services;
   std::vector<MemberService> members;
   for (const application::Part& part : all.parts) {
     if (!part.is_member() || part.quorum != asked.part.quorum) continue;
-    const auto service = std::ranges::find(services, part.id, &model::Service::name);
-    if (service->per_zone || service->strict_zone || service->listed) return {};
-    MemberService& member = members.emplace_back(MemberService{at(service - services.begin()), &part});
+    const std::size_t index = *asked.index.service(part.id);
+    const model::Service& service = asked.cluster().services[index];
+    if (service.per_zone || service.strict_zone || service.listed) return {};
+    MemberService& member = members.emplace_back(MemberService{index, &part});
     if (part.checked() && application::is_determined(all, part))
       for (const application::SpotIndex spot : application::member_spots(all, part))
         if (const auto node = all.spots[spot].node) member.now.push_back(asked.topology().nodes[*node].id);
@@ -185,12 +185,7 @@ std::string data_words(const Asked& asked, const std::vector<MemberService>& mem
 }  // namespace
 
 std::string free_label(const Asked& asked, const model::Service& service) {
-  std::set<std::string> taken{"role", "group", "region", "zone", "rack"};
-  for (const model::Pool& pool : asked.topology().pools)
-    for (const auto& [key, value] : pool.labels) taken.insert(key);
-  for (const model::Service& other : asked.cluster().services)
-    for (const docker::Constraint& each : docker::read_placement(other.constraints).constraints)
-      if (each.key.starts_with("node.labels.")) taken.insert(each.key.substr(each.key.find('.', 5) + 1));
+  const std::set<std::string>& taken = asked.index.label_keys();
   std::string key = service.name;
   std::ranges::replace_if(
       key, [](char letter) { return !text::is_ascii_alnum(letter) && letter != '_'; }, '-');
@@ -211,7 +206,7 @@ bool pin_members(const Asked& asked, Fix& fix) {
   for (MemberService& member : members)
     member.crowded = !cluster.has_layout() && !member.now.empty() &&
                      std::ranges::count(members, member.now, &MemberService::now) > 1;
-  const QuorumRoom room = distribution::room_of_quorum(cluster, asked.now.application, asked.part);
+  const QuorumRoom room = distribution::room_of_quorum(cluster, asked.nodes, asked.now.application, asked.part);
   const std::optional<QuorumAdvice> seats = room.pools.empty() ? std::nullopt : best_seats(asked, room);
   if (!seats) return false;
   hand_out(choose_nodes(asked, room, *seats, fix.edit), members);
@@ -249,7 +244,7 @@ bool move_outside_members(const Asked& asked, Fix& fix) {
   if (!can_be_placed(asked)) return false;
   const model::DataQuorum& quorum = asked.cluster().quorums[*asked.part.quorum];
   if (!quorum.services.empty()) return false;
-  const QuorumRoom room = distribution::room_of_quorum(asked.cluster(), asked.now.application, asked.part);
+  const QuorumRoom room = distribution::room_of_quorum(asked.cluster(), asked.nodes, asked.now.application, asked.part);
   const std::optional<QuorumAdvice> seats = advise_in(asked, room);
   if (!seats) return false;
   const bool on_nodes = std::ranges::all_of(quorum.members, [](const auto& each) { return each.node.has_value(); });

@@ -77,7 +77,7 @@ std::string weakness_of_proxy(const Judged& judged, const application::Part& par
 std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service) {
   std::set<int> indices{model::origin_of(cluster, service).file};
   if (indices.contains(0)) return {};
-  add_files_of(*cluster.compose_source.root.get("services")->get(service.name), indices);
+  add_files_of(cluster.compose_source.tree.service(service.name)->value, indices);
   std::vector<std::string> files;
   for (const int index : indices)
     if (index > 0) files.push_back(cluster.compose_source.files[at(index)]);
@@ -88,9 +88,11 @@ std::vector<std::string> files_with(const model::Cluster& cluster, const model::
 RecipeCommand command_for(const model::Cluster& cluster, const Replacement& replacement) {
   const stackfile::TestedRecipe& recipe = *replacement.recipe;
   const model::Service& service = cluster.services[replacement.service];
-  const auto fits_too = [&](const model::Service& other) { return stackfile::recipe_for(other) == &recipe; };
+  const auto fits_too = [&](const model::Service& other) {
+    return &other != &service && stackfile::recipe_for(other) == &recipe;
+  };
   std::string folder = stackfile::default_folder(recipe);
-  if (std::ranges::count_if(cluster.services, fits_too) > 1) folder += "-" + service.name;
+  if (std::ranges::any_of(cluster.services, fits_too)) folder += "-" + service.name;
 
   const std::vector<std::string> files = files_with(cluster, service);
   const std::vector<std::string>& anchors = cluster.as_written ? files : cluster.compose_source.files;

@@ -64,12 +64,9 @@ std::string before_it_moves(const model::Service& service) {
 
 /// True if a service that keeps data or runs on each node would follow the label too.
 bool moves_others(const Asked& asked, const std::string& key) {
-  const stackfile::DataPlaces places(asked.now.stack);
-  const auto asks = [&](const docker::Constraint& each) { return each.key == std::string(kLabelPrefix) + key; };
-  return std::ranges::any_of(asked.now.stack.services, [&](const model::Service& other) {
-    return other.declared_name() != asked.part.id &&
-           std::ranges::any_of(docker::read_placement(other.constraints).constraints, asks) &&
-           (other.is_global() || places.of(other).may_stay_behind());
+  return std::ranges::any_of(asked.index.askers_for(key), [&](const model::Service* other) {
+    return other->declared_name() != asked.part.id &&
+           (other->is_global() || asked.index.data_places().of(*other).may_stay_behind());
   });
 }
 

@@ -45,7 +45,7 @@ void add_worse(const PartId& id, const PartStanding& before, const PartStanding&
 
 Trial::Trial(model::Cluster changed)
     : cluster(std::move(changed)),
-      stack(stackfile::make_stack(cluster)),
+      stack(stackfile::stack_to_judge(cluster)),
       application(failure::find_application(cluster, stack)),
       verdict(application::find_verdict(cluster, application)) {}
 

@@ -24,7 +24,11 @@ class TaskCounts {
     return found == some_.end() || found->first != node ? 0 : found->second;
   }
 
+  /// On all nodes together.
+  int total() const { return total_; }
+
   void add(NodeIndex node, int change) {
+    total_ += change;
     if (!all_.empty()) {
       all_[node] += change;
       return;
@@ -59,6 +63,7 @@ class TaskCounts {
   }
 
   std::size_t nodes_ = 0;
+  int total_ = 0;
   std::vector<Entry> some_;            // by node; empty once `all_` is in use
   IndexedVector<NodeIndex, int> all_;  // empty while `some_` is in use
 };

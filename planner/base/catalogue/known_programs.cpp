@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <string>
 
+#include "planner/base/text/word_list.hpp"
+
 namespace planner::catalogue {
 namespace {
 
@@ -39,9 +41,7 @@ constexpr std::string_view kWatched =
     "mysqld mariadb mongo mongodb memcached elasticsearch kafka zookeeper rabbitmq nats consul nginx haproxy apache "
     "prometheus ";
 
-bool names(std::string_view list, std::string_view word) {
-  return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
-}
+bool names(std::string_view list, std::string_view word) { return text::is_listed(word, list); }
 
 /// "portainer/agent" for "docker.io/portainer/agent:2.21".
 std::string_view owner_and_name(std::string_view image) {

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::catalogue {
 namespace {
@@ -30,10 +31,6 @@ constexpr std::string_view kFileEndings =
     " conf cnf cfg config ini toml yml yaml xml properties env hcl template tmpl sh py js lua php html sql vcl rules "
     "pem crt cer key pub sock socket log ";
 
-bool is_listed(std::string_view word, std::string_view list) {
-  return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
-}
-
 /// The runs of letters, in lower case.
 std::vector<std::string> letter_runs(std::string_view name) {
   std::vector<std::string> words(1);
@@ -47,7 +44,7 @@ std::vector<std::string> letter_runs(std::string_view name) {
 }
 
 bool has_word_of(std::string_view name, std::string_view list) {
-  return std::ranges::any_of(letter_runs(name), [&](const std::string& word) { return is_listed(word, list); });
+  return std::ranges::any_of(letter_runs(name), [&](const std::string& word) { return text::is_listed(word, list); });
 }
 
 std::string_view without_last_slash(std::string_view path) {
@@ -66,8 +63,8 @@ bool is_system_path(std::string_view path) {
     return !has_word_of(path, kDisks) && !last_name(path).starts_with("sd") && !last_name(path).starts_with("vd") &&
            !last_name(path).starts_with("xvd");
   for (std::string_view tree = path; tree.starts_with('/'); tree = tree.substr(0, tree.rfind('/')))
-    if (is_listed(tree, kSystemTrees)) return true;
-  return is_listed(path, kSystemPaths) || is_runtime_path(path);
+    if (text::is_listed(tree, kSystemTrees)) return true;
+  return text::is_listed(path, kSystemPaths) || is_runtime_path(path);
 }
 
 /// A JSON file is often a store, as Traefik's acme.json is.
@@ -76,13 +73,14 @@ bool is_plain_file(std::string_view path) {
   const std::size_t dot = name.rfind('.');
   const std::string ending = dot == std::string::npos ? "" : name.substr(dot + 1);
   if (ending == "json") return has_word_of(name, " config conf settings appsettings daemon definitions ");
-  return (is_listed(ending, kFileEndings) && name != ".config") || is_listed(name, " caddyfile corefile .htpasswd ");
+  return (text::is_listed(ending, kFileEndings) && name != ".config") ||
+         text::is_listed(name, " caddyfile corefile .htpasswd ");
 }
 
 /// Kafka, ZooKeeper and databases call their own data a log.
 bool holds_logs(std::string_view target) {
   return lies_under(target, "/var/log") ||
-         (is_listed(last_name(target), " log logs ") && !lies_under(target, "/var/lib") &&
+         (text::is_listed(last_name(target), " log logs ") && !lies_under(target, "/var/lib") &&
           !has_word_of(target, " kafka kraft zookeeper raft data "));
 }
 
@@ -123,7 +121,7 @@ bool holds_no_data(std::string_view source, std::string_view target) {
   target = without_last_slash(target);
   if (holds_logs(target) || (is_runtime_path(target) && has_word_of(target, " sock socket sockets "))) return true;
   if (source.empty())
-    return is_listed(target, " /run /var/run /run/postgresql /var/run/postgresql /run/mysqld /var/run/mysqld ");
+    return text::is_listed(target, " /run /var/run /run/postgresql /var/run/postgresql /run/mysqld /var/run/mysqld ");
   const bool is_file = is_plain_file(target) &&
                        (last_name(source).find_first_of(".$") != std::string_view::npos || is_plain_file(source));
   return is_system_path(source) || lies_under(source, "/var/log") || is_file || source.ends_with(".sock");

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "planner/base/model/compose_tree.hpp"
 #include "planner/base/text/allowances.hpp"
 #include "planner/base/text/source_range.hpp"
 #include "planner/base/yaml/yaml_value.hpp"
@@ -33,7 +34,7 @@ struct ComposeSource {
   std::vector<std::string>
       files;  // names for messages: the spec, then the compose files. SourceRange::file is an index
   std::vector<std::vector<text::Allowance>> allowances;  // of each of these files; none of the spec
-  yaml::YamlValue root;
+  ComposeTree tree{};
   std::optional<int> format{};  // the lowest `version` of the files: 8 for "3.8"
   std::vector<LeftOutService> left_out{};
   /// What each service host gets a copy of: the path relative to the spec, and the path next to compose.yml.

@@ -3,8 +3,7 @@
 namespace planner::model {
 
 ServiceOrigin origin_of(const Cluster& cluster, const Service& service) {
-  const yaml::YamlValue* services = cluster.compose_source.root.get("services");
-  const yaml::YamlField* field = services == nullptr ? nullptr : services->find(service.name);
+  const yaml::YamlField* field = cluster.compose_source.tree.service(service.name);
   const std::string_view stack = service.stack();
   return {field == nullptr ? 0 : field->where.file, service.name.substr(stack.empty() ? 0 : stack.size() + 1)};
 }

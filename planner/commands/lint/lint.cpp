@@ -53,7 +53,7 @@ std::string looked_at(const model::Cluster& cluster, const live::Dump& dump) {
 struct Reader {
   Linted linted{};
   const model::InputFiles& inputs;
-  std::string today{};
+  pipeline::Ask ask;
   StackJudge layouts;
   std::vector<stackfile::StackFile> stacks{};  // those that were named
   std::vector<SeparateStack> separate{};       // those of --stack
@@ -130,8 +130,7 @@ struct Reader {
   /// Returns the layout; nullopt if it is invalid.
   std::optional<model::Cluster> judge(pipeline::Opened opened, const std::string& name) {
     const bool lost = opened.dump && live::lacks_leader(*opened.dump);  // a finding on the Swarm, not on the file
-    pipeline::Assessed assessed =
-        pipeline::assess(std::move(opened), name, inputs, {.chance = false, .within = {}, .today = today});
+    pipeline::Assessed assessed = pipeline::assess(std::move(opened), name, inputs, ask);
     linted.invalid = linted.invalid || (!assessed.report && !lost);
     linted.allowed += assessed.allowed;
     if (assessed.report && assessed.report->facts.dump)
@@ -174,7 +173,7 @@ struct Reader {
     const std::vector<model::NodeIndex> nodes = drift::match_nodes(layout.topology, *dump).absent;
     const rules::AbsentNodes absent{spec, layout.topology, nodes};
     rules::Checked checked{rules::run_rules({.absent = &absent}), {}};
-    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, today);
+    checked.allowed = rules::silence(checked.findings, spec, layout.allowances, ask.today);
     append(linted, std::move(checked));
     linted.looked_at.emplace_back(
         "Only the host names of the spec and the Swarm were compared: swarmplan drift SPEC DUMP lists all "
@@ -209,7 +208,8 @@ std::vector<std::string>& files_of_stack(std::vector<StackFiles>& stacks, const 
 }
 
 Linted lint(const text::Sources& sources, const LintInput& input, const model::InputFiles& inputs) {
-  Reader reader{.inputs = inputs, .today = input.today, .layouts = StackJudge(input, inputs.places.shared)};
+  const pipeline::Ask ask{.chance = false, .within = {}, .today = input.today, .fixes = input.fixes};
+  Reader reader{.inputs = inputs, .ask = ask, .layouts = StackJudge(input, inputs.places.shared)};
   const JoinedDump joined = join_dumps(sources, input.order);
   std::vector<std::string> stack_names = reader.read_named(sources, input.order, joined);
   FoundFiles found(sources, input.found);

@@ -48,6 +48,7 @@ struct LintInput {
   std::string working_folder{};  // where relative names begin, with a slash at its end; may be empty
   /// What Docker refuses in the way that files are saved. Reported for those that are judged as they are deployed.
   std::vector<text::Finding> as_saved{};
+  bool fixes = true;  // as pipeline::Ask::fixes
 };
 
 /// The files of a stack in `stacks`, which gets the stack if it is new.

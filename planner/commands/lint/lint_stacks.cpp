@@ -11,6 +11,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
+#include "planner/rules/file_on_layout.hpp"
 
 namespace planner::lint {
 
@@ -52,6 +53,8 @@ std::vector<rules::Checked> StackJudge::check_each(const std::vector<rules::File
     std::optional<capacity::StackOnLayout> scheduled;
     if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
       in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));
+    const std::optional<rules::Facts> facts = rules::facts_of_file(in, input_.fixes);
+    if (facts) in.facts = &*facts;
     const auto judge = [&](rules::RuleFilter filter) {
       return rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = input_.today}, filter), in.stack,
                                      input_.today, filter);

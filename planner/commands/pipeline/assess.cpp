@@ -36,11 +36,10 @@ namespace {
 /// A service of a compose file has the position of the key that names the file; its findings belong to its own line.
 void move_to_compose_files(std::vector<text::Finding>& findings, const rules::Facts& facts) {
   const model::ComposeSource& source = facts.cluster.compose_source;
-  const yaml::YamlField* services = source.root.find("services");
-  if (facts.cluster.compose.empty() || services == nullptr) return;
+  if (facts.cluster.compose.empty()) return;
   for (text::Finding& finding : findings) {
     if (finding.file != facts.file || finding.where != facts.cluster.compose.front().where) continue;
-    const yaml::YamlField* service = services->value.find(finding.place);
+    const yaml::YamlField* service = source.tree.service(finding.place);
     if (service == nullptr) continue;
     finding.where = service->where;
     finding.file = source.files[static_cast<std::size_t>(service->where.file)];
@@ -57,8 +56,7 @@ std::vector<text::Finding> unused_comments(const rules::Facts& facts, std::span<
 /// In a stack file, the finding of `lint` stands on the service, and so does a comment that allows it.
 bool is_allowed_at_service(const rules::Facts& facts, text::Finding finding) {
   const model::ComposeSource& source = facts.cluster.compose_source;
-  const yaml::YamlValue* services = source.root.get("services");
-  const yaml::YamlField* service = services == nullptr ? nullptr : services->find(finding.place);
+  const yaml::YamlField* service = source.tree.service(finding.place);
   if (service == nullptr) return false;
   const auto file = static_cast<std::size_t>(service->where.file);
   finding.file = source.files[file];
@@ -208,19 +206,22 @@ void judge_fitting(rules::Facts& facts) {
 
 namespace {
 
-void find_advice(rules::Facts& facts, bool all) {
+void find_advice(rules::Facts& facts, const Ask& ask) {
   const model::Cluster& cluster = facts.cluster;
-  facts.fixes = fixes::find_fixes(facts.judged(), assume_nodes);
+  const bool all = ask.all_advice;
+  if (ask.fixes) facts.fixes = fixes::find_fixes(facts.judged(), assume_nodes);
   facts.unless_shared = fixes::find_shared_folders(facts.judged());
   if (!cluster.has_layout()) return;
   if (cluster.control == model::Control::centralized &&
       (all || (facts.quorum && distribution::needs_advice(cluster, *facts.quorum, facts.limits))))
     facts.advice.managers = distribution::advise_on_managers(cluster, distribution::nodes_in_use(facts.application));
-  for (std::size_t i = 0; all && i < facts.application.parts.size(); ++i) {
+  if (!all) return;
+  const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(cluster.topology);
+  for (std::size_t i = 0; i < facts.application.parts.size(); ++i) {
     const application::Part& part = facts.application.parts[i];
     if (part.kind != application::Kind::quorum || part.needs < 2) continue;
-    if (auto found = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, part,
-                                                    distribution::room_of_quorum(cluster, facts.application, part)))
+    const distribution::QuorumRoom room = distribution::room_of_quorum(cluster, nodes, facts.application, part);
+    if (auto found = distribution::advise_on_quorum(cluster, facts.application, facts.verdict, part, room))
       facts.advice.quorums.emplace(i, std::move(found->advice));
   }
 }
@@ -261,7 +262,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.findings) find_hazards(facts.cluster, facts.stack, inputs);
   if (ask.findings) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
-  if (ask.findings) find_advice(facts, ask.all_advice);
+  if (ask.findings) find_advice(facts, ask);
   if (facts.cluster.as_written) {
     report.findings = ask.linted;
     if (ask.findings) add_missed_goals(facts, report.findings);

@@ -35,6 +35,7 @@ struct Ask {
   std::optional<int> within;  // largest cut sets to list; nullopt: any size
   std::string today = {};     // "2026-12-31", for comments with a last day; empty: none is over
   bool all_advice = false;    // the best layout of every quorum, also of those that need no fix
+  bool fixes = true;          // the search for the fixes of weak parts; without it their findings lack the fix
   std::vector<text::Finding> linted = {};  // of InputFiles::stacks, which only `lint` judges as files
 };
 

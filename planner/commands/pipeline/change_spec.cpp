@@ -100,7 +100,8 @@ class SpecChange {
 
  private:
   Assessed judged(std::string_view spec) const {
-    return assess(spec, facts_.file, facts_.dump ? model::InputFiles() : inputs_, {.chance = false, .within = {}});
+    const Ask ask{.chance = false, .within = {}, .fixes = false};
+    return assess(spec, facts_.file, facts_.dump ? model::InputFiles() : inputs_, ask);
   }
 
   layout::ManagerEdits edits_for(std::string_view spec, bool name_new) const {

@@ -38,8 +38,7 @@ TaskCounts count_member_tasks(const model::Cluster& cluster) {
 
 /// A service of a compose file has the position of the key that names the file; its quorum belongs to its own line.
 void move_to_compose_file(model::DataQuorum& quorum, const model::ComposeSource& source) {
-  const yaml::YamlValue* services = source.root.get("services");
-  const yaml::YamlField* service = services == nullptr ? nullptr : services->find(quorum.services.front());
+  const yaml::YamlField* service = source.tree.service(quorum.services.front());
   if (service == nullptr) return;
   quorum.where = service->where;
   quorum.file = source.files[static_cast<std::size_t>(service->where.file)];

@@ -111,7 +111,10 @@ std::vector<std::string> notes_of(const report::Suggestion& suggestion) {
 
 Suggested suggest(std::string_view text, std::string_view file, const model::InputFiles& inputs,
                   const SuggestRequest& request) {
-  Assessed assessed = assess(text, file, inputs, {.chance = false, .within = {}, .all_advice = true});
+  Opened opened = open_layout(text, file, inputs);
+  const bool prints_fixes = opened.cluster && (opened.cluster->as_written || !opened.cluster->quorums.empty());
+  const Ask ask{.chance = false, .within = {}, .all_advice = true, .fixes = prints_fixes};
+  Assessed assessed = assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {std::move(assessed.errors)};
   const rules::Facts& facts = assessed.report->facts;
   if (const std::string why = facts.dump ? live::why_repair_first(*facts.dump) : ""; !why.empty())

@@ -194,7 +194,7 @@ void convert_for_hosts(Conversion& conversion, yaml::YamlValue root, model::Clus
   if (!conversion.errors.empty()) return;
   cluster.services = std::move(result);
   cluster.objects.volumes = yaml::mapping_in(analysed, "volumes").entries;
-  cluster.compose_source.root = std::move(root);
+  cluster.compose_source.tree = model::ComposeTree(std::move(root));
 }
 
 void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& cluster, std::string_view spec) {
@@ -221,7 +221,7 @@ void convert(Conversion& conversion, yaml::YamlValue root, model::Cluster& clust
   if (!conversion.as_written) check_defined(conversion, root);  // read_stacks does it for each stack
   model::ComposeObjects objects;
   cluster.compose_source = conversion.source;
-  cluster.compose_source.root = root;
+  cluster.compose_source.tree = model::ComposeTree(root);
   rewrite_objects(conversion, root, objects);
   std::vector<model::Service> result = services_of(conversion, yaml::mapping_in(root, "services"), cluster);
   if (!conversion.errors.empty()) return;

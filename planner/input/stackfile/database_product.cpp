@@ -11,6 +11,7 @@
 #include "planner/base/catalogue/known_programs.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::stackfile {
@@ -53,12 +54,8 @@ NameWords words_in_name(std::string_view name) {
   return words;
 }
 
-bool is_among(const std::string& word, std::string_view list) {
-  return list.find(" " + word + " ") != std::string_view::npos;
-}
-
 bool any_among(const NameWords& words, std::string_view list) {
-  return std::ranges::any_of(words, [&](const std::string& word) { return is_among(word, list); });
+  return std::ranges::any_of(words, [&](const std::string& word) { return text::is_listed(word, list); });
 }
 
 std::string_view of_public_image(std::string_view name) {
@@ -81,7 +78,7 @@ bool keeps_files_of(const DatabaseSigns& signs, const model::Service& service, c
   const auto is_folder = [&](const model::Mount& mount) {
     return !*mount.read_only && catalogue::lies_under(*mount.target, signs.folder);
   };
-  const auto is_sign = [&](const model::Pair& variable) { return is_among(*variable.name, signs.variables); };
+  const auto is_sign = [&](const model::Pair& variable) { return text::is_listed(*variable.name, signs.variables); };
   return std::ranges::any_of(service.volumes, is_folder) &&
          (any_among(image, signs.words) || std::ranges::any_of(service.env, is_sign));
 }
@@ -89,9 +86,9 @@ bool keeps_files_of(const DatabaseSigns& signs, const model::Service& service, c
 /// "shop-postgres" and "postgres-custom", but not "postgres-meta".
 bool is_named_after(const DatabaseSigns& signs, const NameWords& image) {
   const auto is_other = [&](const std::string& word) {
-    return !is_among(word, signs.words) && !is_among(word, kOfAnyServer);
+    return !text::is_listed(word, signs.words) && !text::is_listed(word, kOfAnyServer);
   };
-  if (image.size() == 2 && is_among(image.back(), signs.words)) return true;
+  if (image.size() == 2 && text::is_listed(image.back(), signs.words)) return true;
   return any_among(image, signs.words) && std::ranges::none_of(image, is_other);
 }
 
@@ -109,18 +106,20 @@ bool looks_like_application(const model::Service& service) {
          std::ranges::any_of(service.labels, is_route);
 }
 
+bool works_beside_database(const model::Service& service, const NameWords& image) {
+  return catalogue::is_tool_image(plain_image(service)) || any_among(image, kBesideDatabase) ||
+         any_among(words_in_name(service.name), kBesideDatabase);
+}
+
 }  // namespace
 
 std::string_view database_in_image(const model::Service& service) {
   const std::string name = image_word(service);
   if (const std::string_view product = of_public_image(name); !product.empty()) return product;
   const NameWords image = name.starts_with('$') ? NameWords() : words_in_name(name);
-  if (catalogue::is_tool_image(plain_image(service)) || any_among(image, kBesideDatabase) ||
-      any_among(words_in_name(service.name), kBesideDatabase))
-    return {};
   for (const DatabaseSigns& signs : kDatabaseSigns)
     if (keeps_files_of(signs, service, image) || (is_named_after(signs, image) && !looks_like_application(service)))
-      return signs.product;
+      return works_beside_database(service, image) ? std::string_view() : signs.product;
   return {};
 }
 

@@ -7,14 +7,11 @@
 #include <vector>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/database_product.hpp"
 
 namespace planner::stackfile {
 namespace {
-
-bool is_one_of(std::string_view word, std::string_view list) {
-  return !word.empty() && list.find(" " + std::string(word) + " ") != std::string_view::npos;
-}
 
 /// The first word of each command of the entrypoint and the command, without its directory.
 std::vector<std::string> programs_of(const model::Service& service) {
@@ -29,7 +26,7 @@ std::vector<std::string> programs_of(const model::Service& service) {
     std::string word = line.substr(begin, end - begin);
     const bool assigns = word.find('=') != std::string::npos && !word.starts_with('-');
     word.erase(0, word.rfind('/') + 1);
-    if (first && !word.empty() && !assigns && !is_one_of(word, kBefore)) {
+    if (first && !word.empty() && !assigns && !text::is_listed(word, kBefore)) {
       programs.push_back(std::move(word));
       first = false;
     }
@@ -53,13 +50,14 @@ bool is_client(const model::Service& service) {
   const std::vector<std::string> programs = programs_of(service);
   if (programs.empty() || programs.front().starts_with('-')) return false;  // options for the server
   const auto runs = [&](auto is) { return std::ranges::any_of(programs, is); };
-  if (runs([&](const std::string& each) { return is_one_of(each, kServers); })) return false;
-  if (runs([](const std::string& each) { return each.starts_with("cockroach"); }) || is_one_of(programs[0], " sql "))
+  if (runs([&](const std::string& each) { return text::is_listed(each, kServers); })) return false;
+  if (runs([](const std::string& each) { return each.starts_with("cockroach"); }) ||
+      text::is_listed(programs[0], " sql "))
     return std::ranges::none_of(service.command,
                                 [](const model::Text& word) { return word->find("start") != word->npos; });
   const bool scripted = runs([](const std::string& each) { return each.ends_with(".sh") && !names_a_chore(each); });
   const auto is_chore = [&](const std::string& each) {
-    return is_one_of(each, kClients) || (each.ends_with(".sh") && names_a_chore(each));
+    return text::is_listed(each, kClients) || (each.ends_with(".sh") && names_a_chore(each));
   };
   return programs.front() == "init" || (!scripted && runs(is_chore));
 }

@@ -71,21 +71,27 @@ EligibleNodes::EligibleNodes(const model::Topology& topology) : topology_(topolo
   }
 }
 
+void EligibleNodes::index_hosts() {
+  ByValue& index = by_host_.emplace();
+  for (const NodeRun& run : all_)
+    for (const model::NodeIndex node : model::nodes_of(topology_.pools[run.pool]))
+      index[text::lower_case(topology_.nodes[node].id)].push_back({run.pool, node, 1});
+}
+
+void EligibleNodes::index_labels() {
+  auto& index = by_label_.emplace();
+  for (const NodeRun& run : all_)
+    for (const auto& [key, value] : attributes_[run.pool].labels) index[key][text::lower_case(value)].push_back(run);
+}
+
 const std::vector<NodeRun>& EligibleNodes::candidates(const docker::Constraint& constraint) {
-  const bool by_host = asks_for_host(constraint);
-  if (!by_host && !(constraint.equal && constraint.key.starts_with(kNodeLabelPrefix))) return all_;
-  const auto [found, fresh] = indexes_.try_emplace(constraint.key);
-  ByValue& index = found->second;
-  for (const NodeRun& run : fresh ? std::span<const NodeRun>(all_) : std::span<const NodeRun>()) {
-    if (by_host) {
-      for (const model::NodeIndex node : model::nodes_of(topology_.pools[run.pool]))
-        index[text::lower_case(topology_.nodes[node].id)].push_back({run.pool, node, 1});
-    } else {
-      const std::string key = constraint.key.substr(kNodeLabelPrefix.size());
-      index[text::lower_case(docker::label_of(attributes_[run.pool].labels, key))].push_back(run);
-    }
+  if (asks_for_host(constraint)) {
+    if (!by_host_) index_hosts();
+    return (*by_host_)[text::lower_case(constraint.value)];
   }
-  return index[text::lower_case(constraint.value)];
+  if (!constraint.equal || !constraint.key.starts_with(kNodeLabelPrefix) || constraint.value.empty()) return all_;
+  if (!by_label_) index_labels();
+  return (*by_label_)[constraint.key.substr(kNodeLabelPrefix.size())][text::lower_case(constraint.value)];
 }
 
 /// Only a running engine knows the ids, the engine's labels, and the names that autoscaled machines get.

@@ -1,6 +1,7 @@
 #pragma once
 // Says which nodes of a layout may run a service. The verdict, the capacity and the rules all ask here.
 #include <map>
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -56,6 +57,8 @@ class EligibleNodes {
  private:
   using ByValue = std::map<std::string, std::vector<NodeRun>>;  // by a value in lower case
 
+  void index_hosts();
+  void index_labels();
   const std::vector<NodeRun>& candidates(const docker::Constraint& constraint);
   bool is_undecided(const docker::Constraint& constraint);
   Eligible find(docker::Placement placement);
@@ -63,7 +66,8 @@ class EligibleNodes {
   const model::Topology& topology_;
   std::vector<NodeRun> all_, autoscaled_;
   IndexedVector<model::PoolIndex, docker::NodeAttributes> attributes_;
-  std::map<std::string, ByValue> indexes_;  // by the key of a constraint
+  std::optional<ByValue> by_host_;
+  std::optional<std::map<std::string, ByValue>> by_label_;  // by its key
   std::map<std::vector<std::string>, Eligible> known_;
 };
 

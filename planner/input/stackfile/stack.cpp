@@ -144,7 +144,7 @@ std::optional<int> underlay_mtu(const model::Cluster& cluster) {
   return least;
 }
 
-Stack make_stack(const model::Cluster& cluster) {
+Stack stack_to_judge(const model::Cluster& cluster) {
   Stack stack;
   if (!cluster.live) stack.name = cluster.name;
   if (cluster.as_written) stack.name = cluster.as_written->stack;
@@ -158,6 +158,11 @@ Stack make_stack(const model::Cluster& cluster) {
   collect_objects(stack);
   for (model::Service& service : stack.services)
     for (std::string& note : add_appwrite_environment(cluster, service)) stack.notes.push_back(std::move(note));
+  return stack;
+}
+
+Stack make_stack(const model::Cluster& cluster) {
+  Stack stack = stack_to_judge(cluster);
   if (cluster.control == model::Control::centralized) stack.tree = stack_tree(stack, cluster);
   return stack;
 }

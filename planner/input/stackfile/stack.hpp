@@ -37,6 +37,9 @@ inline std::string deployed_name(const std::string& stack, const std::string& se
 /// container of each service on each host, without any of them.
 Stack make_stack(const model::Cluster& cluster);
 
+/// The same without Stack::tree, which takes most of the time and which only rules and emitters read.
+Stack stack_to_judge(const model::Cluster& cluster);
+
 /// The spec's own MTU, else the lowest of its links, less what WireGuard takes where tunnels are planned; nullopt if
 /// the overlay networks can keep their default.
 std::optional<int> underlay_mtu(const model::Cluster& cluster);

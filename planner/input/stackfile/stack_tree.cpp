@@ -187,12 +187,11 @@ void locate(yaml::YamlValue& value, const yaml::YamlValue* written, const text::
 }
 
 /// A service that is split into zones has the positions of the one that the user wrote.
-yaml::YamlValue service_section(const Stack& stack, const yaml::YamlValue& compose) {
-  const yaml::YamlField* written = compose.find("services");
+yaml::YamlValue service_section(const Stack& stack, const model::ComposeTree& compose) {
   yaml::YamlValue services = yaml::new_mapping_for(stack.services.size());
   for (const model::Service& each : stack.services) {
     yaml::YamlValue& service = yaml::add(services, each.name, service_map(each), placeholder_lines(each));
-    const yaml::YamlField* origin = written == nullptr ? nullptr : written->value.find(each.declared_name());
+    const yaml::YamlField* origin = compose.service(each.declared_name());
     services.entries.back().where = origin == nullptr ? each.where : origin->where;
     locate(service, origin == nullptr ? nullptr : &origin->value, services.entries.back().where);
   }
@@ -209,8 +208,8 @@ yaml::YamlValue stack_tree(const Stack& stack, const model::Cluster& cluster) {
   yaml::add_if_any(document, "volumes", volume_map(stack));
   yaml::add_if_any(document, "secrets", grant_map(stack.secrets, stack.definitions.secrets));
   yaml::add_if_any(document, "configs", grant_map(stack.configs, stack.definitions.configs));
-  locate(document, &cluster.compose_source.root, cluster.where);
-  yaml::set(document, "services", service_section(stack, cluster.compose_source.root));
+  locate(document, &cluster.compose_source.tree.root(), cluster.where);
+  yaml::set(document, "services", service_section(stack, cluster.compose_source.tree));
   for (yaml::YamlField& section : document.entries)
     for (yaml::YamlField& each : section.value.entries) {
       list_variable_names(each.value);

@@ -104,7 +104,7 @@ yaml::YamlValue with_environment(const model::Cluster& cluster, const yaml::Yaml
 /// Puts the services and definitions of the compose files in the place of those in `document`. A service with a profile
 /// stays in the file if `with_profiles`: Compose starts it only on request.
 void take_compose_files(yaml::YamlValue& document, const model::Cluster& cluster, bool with_profiles) {
-  const yaml::YamlValue& root = cluster.compose_source.root;
+  const yaml::YamlValue& root = cluster.compose_source.tree.root();
   if (cluster.control != model::Control::decentralized || root.get("services") == nullptr) return;
   yaml::YamlValue& services = yaml::mapping_in(document, "services");
   for (const yaml::YamlField& entry : root.get("services")->entries)

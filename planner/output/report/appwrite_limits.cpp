@@ -15,7 +15,7 @@ namespace planner::report {
 namespace {
 
 bool has_schedulers_by_hand(const model::Cluster& cluster) {
-  const yaml::YamlValue* services = cluster.compose_source.root.get("services");
+  const yaml::YamlValue* services = cluster.compose_source.tree.root().get("services");
   return services != nullptr && std::ranges::any_of(services->entries, [](const yaml::YamlField& entry) {
            return entry.value.find("profiles") != nullptr &&
                   stackfile::is_appwrite_scheduler(stackfile::read_service(entry));

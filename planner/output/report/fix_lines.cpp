@@ -82,7 +82,7 @@ class FixPrinter {
 
   /// An alias has the position of its anchor.
   std::string anchor_words() const {
-    const yaml::YamlValue* services = cluster_.compose_source.root.get("services");
+    const yaml::YamlValue* services = cluster_.compose_source.tree.root().get("services");
     std::vector<std::string> names;
     for (const auto& [index, change] : edit_.services) {
       const std::string& name = cluster_.services[index].name;
@@ -187,7 +187,7 @@ class FixPrinter {
         kept.push_back(written);
     };
     const yaml::YamlValue* list =
-        below(&cluster_.compose_source.root, {"services", service.name, "deploy", "placement", "constraints"});
+        below(&cluster_.compose_source.tree.root(), {"services", service.name, "deploy", "placement", "constraints"});
     if (file == 0)
       for (const model::Text& each : service.constraints) keep(each.where, *each);
     else if (list != nullptr)

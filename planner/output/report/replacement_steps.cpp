@@ -81,7 +81,7 @@ bool is_plain_volume(const yaml::YamlValue& definition) {
 /// By the index of their file. Nullopt if a service has data that is not in a volume which a file defines.
 std::optional<std::map<int, std::set<std::string>>> local_volumes(const rules::Facts& facts,
                                                                   const std::vector<std::string>& services) {
-  const yaml::YamlValue* defined = facts.cluster.compose_source.root.get("volumes");
+  const yaml::YamlValue* defined = facts.cluster.compose_source.tree.root().get("volumes");
   const stackfile::DataPlaces places(facts.stack);
   const std::set<std::string_view> wanted(services.begin(), services.end());
   std::map<int, std::set<std::string>> volumes;

@@ -8,7 +8,6 @@
 #include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/data_quorum_words.hpp"
-#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/placement_fix.hpp"
 #include "planner/rules/quorum_members.hpp"
 #include "planner/rules/rule.hpp"
@@ -122,9 +121,8 @@ std::vector<text::Finding> check(const Facts& facts) {
 
 /// A stack file that is given with a spec or a dump, as if it were deployed there.
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  if (in.judged == nullptr || quorums_of(in.stack, in.layout.quorums).size() == in.layout.quorums.size()) return {};
-  const std::optional<Facts> facts = facts_of_file(in);
-  return facts ? check(*facts) : std::vector<text::Finding>();
+  if (in.facts == nullptr || quorums_of(in.stack, in.layout.quorums).size() == in.layout.quorums.size()) return {};
+  return check(*in.facts);
 }
 
 }  // namespace

@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include "planner/base/text/wording.hpp"
-#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/part_findings.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -33,11 +32,10 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool of_file) {
 std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts, false); }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  const std::optional<Facts> facts = in.layout.goals.application.empty() ? std::nullopt : facts_of_file(in);
-  if (!facts) return {};
+  if (in.facts == nullptr || in.layout.goals.application.empty()) return {};
   const auto unread = std::ranges::find_if(
       in.stack.env_files, [](const stackfile::StackEnvFile& file) { return file.absent || !file.barred.empty(); });
-  if (unread == in.stack.env_files.end()) return findings_of(*facts, true);
+  if (unread == in.stack.env_files.end()) return findings_of(*in.facts, true);
   return {{.message = fmt::format(
                "the goal that the application survives cannot be judged, because the env file {} of {} cannot be read",
                text::shortened(unread->path), unread->service),

@@ -3,7 +3,6 @@
 #include <set>
 
 #include "planner/analysis/application/part_words.hpp"
-#include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/part_findings.hpp"
 #include "planner/rules/rule.hpp"
 
@@ -71,8 +70,7 @@ std::vector<text::Finding> findings_of(const Facts& facts, bool only_tasks) {
 std::vector<text::Finding> check(const Facts& facts) { return findings_of(facts, false); }
 
 std::vector<text::Finding> check_file(const FileAndLayout& in) {
-  const std::optional<Facts> facts = facts_of_file(in);
-  return facts ? findings_of(*facts, true) : std::vector<text::Finding>();
+  return in.facts != nullptr ? findings_of(*in.facts, true) : std::vector<text::Finding>();
 }
 
 }  // namespace

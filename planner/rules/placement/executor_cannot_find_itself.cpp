@@ -46,7 +46,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   if (facts.cluster.live) return findings;
   const bool on_hosts = facts.cluster.control == model::Control::decentralized;
-  const yaml::YamlValue* written = facts.cluster.compose_source.root.get("services");
+  const yaml::YamlValue* written = facts.cluster.compose_source.tree.root().get("services");
   for (const model::Service& service : facts.cluster.services) {
     if (!looks_for_itself(service)) continue;
     const yaml::YamlValue* keys = on_hosts && written != nullptr ? written->get(service.name) : nullptr;

@@ -34,7 +34,7 @@ std::vector<text::Finding> in_swarm(const model::Service& service) {
 
 /// The price of running them once without a Swarm: nothing moves them.
 void add_started_by_hand(const Facts& facts, std::vector<text::Finding>& findings) {
-  const yaml::YamlValue* services = facts.cluster.compose_source.root.get("services");
+  const yaml::YamlValue* services = facts.cluster.compose_source.tree.root().get("services");
   if (services == nullptr) return;
   std::vector<std::string> names;
   std::string profile;

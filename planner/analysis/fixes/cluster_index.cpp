@@ -1,0 +1,44 @@
+#include "planner/analysis/fixes/cluster_index.hpp"
+
+#include "planner/base/docker/node_match.hpp"
+
+namespace planner::fixes {
+
+std::optional<std::size_t> ClusterIndex::service(std::string_view name) const {
+  const std::vector<model::Service>& all = judged_.cluster.services;
+  if (services_.empty())
+    for (std::size_t i = 0; i < all.size(); ++i) services_.emplace(all[i].name, i);
+  const auto found = services_.find(name);
+  return found == services_.end() ? std::nullopt : std::optional(found->second);
+}
+
+const stackfile::DataPlaces& ClusterIndex::data_places() const {
+  return data_places_ ? *data_places_ : data_places_.emplace(judged_.stack);
+}
+
+const ClusterIndex::Askers& ClusterIndex::askers() const {
+  constexpr std::string_view kPrefix = "node.labels.";
+  if (askers_) return *askers_;
+  Askers& askers = askers_.emplace();
+  for (const model::Service& service : judged_.stack.services)
+    for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints)
+      if (each.key.starts_with(kPrefix)) askers[each.key.substr(kPrefix.size())].push_back(&service);
+  return askers;
+}
+
+const std::set<std::string>& ClusterIndex::label_keys() const {
+  if (!label_keys_.empty()) return label_keys_;
+  label_keys_ = {"role", "group", "region", "zone", "rack"};
+  for (const model::Pool& pool : judged_.cluster.topology.pools)
+    for (const auto& [key, value] : pool.labels) label_keys_.insert(key);
+  for (const auto& [key, services] : askers()) label_keys_.insert(key);
+  return label_keys_;
+}
+
+std::span<const model::Service* const> ClusterIndex::askers_for(const std::string& key) const {
+  const auto found = askers().find(key);
+  if (found == askers().end()) return {};
+  return found->second;
+}
+
+}  // namespace planner::fixes

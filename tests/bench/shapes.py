@@ -1,0 +1,175 @@
+"""Inputs of many shapes. Each function of SHAPES takes a factor, which is 1 for a usual size, and returns the files."""
+import json
+import random
+from collections.abc import Callable, Sequence
+from typing import Any
+
+Files = dict[str, str]  # by name: the layout first; a file called places.csv is for --places
+Service = dict[str, Any]
+DATA = "/var/lib/postgresql/data"
+
+
+def service(image: str, replicas: int = 1, where: Sequence[str] = (), **keys: Any) -> Service:
+    deploy = {"replicas": replicas, "placement": {"constraints": list(where)}, **keys.pop("deploy", {})}
+    return {"image": image, "deploy": deploy, **keys}
+
+
+def stack_file(services: dict[str, Service]) -> str:
+    """Each key of a service is a line of JSON, which is YAML."""
+    lines = ['version: "3.8"', "services:"]
+    for name, keys in services.items():
+        lines += [f"  {name}:", *(f"    {key}: {json.dumps(value)}" for key, value in keys.items())]
+    volumes = [f"  {name}:" for name, keys in services.items() if "volumes" in keys]
+    return "\n".join(lines + ["volumes:"] * bool(volumes) + volumes) + "\n"
+
+
+def applications(count: int, pin: str = "node.labels.db{} == true", reserve: bool = False) -> str:
+    """A tenth of the services are databases. The others use one of them, and up to three other services."""
+    chance = random.Random(1)
+
+    def resources() -> Service:
+        size = {"cpus": str(chance.choice([0.1, 0.25, 0.5])), "memory": f"{chance.choice([128, 256, 512, 1024])}M"}
+        return {"resources": {"reservations": size}} if reserve else {}
+    databases = max(1, count // 10)
+    services = {"traefik": service("traefik:v3.6", 2, ports=["80:80"])}
+    for i in range(databases):
+        services[f"db{i}"] = service("postgres:17", 1, [pin.format(i)], volumes=[f"db{i}:{DATA}"], deploy=resources())
+    for i in range(count - databases - 1):
+        uses = {f"PEER{peer}_URL": f"http://app{chance.randrange(i)}:80" for peer in range(min(i, 3))}
+        uses["DATABASE_URL"] = f"postgres://u@db{i % databases}:5432/x"
+        services[f"app{i}"] = service(f"registry.example/app{i}:1", 1 + i % 3, environment=uses, deploy=resources())
+    return stack_file(services)
+
+
+def held_by_labels(count: int) -> str:
+    return stack_file({f"app{i}": service(f"registry.example/app{i}:1", 1, [f"node.labels.app{i} == true"])
+                       for i in range(count)})
+
+
+def quorums(count: int, pinned: bool = False) -> str:
+    """Clusters of etcd with three members, each with a client."""
+    services = {}
+    for i in range(count):
+        names = [f"q{i}-etcd{member}" for member in (1, 2, 3)]
+        peers = {"ETCD_INITIAL_CLUSTER": ",".join(f"{name}=http://{name}:2380" for name in names)}
+        for member, name in enumerate(names):
+            where = [f"node.hostname == w{3 * (i + member) % (3 * count)}"] if pinned else []
+            services[name] = service("quay.io/coreos/etcd:v3.5.17", 1, where, environment=peers,
+                                     volumes=[f"{name}:/etcd-data"])
+        endpoints = {"ETCD": ",".join(f"{name}:2379" for name in names)}
+        services[f"app{i}"] = service(f"registry.example/app{i}:1", 2, environment=endpoints)
+    return stack_file(services)
+
+
+def spec(workers: int, goal: bool = False, labelled: bool = False, more: str = "") -> str:
+    """Three zones with a manager each, and the workers w0, w1 and so on."""
+    lines = [more, '[defaults.workers]\ncpus = 8\nmemory = "16GiB"']
+    if goal:
+        lines.append("[goals]\napplication = { zone = 1 }")
+    for zone in range(3):
+        lines.append(f"[fra.z{zone}]\nmanagers = 1\nnodes = [")
+        for i in range(zone, workers, 3):
+            labels = f', labels = {{ app{i} = "true" }}' if labelled else ""
+            lines.append(f'  {{ hostname = "w{i}", role = "worker"{labels} }},')
+        lines.append("]")
+    return "\n".join(lines) + "\n"
+
+
+def table(rows: list[Sequence[str]]) -> str:
+    widths = [max(map(len, column)) + 3 for column in zip(*rows)]
+    return "".join("".join(map(str.ljust, row, widths)).rstrip() + "\n" for row in rows)
+
+
+def node_list(workers: int) -> str:
+    votes = {"m0": "Leader", "m1": "Reachable", "m2": "Reachable", **{f"w{i}": "" for i in range(workers)}}
+    return table([("ID", "HOSTNAME", "STATUS", "AVAILABILITY", "MANAGER STATUS", "ENGINE VERSION"),
+                  *((f"n{i:024}", name, "Ready", "Active", vote, "28.5.1")
+                    for i, (name, vote) in enumerate(votes.items()))])
+
+
+def task_list(workers: int) -> str:
+    """Ten tasks on each worker, and five of each service."""
+    return table([("ID", "NAME", "IMAGE", "NODE", "DESIRED STATE", "CURRENT STATE", "ERROR", "PORTS"),
+                  *((f"t{i:011}", f"shop_s{i // 5}.{i % 5 + 1}", "nginx:1.27", f"w{i % workers}", "Running",
+                     "Running 2 hours ago", "", "") for i in range(10 * workers))])
+
+
+def places(workers: int) -> str:
+    rows = [f"m{i},z{i}" for i in range(3)] + [f"w{i},z{i % 3}" for i in range(workers)]
+    return "\n".join(["host,zone", *rows]) + "\n"
+
+
+def dumped_node(number: int, workers: int) -> Service:
+    manager, address = number >= workers, f"172.20.{number // 250}.{number % 250 + 1}"
+    node = {"ID": f"n{number:024}", "Status": {"State": "ready", "Addr": address},
+            "Spec": {"Labels": {"zone": f"z{number % 3}"}, "Role": "manager" if manager else "worker",
+                     "Availability": "drain" if manager else "active"},
+            "Description": {"Hostname": f"m{number - workers}" if manager else f"w{number}",
+                            "Platform": {"Architecture": "x86_64", "OS": "linux"},
+                            "Resources": {"NanoCPUs": 8 * 10**9, "MemoryBytes": 8 << 30},
+                            "Engine": {"EngineVersion": "28.5.2"}}}
+    vote = {"Leader": number == workers, "Reachability": "reachable", "Addr": f"{address}:2377"}
+    return {**node, "ManagerStatus": vote} if manager else node
+
+
+def dump(workers: int) -> str:
+    """Two services for each worker, with reservations. A tenth of them are databases that are pinned to a node."""
+    chance, used = random.Random(2), [0] * workers
+    objects = [dumped_node(number, workers) for number in range(workers + 3)]
+    for i in range(2 * workers):
+        database, memory = i % 10 == 0, chance.choice([256, 512, 1024, 2048]) << 20
+        container: Service = {"Image": f"registry.example/app{i}:1", "Env": [f"DB=postgres://s{i // 10 * 10}:5432/x"]}
+        if database:
+            container = {"Image": "postgres:17", "Mounts": [{"Type": "volume", "Source": f"d{i}", "Target": DATA}]}
+        template = {"ContainerSpec": container,
+                    "Resources": {"Reservations": {"NanoCPUs": 250000000, "MemoryBytes": memory}},
+                    "Placement": {"Constraints": [f"node.hostname==w{i // 2}"] if database else []}}
+        replicas = 1 if database else 1 + i % 4
+        objects.append({"ID": f"s{i:024}", "Spec": {
+            "Name": f"shop_s{i}", "Labels": {"com.docker.stack.namespace": "shop"}, "TaskTemplate": template,
+            "Mode": {"Replicated": {"Replicas": replicas}}}})
+        for slot in range(replicas):
+            node = i // 2 if database else used.index(min(used))
+            used[node] += memory
+            objects.append({"ID": f"t{len(objects):024}", "ServiceID": f"s{i:024}", "Slot": slot + 1, "Spec": template,
+                            "NodeID": f"n{node:024}", "DesiredState": "running", "Status": {"State": "running"}})
+    return "[\n" + ",\n".join(map(json.dumps, objects)) + "\n]\n"
+
+
+def scattered_dump(workers: int) -> str:
+    """For every ten workers three services of 33 tasks, which are placed at random and reserve nothing."""
+    chance = random.Random(workers)
+    objects = [dumped_node(number, workers) for number in range(workers + 3)]
+    template = {"ContainerSpec": {"Image": "box:1"},
+                "Placement": {"Preferences": [{"Spread": {"SpreadDescriptor": "node.labels.zone"}}]}}
+    for i in range(3 * workers // 10):
+        objects.append({"ID": f"s{i}", "Spec": {"Name": f"s{i}", "TaskTemplate": template,
+                                                "Mode": {"Replicated": {"Replicas": 33}}}})
+        objects += [{"ID": f"t{i}-{slot}", "ServiceID": f"s{i}", "Slot": slot + 1, "DesiredState": "running",
+                     "NodeID": f"n{chance.randrange(workers):024}", "Status": {"State": "running"}}
+                    for slot in range(33)]
+    return json.dumps(objects)
+
+
+def with_compose(workers: int, stack: str, **options: bool) -> Files:
+    """A spec that names its compose file, which is therefore not an argument."""
+    return {"cluster.toml": spec(workers, more='[stack]\ncompose = "compose.yml"', **options), "compose.yml": stack}
+
+
+BY_HOST = "node.hostname == w{}"
+SHAPES: dict[str, Callable[[int], Files]] = {
+    "dump with reservations": lambda n: {"swarm.json": dump(20 * n)},
+    "dump, tasks at random": lambda n: {"swarm.json": scattered_dump(30 * n)},
+    "pasted tables": lambda n: {"swarm.txt": node_list(30 * n) + task_list(30 * n), "places.csv": places(30 * n)},
+    "quorums": lambda n: {"cluster.toml": spec(9 * n, goal=True), "stack.yml": quorums(3 * n)},
+    "quorums, pinned": lambda n: {"cluster.toml": spec(9 * n, goal=True), "stack.yml": quorums(3 * n, True)},
+    "quorums, no layout": lambda n: {"stack.yml": quorums(3 * n)},
+    "quorums, in a spec": lambda n: with_compose(9 * n, quorums(3 * n), goal=True),
+    "applications, no layout": lambda n: {"stack.yml": applications(15 * n)},
+    "applications on a list": lambda n: {"swarm.txt": node_list(10 * n), "stack.yml": applications(30 * n)},
+    "applications on a dump": lambda n: {"swarm.json": dump(20 * n), "stack.yml": applications(30 * n)},
+    "applications, reserving": lambda n: {"cluster.toml": spec(10 * n),
+                                          "stack.yml": applications(30 * n, BY_HOST, True)},
+    "held by labels": lambda n: with_compose(60 * n, held_by_labels(60 * n), labelled=True),
+    "held by labels, no layout": lambda n: {"stack.yml": held_by_labels(18 * n)},
+}
