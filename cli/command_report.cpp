@@ -44,16 +44,17 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
   planner::lint::LintInput asked = lint_input_of(input);
   asked.fixes = arguments.format == "json" || arguments.format == "html";  // the others only count those findings
   if (has_lint_settings(asked, read, streams)) files.typed.lint = " --no-config";
-  std::vector<planner::text::Finding> linted;
-  if (!input.stacks.empty()) {
+  // A copy, because `files` adds to the original.
+  const planner::text::Sources named = input.stacks.empty() ? planner::text::Sources() : read;
+  const auto lint_stacks = [&]() -> std::vector<planner::text::Finding> {
+    if (input.stacks.empty()) return {};
     planner::model::InputFiles of_lint = files;
     of_lint.stacks.clear();
-    // On a copy of `read`, because `files` adds to the original.
-    linted = planner::lint::lint(planner::text::Sources(read), asked, of_lint).findings;
-  }
+    return planner::lint::lint(named, asked, of_lint).findings;
+  };
   const planner::pipeline::Printed printed =
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
-                               streams.columns_out.value_or(planner::text::kPageWidth), std::move(linted));
+                               streams.columns_out.value_or(planner::text::kPageWidth), lint_stacks);
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
   if (arguments.format == "text")
     print(streams, printed.content, Look::report);

@@ -16,8 +16,8 @@ room(planner/base/graph USES text HOT shortest_paths)
 
 # Specs, compose files, stack files and running Swarms become a Cluster.
 room(planner/input/layout USES docker toml_text catalogue)
-room(planner/input/tables USES toml_text)
-room(planner/input/live USES layout tables)
+room(planner/input/tables USES toml_text HOT table)
+room(planner/input/live USES layout tables HOT json_values)
 room(planner/input/intake USES live HOT around_content encoding large_dump)
 room(planner/input/stackfile USES docker catalogue HOT key_shapes)
 room(planner/input/compose USES stackfile)

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "planner/rules/limits_text.hpp"
+
 namespace planner::rules {
 namespace {
 
@@ -31,30 +33,9 @@ constexpr std::array kErrors{
     FormError{"missing-key", "A required key is missing.", "Add the key that the message names."},
     FormError{"conflicting-keys", "Keys or values that contradict each other.",
               "Keep one of the two that the message names."},
-    // The numbers are those of text/size_limits.hpp and pipeline/memory_needed.cpp.
     FormError{"too-large", "More than swarmplan reads or plans within 512 MB of memory.",
               "Do what the message says: most often, check a number, write counts (workers = 1000) instead of single "
-              "nodes, or split the file.",
-              "A spec: 12 MiB; 800,000 values, tables and comments; 100,000 places and pools, and 150,000 with named "
-              "nodes, links and parts of services; 300,000 nodes; 10,000 managers; 100,000 links; 100 kinds of "
-              "domains, 10,000 domains of a kind, 20,000 in all, with 3,000,000 members together; 50 MB of labels, "
-              "defaults and names, counted wherever they apply; 10,000 errors.\n"
-              "A spec or a dump: 10,000 services, where per_zone and strict_zone count once for each zone; 1,200,000 "
-              "tasks; and an estimate of 400 MB for all parts together, in which a node counts about 1 kB, a label on "
-              "it 0.1 kB, a pool or link 1 kB, a place or domain 1.5 kB, a task 0.25 kB, a service 20 kB, 0.6 kB more "
-              "for each zone and 1 kB for each item of its lists, and a DNS record 80 kB and 3 kB for each region and "
-              "load balancer.\n"
-              "A dump: 96 MiB and 25,000,000 lines, where a task counts without its indentation and its spec, about "
-              "0.7 kB; 100,000 nodes; 300,000 objects, each of 300,000 values; 400,000 labels, options and items of "
-              "lists.\n"
-              "A stack or compose file: 4 MiB; 400,000 keys and values, aliases expanded; 30,000 services, whose "
-              "names take 40 MB if counted for each of their values; 100,000 entries that deploy refuses.\n"
-              "The compose files of a spec: 100 files; 30 MB with aliases, variables and env files expanded, where a "
-              "value counts 100 bytes more than its text.\n"
-              "An env file: 1 MiB. lint lists 30,000 findings of a file.\n"
-              "The limits hold for each file with those that it names. Whatever else needs more than 512 MB, such as "
-              "many large files at once, ends the command with one line and exit code 2; SWARMPLAN_MEMORY_MB sets "
-              "another number of megabytes for that."},
+              "nodes, or split the file."},
     FormError{"missing-file", "A file that the spec or a compose file names cannot be read.",
               "Put the file there; paths are relative to the spec, and in compose files to the first compose file."},
     FormError{"invalid-compose",
@@ -68,11 +49,20 @@ constexpr std::array kErrors{
 
 }  // namespace
 
-std::span<const FormError> form_errors() { return kErrors; }
+std::span<const FormError> form_errors() {
+  static const std::string kLimits = limits_text();
+  static const auto kWithLimits = [] {
+    auto errors = kErrors;
+    std::ranges::find(errors, "too-large", &FormError::name)->details = kLimits;
+    return errors;
+  }();
+  return kWithLimits;
+}
 
 const FormError* find_form_error(std::string_view name) {
-  const auto found = std::ranges::find(kErrors, name, &FormError::name);
-  return found == kErrors.end() ? nullptr : &*found;
+  const std::span<const FormError> errors = form_errors();
+  const auto found = std::ranges::find(errors, name, &FormError::name);
+  return found == errors.end() ? nullptr : &*found;
 }
 
 }  // namespace planner::rules

@@ -11,6 +11,7 @@ namespace planner::rules {
 TraefikProviders providers_of(const model::Service& service) {
   bool docker = false, swarm_mode = false, swarm = false;
   for (std::string word : words_of(service)) {
+    if (word.find("docker") == std::string::npos && word.find("swarm") == std::string::npos) continue;
     std::ranges::replace(word, '_', '.');
     const auto turns_on = [&](std::string_view option) {
       const std::string whole = std::string(option) + "=false";

@@ -9,11 +9,13 @@
 //
 // Cost: one visit of the spots of the part, then at most a fixed number of choices. Source: own.
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <map>
 #include <numeric>
-#include <set>
 #include <tuple>
+#include <unordered_map>
+#include <unordered_set>
 #include <utility>
 
 #include "planner/analysis/application/loss_choices.hpp"
@@ -243,11 +245,16 @@ AnyOutcome AnyJudge::judge() {
   return result_;
 }
 
-/// Everything about a part that decides what a loss does to it.
-std::vector<double> shape_of(const Part& part) {
+/// Everything about a part that decides what a loss does to it, as the bytes of numbers.
+std::string shape_of(const Part& part) {
   const auto number = [](const std::optional<SetIndex>& set) { return set ? set->value() : -1; };
-  std::vector<double> shape;
-  const auto add = [&](auto... numbers) { (shape.push_back(static_cast<double>(numbers)), ...); };
+  constexpr std::size_t kUsualBytes = 256;
+  std::string shape;
+  shape.reserve(kUsualBytes);
+  const auto add = [&](auto... numbers) {
+    const std::array<double, sizeof...(numbers)> values{static_cast<double>(numbers)...};
+    shape.append(reinterpret_cast<const char*>(values.data()), sizeof values);
+  };
   add(part.kind, part.tie, part.gap, part.data.reach, part.members, part.up, part.needs, part.unseen);
   add(part.needs_at_best, part.failover);
   for (const std::optional<Doubt>* doubt : {&part.if_lost, &part.if_restarted, &part.always})
@@ -271,7 +278,7 @@ AnyOutcome outcome_of_entry(const Application& application, const model::Topolog
                             const AnyLoss& any, const Loss& before) {
   const std::vector<std::size_t> includes = std::exchange(entry.includes, {});
   AnyOutcome all = entry.members == 0 ? AnyOutcome() : outcome_of_any(application, topology, entry, any, before);
-  std::set<std::vector<double>> asked;
+  std::unordered_set<std::string> asked;
   for (const std::size_t each : includes) {
     const Part& part = application.parts[each];
     if (!asked.insert(shape_of(part)).second) continue;
@@ -294,7 +301,7 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
 }
 
 std::vector<std::size_t> first_alike(const Application& application) {
-  std::map<std::vector<double>, std::size_t> known;
+  std::unordered_map<std::string, std::size_t> known(application.parts.size());
   std::vector<std::size_t> first;
   for (const Part& part : application.parts)
     first.push_back(known.try_emplace(shape_of(part), first.size()).first->second);
@@ -303,8 +310,14 @@ std::vector<std::size_t> first_alike(const Application& application) {
 
 std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
                                         const AnyLoss& any) {
+  return outcomes_of_any(application, topology, any, first_alike(application));
+}
+
+std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
+                                        const AnyLoss& any, std::span<const std::size_t> alike) {
   std::vector<AnyOutcome> outcomes;
-  for (const std::size_t first : first_alike(application))
+  outcomes.reserve(alike.size());
+  for (const std::size_t first : alike)
     outcomes.push_back(first < outcomes.size() ? outcomes[first]
                                                : outcome_of_any(application, topology, application.parts[first], any));
   return outcomes;

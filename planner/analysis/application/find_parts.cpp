@@ -299,6 +299,8 @@ std::string_view name_of(Kind kind) {
 
 Application find_parts(const model::Cluster& cluster, const stackfile::Stack& stack, Placed placed) {
   Application application;
+  constexpr std::size_t kOtherParts = 5;
+  application.parts.reserve(cluster.quorums.size() + cluster.services.size() + kOtherParts);
   add_machines(cluster.topology, application);
   if (cluster.control == model::Control::centralized) application.parts.push_back(swarm_part(cluster, application));
   if (!cluster.has_layout()) application.parts.front().required = false;  // its managers are made up

@@ -107,6 +107,8 @@ AnyOutcome outcome_of_any(const Application& application, const model::Topology&
 /// The same for all parts, in their order. Services that are placed alike are judged once.
 std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
                                         const AnyLoss& any);
+std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
+                                        const AnyLoss& any, std::span<const std::size_t> alike);  // from first_alike
 
 /// For each part, the number of the first one to which every loss does the same.
 std::vector<std::size_t> first_alike(const Application& application);

@@ -105,6 +105,7 @@ void append(SpotRuns& runs, SpotIndex spot) {
 }
 
 SpotRuns united(const SpotRuns& a, const SpotRuns& b) {
+  if (a.empty() || b.empty()) return a.empty() ? b : a;
   SpotRuns all(a.size() + b.size()), runs;
   std::ranges::merge(a, b, all.begin(), {}, &SpotRun::first, &SpotRun::first);
   for (const SpotRun& run : all) {

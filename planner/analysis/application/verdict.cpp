@@ -47,7 +47,7 @@ Hits hits_of(const Application& application, const std::vector<AnyOutcome>& outc
 class Surveyor {
  public:
   Surveyor(const model::Cluster& cluster, Application& application)
-      : cluster_(cluster), topology_(cluster.topology), application_(application) {}
+      : cluster_(cluster), topology_(cluster.topology), application_(application), alike_(first_alike(application)) {}
 
   Verdict survey();
 
@@ -64,6 +64,7 @@ class Surveyor {
   const model::Cluster& cluster_;
   const model::Topology& topology_;
   Application& application_;
+  std::vector<std::size_t> alike_;
   Verdict verdict_;
   std::map<const Part*, Weakness> weaknesses_;
 };
@@ -101,8 +102,7 @@ Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const
 
 void Surveyor::survey_nodes() {
   const std::string level(model::name_of(model::Level::node));
-  const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}});
-  const std::vector<std::size_t> alike = first_alike(application_);
+  const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}}, alike_);
   std::map<std::size_t, Machines> fatal;
   State worst = State::works;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
@@ -114,7 +114,7 @@ void Surveyor::survey_nodes() {
       note(part, any.worst, level, any.witness.empty() ? Losable() : any.witness.front());
       continue;
     }
-    const auto [found, fresh] = fatal.try_emplace(alike[i]);
+    const auto [found, fresh] = fatal.try_emplace(alike_[i]);
     if (fresh) found->second = fatal_machines(part, any.stops);
     for (const auto& [machine, outcome] : found->second) {
       if (part.required) worst = std::max(worst, outcome.state);
@@ -184,9 +184,9 @@ std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>&
                                          bool (*covers)(const Part&)) const {
   std::vector<MissedGoal> result;
   for (std::size_t goal = 0; goal < goals.size() && std::ranges::any_of(application_.parts, covers); ++goal) {
-    std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, goals[goal].losses);
+    std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, goals[goal].losses, alike_);
     for (const auto& [level, count] : application_.links ? goals[goal].losses : AnyLoss()) {
-      std::vector<AnyOutcome> single = outcomes_of_any(application_, topology_, {{level, 1}});
+      std::vector<AnyOutcome> single = outcomes_of_any(application_, topology_, {{level, 1}}, alike_);
       for (std::size_t i = 0; i < single.size(); ++i)
         if (!outcomes[i].worst.stops() && single[i].worst.state > outcomes[i].worst.state) outcomes[i] = single[i];
     }

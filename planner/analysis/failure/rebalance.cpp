@@ -21,6 +21,7 @@
 #include <span>
 #include <utility>
 
+#include "planner/analysis/application/crowding.hpp"
 #include "planner/analysis/failure/swarm_layout.hpp"
 #include "planner/analysis/placement/orchestrator.hpp"
 #include "planner/analysis/placement/swarm_excerpt.hpp"
@@ -84,6 +85,10 @@ int unevenness_in(const placement::State& state, ServiceIndex service, const Usa
     if (usable.in_branch[index] > 0) parent.least = std::min(parent.least, branch.tasks);
   }
   return sum;
+}
+
+bool waits_for_tasks(const model::Service& service) {
+  return stackfile::has_health_check(service) || stackfile::delay_of(service.update) > 0;
 }
 
 class Balance {
@@ -238,8 +243,7 @@ Rebalancing Balance::describe(ServiceIndex service, const placement::State& befo
                      {},
                      0,
                      spec.parallelism};
-  const model::Service& running = stack_.services[at(service.value())];
-  result.waits_for_tasks = stackfile::has_health_check(running) || stackfile::delay_of(running.update) > 0;
+  result.waits_for_tasks = waits_for_tasks(stack_.services[at(service.value())]);
   std::map<std::string, int> shares;
   before.services[service].on_node.for_each([&](NodeIndex node, int tasks) {
     result.tasks += tasks;
@@ -308,6 +312,19 @@ Rebalance Balance::find() {
 
 Rebalance find_rebalance(const model::Cluster& running, const stackfile::Stack& stack) {
   return Balance(running, stack).find();
+}
+
+std::optional<Rebalance> rebalance_with_room(const model::Cluster& running, const stackfile::Stack& stack,
+                                             std::size_t service) {
+  const model::Service& own = stack.services[service];
+  if (!application::needs_of(own).empty() || own.max_per_node.value_or(0) > 0) return std::nullopt;
+  Rebalance result;
+  if (const model::DataQuorum* quorum = quorum_of(running, own))
+    result.left_alone.push_back({own.name, quorum->id});
+  else
+    result.updates.push_back(
+        {.update = force_update_of(stack, service), .over = {}, .shares = {}, .waits_for_tasks = waits_for_tasks(own)});
+  return result;
 }
 
 }  // namespace planner::failure

@@ -1,5 +1,6 @@
 #pragma once
 // Which services of a running Swarm to update so that their tasks are spread evenly again.
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -49,5 +50,10 @@ struct Rebalance {
 
 /// `running` is the layout of a running Swarm with managers, `stack` its own.
 Rebalance find_rebalance(const model::Cluster& running, const stackfile::Stack& stack);
+
+/// What find_rebalance says of one uneven service that finds room on every node, without Rebalancing::shares and the
+/// runs: nothing has to be played for it. Nullopt if a node may be too full for the service.
+std::optional<Rebalance> rebalance_with_room(const model::Cluster& running, const stackfile::Stack& stack,
+                                             std::size_t service);
 
 }  // namespace planner::failure

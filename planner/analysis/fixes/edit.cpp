@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <set>
+#include <tuple>
 
 #include "planner/base/model/edit_topology.hpp"
 #include "planner/base/model/service_origin.hpp"
@@ -68,6 +69,20 @@ model::OutsideMember member_named(const model::Topology& topology, const std::st
 }
 
 }  // namespace
+
+bool only_adds_nodes(const Edit& edit) {
+  return !edit.nodes.empty() && edit.services.empty() && edit.labels.empty() && edit.links.empty() &&
+         edit.members.empty() && !edit.active_managers;
+}
+
+bool is_same_node(const NewNode& a, const NewNode& b) {
+  const auto traits = [](const NewNode& node) {
+    const model::Pool& pool = node.pool;
+    return std::tie(node.name, node.domains, pool.place, pool.role, pool.availability, pool.in_swarm, pool.down,
+                    pool.cpus, pool.memory, pool.generic, pool.arch, pool.os, pool.labels, pool.engine_labels);
+  };
+  return traits(a) == traits(b);
+}
 
 void merge(Edit& edit, const Edit& more) {
   for (const auto& [index, other] : more.services) {

@@ -45,6 +45,11 @@ struct Edit {
   bool active_managers = false;  // the managers of a spec run tasks
 };
 
+bool only_adds_nodes(const Edit& edit);
+
+/// True if no verdict can tell the two apart.
+bool is_same_node(const NewNode& a, const NewNode& b);
+
 /// Adds what `more` changes to `edit`.
 void merge(Edit& edit, const Edit& more);
 

@@ -8,7 +8,7 @@
 // then start without its data. That is rejected, and removing the constraint of web is kept.
 //
 // Cost: one verdict for each trial. The services with the same proposal share a trial, which is halved only if it does
-// harm. Large inputs get fewer trials. Source: own.
+// harm, and the same new nodes are judged once. Large inputs get fewer trials. Source: own.
 #include "planner/analysis/fixes/fixes.hpp"
 
 #include <fmt/format.h>
@@ -67,9 +67,10 @@ const std::vector<Recipe>& recipes() {
 /// A judged cluster with the look-ups that proposals need.
 class Base {
  public:
-  explicit Base(const Judged& judged)
+  explicit Base(const Judged& judged) : Base(judged, std::make_shared<const Standing>(standing_of(judged))) {}
+  Base(const Judged& judged, std::shared_ptr<const Standing> standing)
       : judged_(judged),
-        standing_(standing_of(judged)),
+        standing_(std::move(standing)),
         nodes_(stackfile::swarm_nodes(judged.cluster.topology)),
         index_(judged) {
     for (const application::Part& part : judged.application.parts) parts_.emplace(id_of(part), &part);
@@ -80,13 +81,9 @@ class Base {
   }
 
   const Judged& judged() const { return judged_; }
-  const Standing& standing() const { return standing_; }
+  const Standing& standing() const { return *standing_; }
 
-  const std::set<std::string>& losses_of(const PartId& id) const {
-    static const std::set<std::string> kNone;
-    const auto found = standing_.parts.find(id);
-    return found == standing_.parts.end() ? kNone : found->second.own;
-  }
+  const std::set<std::string>& losses_of(const PartId& id) const { return standing_->own_losses(id); }
 
   Asked ask(const PartId& id) const {
     const application::Part& part = *parts_.at(id);
@@ -102,7 +99,7 @@ class Base {
 
  private:
   Judged judged_;
-  Standing standing_;
+  std::shared_ptr<const Standing> standing_;
   stackfile::SwarmNodes nodes_;
   ClusterIndex index_;
   std::map<PartId, const application::Part*> parts_;
@@ -110,6 +107,12 @@ class Base {
 };
 
 using Proposed = std::pair<PartId, Fix>;
+
+Edit edit_of(const std::vector<Proposed>& batch) {
+  Edit all;
+  for (const auto& [id, fix] : batch) merge(all, fix.edit);
+  return all;
+}
 
 class FixSearch {
  public:
@@ -142,7 +145,7 @@ class FixSearch {
         batch.emplace_back(id, std::move(fix));
     Fixes fixes;
     while (!batch.empty() && fixes.empty()) {
-      const std::unique_ptr<Trial> trial = trial_of(batch);
+      const std::unique_ptr<Trial> trial = trial_of(edit_of(batch));
       const Standing after = standing_of(trial->judged());
       if (!what_gets_worse(first_.standing(), after).empty()) break;
       if (std::erase_if(batch, [&](const Proposed& each) { return after.interrupted.contains(each.first); }) > 0)
@@ -156,11 +159,17 @@ class FixSearch {
   }
 
  private:
-  /// The changes that were kept, and these.
-  std::unique_ptr<Trial> trial_of(const std::vector<Proposed>& batch) const {
-    Edit all;
-    for (const auto& [id, fix] : batch) merge(all, fix.edit);
-    model::Cluster changed = edited(base().judged().cluster, all);
+  /// Many parts ask for the same new nodes. Null unless that change was judged since the last one was kept.
+  std::shared_ptr<const Standing> standing_if_tried(const Edit& edit) const {
+    if (!only_adds_nodes(edit)) return nullptr;
+    for (const auto& [nodes, standing] : tried_nodes_)
+      if (std::ranges::equal(nodes, edit.nodes, is_same_node)) return standing;
+    return nullptr;
+  }
+
+  /// The changes that were kept, and this one.
+  std::unique_ptr<Trial> trial_of(const Edit& edit) const {
+    model::Cluster changed = edited(base().judged().cluster, edit);
     if (!changed.has_layout()) make_up_nodes_(changed);
     return std::make_unique<Trial>(std::move(changed));
   }
@@ -182,7 +191,7 @@ class FixSearch {
         batch.emplace_back(id, std::move(fix));
     }
     if (batch.empty()) return;
-    const std::unique_ptr<Trial> trial = trial_of(batch);
+    const std::unique_ptr<Trial> trial = trial_of(edit_of(batch));
     const Base after(trial->judged());
     if (!what_gets_worse(base().standing(), after.standing()).empty()) return;
     for (const auto& [id, held] : batch) {
@@ -229,10 +238,15 @@ class FixSearch {
       for (const auto& [id, fix] : batch) untried_.insert(id);
     if (batch.empty() || trials_ == 0) return;
     --trials_;
-    if (getenv("TRIALS")) fprintf(stderr, "T%d:%zu ", int(&recipe - recipes().data()), batch.size());
-    std::unique_ptr<Trial> trial = trial_of(batch);
-    auto after = std::make_unique<Base>(trial->judged());
-    if (!what_gets_worse(base().standing(), after->standing()).empty()) {
+    const Edit edit = edit_of(batch);
+    std::unique_ptr<Trial> trial;
+    std::shared_ptr<const Standing> after = standing_if_tried(edit);
+    if (!after) {
+      trial = trial_of(edit);
+      after = std::make_shared<const Standing>(standing_of(trial->judged()));
+      if (only_adds_nodes(edit)) tried_nodes_.emplace_back(edit.nodes, after);
+    }
+    if (!what_gets_worse(base().standing(), *after).empty()) {
       if (batch.size() == 1) futile_.emplace(&recipe, batch.front().first);
       if (batch.size() == 1) return;
       const auto middle = batch.begin() + std::ssize(batch) / 2;
@@ -240,7 +254,7 @@ class FixSearch {
       return try_batch(recipe, {middle, batch.end()}, whole);
     }
     const auto fails = [&](const Proposed& each) {
-      const std::size_t left = after->losses_of(each.first).size();
+      const std::size_t left = after->own_losses(each.first).size();
       if (left >= base().losses_of(each.first).size()) futile_.emplace(&recipe, each.first);
       return left >= (whole ? 1 : base().losses_of(each.first).size());
     };
@@ -253,8 +267,10 @@ class FixSearch {
     std::erase_if(futile_, [&](const auto& each) {
       return recipe.one_at_a_time || std::ranges::count(batch, each.second, &Proposed::first) > 0;
     });
-    latest_ = std::move(after);
+    if (!trial) trial = trial_of(edit);
+    latest_ = std::make_unique<Base>(trial->judged(), std::move(after));
     trial_ = std::move(trial);
+    tried_nodes_.clear();
     ++kept_;
   }
 
@@ -288,6 +304,7 @@ class FixSearch {
   Fixes fixes_;
   std::set<std::pair<const Recipe*, PartId>> futile_;
   std::set<PartId> untried_;
+  std::vector<std::pair<std::vector<NewNode>, std::shared_ptr<const Standing>>> tried_nodes_;
   std::size_t trials_ = 0, kept_ = 0;
 };
 

@@ -49,6 +49,12 @@ Trial::Trial(model::Cluster changed)
       application(failure::find_application(cluster, stack)),
       verdict(application::find_verdict(cluster, application)) {}
 
+const std::set<std::string>& Standing::own_losses(const PartId& id) const {
+  static const std::set<std::string> kNone;
+  const auto found = parts.find(id);
+  return found == parts.end() ? kNone : found->second.own;
+}
+
 Standing standing_of(const Judged& judged) {
   const auto& [cluster, stack, application, verdict] = judged;
   Standing standing{{}, residency::judge_residency(cluster, stack).size()};

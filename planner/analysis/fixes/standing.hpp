@@ -53,6 +53,9 @@ struct Standing {
   std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
   std::set<PartId> interrupted = {};      // by a single loss, until Swarm has restarted them
   std::set<PartId> idle = {};  // no node may run them, and no goal says so; they count as stopped by one node
+
+  /// PartStanding::own; empty for a part that it lacks.
+  const std::set<std::string>& own_losses(const PartId& id) const;
 };
 
 Standing standing_of(const Judged& judged);

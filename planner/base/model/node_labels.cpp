@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <iterator>
 #include <set>
 
 namespace planner::model {
@@ -89,7 +90,8 @@ Labels labels_of_pool(const Topology& topology, PoolIndex index, const std::vect
   const Pool& pool = topology.pools[index];
   if (!pool.in_swarm) return {};
   if (topology.as_labelled) return pool.labels;
-  Labels labels = pool.labels;
+  Labels labels;
+  labels.reserve(levels.size() + 1);
   std::optional<PlaceIndex> workers;
   for (const std::string& level : levels) {
     if (!level.starts_with(kWorkers)) {
@@ -101,7 +103,10 @@ Labels labels_of_pool(const Topology& topology, PoolIndex index, const std::vect
   }
   labels.emplace_back("role", name_of(pool.role));
   std::sort(labels.begin(), labels.end());
-  return labels;
+  Labels all;
+  all.reserve(labels.size() + pool.labels.size());
+  std::ranges::merge(pool.labels, labels, std::back_inserter(all));
+  return all;
 }
 
 Labels labels_of_pool(const Topology& topology, PoolIndex pool) {

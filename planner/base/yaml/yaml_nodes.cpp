@@ -16,6 +16,8 @@
 namespace planner::yaml {
 namespace {
 
+constexpr std::size_t kUsualChildren = 6;
+
 struct Event : yaml_event_t {
   Event() : yaml_event_t{} {}
   Event(const Event&) = delete;
@@ -42,7 +44,7 @@ class Collector {
   void take(const Event& event);
   void alias(const Event& event);
   void scalar(const Event& event);
-  void add(YamlNode node, const Event& event, const yaml_char_t* anchor);
+  void add(YamlNode&& node, const Event& event, const yaml_char_t* anchor);
   bool more_follows();
   text::Mistake mistake();
   std::size_t offset(const yaml_mark_t& mark);
@@ -71,10 +73,11 @@ std::size_t Collector::offset(const yaml_mark_t& mark) {
   return at_;
 }
 
-void Collector::add(YamlNode node, const Event& event, const yaml_char_t* anchor) {
+void Collector::add(YamlNode&& node, const Event& event, const yaml_char_t* anchor) {
   node.at = offset(event.start_mark);
   const std::size_t number = result_.nodes.size();
   if (!open_.empty()) result_.nodes[open_.back()].children.push_back(number);
+  if (node.is_sequence() || node.is_mapping()) node.children.reserve(kUsualChildren);
   if (anchor) anchors_[text_of(anchor)] = number;
   if (node.is_sequence() || node.is_mapping()) open_.push_back(number);
   if (open_.size() > deepest_)
@@ -166,6 +169,8 @@ text::Mistake Collector::mistake() {
 }
 
 YamlNodes Collector::first_document() {
+  constexpr std::size_t kBytesOfNode = 8, kMostReserved = 50'000;
+  result_.nodes.reserve(std::min(yaml_.size() / kBytesOfNode, kMostReserved));
   while (!result_.mistake && result_.nodes.size() <= text::kMostYamlValues) {  // yaml_tree.cpp refuses more
     Event event;
     if (!yaml_parser_parse(&parser_, &event)) {

@@ -6,6 +6,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
+#include <span>
 #include <string>
 #include <tuple>
 #include <unordered_set>
@@ -31,7 +33,25 @@ struct Stop {
   text::SourceRange where;
 };
 
-using Keys = std::unordered_set<std::string_view>;  // views into the nodes
+/// Views into the nodes. Most mappings have so few keys that a search in a list is fastest.
+class Keys {
+ public:
+  /// Returns false if it has the key already.
+  bool add(std::string_view key) {
+    const std::span known(first_.data(), count_);
+    if (std::ranges::find(known, key) != known.end()) return false;
+    if (count_ == first_.size()) return others_.insert(key).second;
+    first_[count_++] = key;
+    return true;
+  }
+
+ private:
+  static constexpr std::size_t kFew = 12;
+
+  std::array<std::string_view, kFew> first_;
+  std::size_t count_ = 0;
+  std::unordered_set<std::string_view> others_;
+};
 
 /// The values of a node, each alias counted with its content; at most a little more than `text::kMostYamlValues`.
 class ExpandedSize {
@@ -140,9 +160,9 @@ void Reader::own_entries(const YamlNode& map, Keys& keys, std::vector<YamlField>
     if (type != ScalarType::text && type != ScalarType::old_boolean)
       refuse(key, fmt::format("the key {0} is not text but a {1}: docker stack deploy refuses the file; write \"{0}\"",
                               key.text.substr(0, 100), type == ScalarType::boolean ? "boolean" : "number"));
-    if (!own.insert(key.text).second)
+    if (!own.add(key.text))
       refuse(key, fmt::format("{} is written twice: docker stack deploy refuses the file", key.text.substr(0, 100)));
-    if (keys.insert(key.text).second) out.push_back({key.text, range_of(key), value(child(map, i + 1))});
+    if (keys.add(key.text)) out.push_back({key.text, range_of(key), value(child(map, i + 1))});
   }
 }
 
@@ -181,9 +201,11 @@ YamlValue Reader::value(const YamlNode& node) {
   value.kind = node.is_mapping() ? YamlValue::Kind::mapping : YamlValue::Kind::sequence;
   if (node.is_mapping()) {
     Keys keys;
+    value.entries.reserve(node.children.size() / 2);
     own_entries(node, keys, value.entries);
     merged_entries(node, keys, value.entries);
   } else {
+    value.items.reserve(node.children.size());
     for (const std::size_t item : node.children) value.items.push_back(this->value(nodes_[item]));
   }
   around_.pop_back();

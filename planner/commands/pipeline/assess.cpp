@@ -91,14 +91,18 @@ std::vector<text::Finding> load_services(model::Cluster& cluster, std::string_vi
   return errors;
 }
 
+Opened read_and_open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
+  live::DumpReading reading = live::read_dump(text, file);
+  if (!reading.dump) return {std::nullopt, std::move(reading.findings), {}};
+  return open_dump(std::move(*reading.dump), inputs);
+}
+
 }  // namespace
 
 Opened open_dump(std::string_view text, std::string_view file, const model::InputFiles& inputs) {
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::dump))
     return {std::nullopt, {std::move(*refused)}, {}};
-  live::DumpReading reading = live::read_dump(text, file);
-  if (!reading.dump) return {std::nullopt, std::move(reading.findings), {}};
-  return open_dump(std::move(*reading.dump), inputs);
+  return read_and_open_dump(text, file, inputs);
 }
 
 Opened open_dump(live::Dump dump, const model::InputFiles& inputs) {
@@ -126,7 +130,7 @@ Opened open_layout(std::string_view text, std::string_view file, const model::In
   if (std::optional<text::Finding> refused = intake::refuse_kind(text, file, intake::Wanted::layout))
     return {std::nullopt, {std::move(*refused)}, {}};
   if (intake::kind_of("-", text) == intake::FileKind::dump) {
-    Opened opened = open_dump(text, file, inputs);
+    Opened opened = read_and_open_dump(text, file, inputs);
     return inputs.stacks.empty() ? std::move(opened) : open_stacks(std::move(opened), file, inputs);
   }
   layout::Reading reading = layout::read_cluster(text, file);
@@ -142,6 +146,9 @@ Opened open_layout(std::string_view text, std::string_view file, const model::In
 Opened open_services(model::Cluster cluster, std::string_view file, const model::InputFiles& inputs) {
   Opened opened{std::move(cluster), {}, {}};
   opened.compose = load_services(*opened.cluster, file, inputs);
+  if (const auto large = std::ranges::find(opened.compose, "too-large", &text::Finding::rule);
+      large != opened.compose.end())
+    return {std::nullopt, {*large}, {}};
   if (std::optional<text::Finding> refused = refuse_large_cluster(*opened.cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
   stackfile::add_spread_labels(*opened.cluster);

@@ -132,7 +132,7 @@ bool is_later_plan_file(std::string_view name) {
 }
 
 Printed print(std::string_view text, std::string_view file, std::string_view name, const model::InputFiles& inputs,
-              std::optional<int> within, int columns, std::vector<text::Finding> linted) {
+              std::optional<int> within, int columns, const Linter& linter) {
   const emit::Emitter& emitter = *emit::find_emitter(name);
   const std::string_view command = name.substr(0, name.find('-'));
   const intake::Wanted wanted = command == "report" ? intake::Wanted::layout : intake::Wanted::spec;
@@ -143,7 +143,7 @@ Printed print(std::string_view text, std::string_view file, std::string_view nam
     if (std::string steps = runbook::no_leader_report(*opened.dump, opened.errors, name, columns); !steps.empty())
       return {true, std::move(steps), {}, std::move(opened.errors)};
   Ask ask = ask_for(emitter.needs, within);
-  ask.linted = std::move(linted);
+  if (linter && opened.cluster) ask.linted = linter();
   Assessed assessed = assess(std::move(opened), file, inputs, ask);
   if (!assessed.report) return {false, {}, {}, std::move(assessed.errors)};
   if ((emitter.name.starts_with("stack-") || emitter.name == "machines-tfvars") && !assessed.compose.empty())

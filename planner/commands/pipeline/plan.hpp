@@ -1,5 +1,6 @@
 #pragma once
 // Turns the text of a spec into all artifacts.
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -44,9 +45,12 @@ struct Printed {
   std::string relabel = {};             // of a stack file; as in Planned
 };
 
-/// `within`: the largest cut sets to list. `columns`: the width of a text report. `linted`: as in Ask.
+/// Gives Ask::linted. It is called only if the input is valid.
+using Linter = std::function<std::vector<text::Finding>()>;
+
+/// `within`: the largest cut sets to list. `columns`: the width of a text report.
 Printed print(std::string_view text, std::string_view file, std::string_view emitter,
               const model::InputFiles& inputs = {}, std::optional<int> within = std::nullopt,
-              int columns = text::kPageWidth, std::vector<text::Finding> linted = {});
+              int columns = text::kPageWidth, const Linter& linter = {});
 
 }  // namespace planner::pipeline

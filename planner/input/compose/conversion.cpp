@@ -60,6 +60,15 @@ void Conversion::use_default(yaml::YamlValue& value, const std::string& path, do
   value.text = docker::escape_dollars(*text);
 }
 
+void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std::string_view message,
+                           std::string help) {
+  errors.push_back({.rule = "too-large",
+                    .message = fmt::format("{}: {}", path, message),
+                    .file = file_of(at.where),
+                    .where = at.where,
+                    .help = std::move(help)});
+}
+
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
     errors.push_back({.rule = "invalid-compose",

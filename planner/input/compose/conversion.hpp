@@ -15,8 +15,6 @@
 
 namespace planner::compose {
 
-constexpr std::size_t kMostEntries = 2000;  // of one mapping or list, because merging is quadratic
-
 /// With its slash; empty for the working directory.
 inline std::string folder_of(std::string_view path) { return std::string(path.substr(0, path.rfind('/') + 1)); }
 
@@ -67,6 +65,7 @@ struct Conversion {
   }
   /// The message starts with `path`: "services.api.build: …".
   void error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help = {});
+  void too_large(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help);
 };
 
 }  // namespace planner::compose

@@ -14,8 +14,6 @@
 namespace planner::compose {
 namespace {
 
-constexpr std::int64_t kMostPorts = 20'000;  // in all files together
-
 /// Reads one port or a range. Returns nullopt if it is malformed.
 std::optional<docker::ShortPort> short_port(const std::string& text) {
   std::optional<docker::ShortPort> port = docker::parse_port(text);
@@ -28,10 +26,10 @@ std::optional<docker::ShortPort> short_port(const std::string& text) {
 bool too_many(Conversion& conversion, const yaml::YamlValue& at, const std::string& path, int count) {
   const std::int64_t before = conversion.ports;
   conversion.ports += count;
-  if (before <= kMostPorts && conversion.ports > kMostPorts)
-    conversion.error(at, path, fmt::format("more than {} ports in all", kMostPorts),
-                     "publish fewer ports: each becomes a separate entry in the stack");
-  return conversion.ports > kMostPorts;
+  if (before <= text::kMostPorts && conversion.ports > text::kMostPorts)
+    conversion.too_large(at, path, fmt::format("more than {} ports in all", text::kMostPorts),
+                         "publish fewer ports: each becomes a separate entry in the stack");
+  return conversion.ports > text::kMostPorts;
 }
 
 yaml::YamlValue number_of(const docker::PortRange& ports, int i, const yaml::YamlValue& at) {

@@ -115,9 +115,10 @@ void EnvFiles::add_lines(const yaml::YamlValue& at, const std::string& name, con
                              file.trouble->why.ends_with("UTF-8")
                                  ? "save it as UTF-8"
                                  : "write one NAME=value per line; put a value of several lines between quotes");
-  if (file.lines.size() + environment.entries.size() > kMostEntries)
-    return conversion_.error(at, path_,
-                             fmt::format("with {} it has more than {} entries, the limit", name, kMostEntries));
+  if (file.lines.size() + environment.entries.size() > text::kMostEntries)
+    return conversion_.too_large(
+        at, path_, fmt::format("with {} it has more than {} entries, the limit", name, text::kMostEntries),
+        "move the variables into a config");
   bool otherwise = false;
   for (const docker::EnvLine& line : file.lines) {
     if (conversion_.is_full()) return;

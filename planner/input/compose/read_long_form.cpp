@@ -13,8 +13,10 @@
 namespace planner::compose {
 namespace {
 
-const yaml::YamlValue* widest(const yaml::YamlValue& value) {
-  if (value.items.size() > kMostEntries || value.entries.size() > kMostEntries) return &value;
+std::size_t width_of(const yaml::YamlValue& value) { return std::max(value.items.size(), value.entries.size()); }
+
+const yaml::YamlValue* widest(const yaml::YamlValue& value, std::size_t most = text::kMostEntries) {
+  if (width_of(value) > most) return &value;
   for (const yaml::YamlValue& item : value.items)
     if (const yaml::YamlValue* found = widest(item)) return found;
   for (const yaml::YamlField& entry : value.entries)
@@ -94,17 +96,27 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
   return std::move(yaml.root);
 }
 
+/// A section may have as many entries as a stack may have services.
+bool is_within_limits(Conversion& conversion, const yaml::YamlValue& root) {
+  for (const yaml::YamlField& section : root.entries) {
+    const bool is_known = std::ranges::count(kSections, section.key) > 0 && section.value.is_mapping();
+    const std::size_t most_in_section = is_known ? text::kMostServices : text::kMostEntries;
+    const yaml::YamlValue* wide = width_of(root) > text::kMostEntries ? &root : widest(section.value, most_in_section);
+    if (wide == nullptr) continue;
+    const bool is_section = wide == &section.value;
+    conversion.too_large(*wide, wide == &root ? "stack.compose" : section.key,
+                         fmt::format("{} entries in one place, but at most {} are read", width_of(*wide),
+                                     is_section ? most_in_section : text::kMostEntries),
+                         "split it, or remove what the stack does not need");
+    return false;
+  }
+  return true;
+}
+
 bool is_usable(Conversion& conversion, const yaml::YamlValue& root, const std::string& shown) {
-  if (!root.is_mapping())
-    conversion.error(root, "stack.compose", fmt::format("{} is not a mapping with services", shown),
-                     "a compose file starts with services: and lists each service below it");
-  else if (const yaml::YamlValue* wide = widest(root))
-    conversion.error(*wide, "stack.compose",
-                     fmt::format("{} entries in one place, but at most {} are allowed",
-                                 std::max(wide->items.size(), wide->entries.size()), kMostEntries),
-                     "split it, or remove what the stack does not need");
-  else
-    return true;
+  if (root.is_mapping()) return is_within_limits(conversion, root);
+  conversion.error(root, "stack.compose", fmt::format("{} is not a mapping with services", shown),
+                   "a compose file starts with services: and lists each service below it");
   return false;
 }
 

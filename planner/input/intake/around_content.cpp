@@ -108,7 +108,7 @@ void add_after(std::string_view statements, Eraser& eraser) {
   for (std::string_view rest = statements; !rest.empty();) {
     const std::string_view from_here = rest, line = take_line(rest);
     if (!after.empty() && may_be_statement(line)) after = {};
-    if (after.empty() && !noise_in(line).empty() && line.find_first_not_of(' ') <= indent && !line.ends_with("\"\"\""))
+    if (after.empty() && line.find_first_not_of(' ') <= indent && !noise_in(line).empty() && !line.ends_with("\"\"\""))
       after = from_here;
   }
   eraser.add_lines(after);

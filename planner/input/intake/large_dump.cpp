@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/sources.hpp"
 #include "planner/base/text/text_position.hpp"
 #include "planner/input/intake/file_kind.hpp"
@@ -16,7 +17,6 @@ namespace planner::intake {
 namespace {
 
 constexpr std::size_t kMostBytesStreamed = std::size_t{4} << 30;  // a pipe may never end
-constexpr std::size_t kMostDumpLines = 25'000'000;                // the index of lines takes 8 bytes for each
 constexpr int kDeepestTask = 32;
 
 /// Checks one object, and copies it without blanks and without the members that no reader of tasks looks at.
@@ -96,7 +96,7 @@ std::size_t columns_of(std::string_view text) { return static_cast<std::size_t>(
 void LargeDump::keep(std::string_view text) {
   const auto lines = static_cast<std::size_t>(std::count(text.begin(), text.end(), '\n'));
   if (text.substr(0, text.find('\n')).find_first_not_of(", ]\r") != std::string_view::npos)
-    kept_.text.append(std::min(std::exchange(columns_owed_, 0), live::kLargestDump), ' ');
+    kept_.text.append(std::min(std::exchange(columns_owed_, 0), text::kLargestDump), ' ');
   if (lines > 0) columns_owed_ = 0;
   lines_ += lines;
   kept_.text += text;
@@ -112,7 +112,7 @@ void LargeDump::keep_task(std::string_view whole, std::string_view shortened) {
 
 void LargeDump::scan() {
   std::string_view rest = unscanned_;
-  while (!rest.empty() && kept_.text.size() <= live::kLargestDump) {
+  while (!rest.empty() && kept_.text.size() <= text::kLargestDump) {
     const std::size_t begin = std::min(rest.find('{'), rest.size());
     keep(rest.substr(0, begin));
     rest.remove_prefix(begin);
@@ -136,7 +136,7 @@ bool LargeDump::add(std::string_view bytes) {
   undecoded_ += bytes.substr(first ? mark_bytes(kept_.form.saved) : 0);
   undecoded_.erase(0, decode_piece(undecoded_, kept_.form.saved.encoding, unscanned_));
   scan();
-  return kept_.text.size() <= live::kLargestDump && lines_ <= kMostDumpLines &&
+  return kept_.text.size() <= text::kLargestDump && lines_ <= text::kMostDumpLines &&
          unscanned_.size() <= text::kLargestInput && bytes_ <= kMostBytesStreamed;
 }
 

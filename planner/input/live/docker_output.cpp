@@ -16,19 +16,26 @@ bool begins_json(std::string_view rest) {
   return rest[0] == '{' ? rest[next] == '"' : rest[0] == '[' && (rest[next] == '{' || rest[next] == ']');
 }
 
+/// The end of the text if the string that opens at `at` does not close.
+std::size_t closing_quote(std::string_view text, std::size_t at) {
+  while (true) {
+    at = text.find('"', at + 1);
+    if (at == std::string_view::npos) return text.size();
+    const std::size_t escapes = at - 1 - text.find_last_not_of('\\', at - 1);
+    if (escapes % 2 == 0) return at;
+  }
+}
+
 /// The length of the JSON value that the text begins with; all of it if the value does not end.
 std::size_t json_length(std::string_view rest) {
   int depth = 0;
-  bool in_text = false;
   for (std::size_t at = 0; at < rest.size(); ++at) {
     const char c = rest[at];
-    if (in_text && c == '\\')
-      ++at;
-    else if (c == '"')
-      in_text = !in_text;
-    else if (!in_text && (c == '{' || c == '['))
+    if (c == '"')
+      at = closing_quote(rest, at);
+    else if (c == '{' || c == '[')
       ++depth;
-    else if (!in_text && (c == '}' || c == ']') && --depth == 0)
+    else if ((c == '}' || c == ']') && --depth == 0)
       return at + 1;
   }
   return rest.size();

@@ -69,7 +69,7 @@ struct Events {
     return {from, offset() - from};
   }
 
-  bool add(JsonValue value) {
+  bool add(JsonValue&& value) {
     if (++values > text::kMostJsonValues) {
       error = JsonError{
           offset() - 1,
@@ -119,6 +119,8 @@ struct Events {
   }
   bool binary(nlohmann::json::binary_t&) { return true; }
   bool key(std::string& name) {
+    constexpr std::size_t kUsualMembers = 8;
+    if (open.back().members.size() == 1) open.back().members.reserve(kUsualMembers);
     open.back().members.push_back({std::move(name), string_span(), {}});
     return true;
   }

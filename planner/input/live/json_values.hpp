@@ -11,9 +11,6 @@
 
 namespace planner::live {
 
-/// Of the text of a dump, all of its files together, after intake::LargeDump has shortened its tasks.
-constexpr std::size_t kLargestDump = std::size_t{96} << 20;
-
 /// Bytes in the text, with quotes.
 struct Span {
   std::size_t at = 0;

@@ -61,9 +61,15 @@ struct Pasted {
   void add(DaemonError error, text::SourceRange where);
   void refuse(text::SourceRange where, std::string message, std::string help);
 
+  /// It has more rows or nodes than are read.
+  bool is_too_long() const;
+
   /// The last command between these two lines in the file of the second; one that says nothing if there is none.
   TypedCommand command_between(int after, int before, const Dump& dump) const;
 };
+
+/// The refusal of a text with too many rows or nodes, without its file.
+text::Finding too_much_pasted();
 
 /// Reads the lines "Key: value" of `docker node inspect --pretty` and `docker info`, and the lists below them.
 class BlockReader {

@@ -183,21 +183,26 @@ void take_heartbeat(const EngineInfo& info, Dump& dump) {
         "docker info rounds a long heartbeat, so the times count {:g} s, the most that it can mean.", *dump.heartbeat));
 }
 
-bool is_too_much(const Pasted& pasted) {
-  const std::size_t objects = pasted.rows + pasted.described.size() + pasted.infos.size();
-  std::size_t nodes = pasted.described.size() + pasted.nodes.size();
-  for (const EngineInfo& info : pasted.infos)
-    nodes = std::max({nodes, info.endpoints.size(), static_cast<std::size_t>(std::max(info.nodes, info.managers))});
-  return objects > text::kMostDumpedObjects || nodes > text::kMostDumpedNodes;
+bool names_too_many_nodes(const EngineInfo& info) {
+  return std::max(info.endpoints.size(), static_cast<std::size_t>(std::max(info.nodes, info.managers))) >
+         text::kMostDumpedNodes;
 }
 
 }  // namespace
 
+bool Pasted::is_too_long() const {
+  return rows + described.size() + infos.size() > text::kMostDumpedObjects ||
+         described.size() + nodes.size() > text::kMostDumpedNodes;
+}
+
+text::Finding too_much_pasted() {
+  return {.rule = "too-large",
+          .message = fmt::format("the text has more than {} nodes or {} rows: that many are not read",
+                                 text::kMostDumpedNodes, text::kMostDumpedObjects)};
+}
+
 std::optional<text::Finding> merge_pasted(Pasted pasted, Dump& dump) {
-  if (is_too_much(pasted))
-    return text::Finding{.rule = "too-large",
-                         .message = fmt::format("the text has more than {} nodes or {} rows: that many are not read",
-                                                text::kMostDumpedNodes, text::kMostDumpedObjects)};
+  if (pasted.is_too_long() || std::ranges::any_of(pasted.infos, names_too_many_nodes)) return too_much_pasted();
   if (pasted.unread) return pasted.unread;
   const bool is_pretty = !pasted.described.empty();
   if (std::optional<text::Finding> conflict = merge_node_lists(pasted, dump)) return conflict;

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/size_limits.hpp"
@@ -21,6 +22,8 @@ constexpr std::size_t kMostLinesOfRow = 8;
 constexpr int kNarrowestWindow = 40;
 
 bool is_id_word(const Word& word) { return tables::is_docker_id(word.text); }
+
+bool begins_with_id(std::string_view line) { return tables::is_docker_id(tables::first_raw_word(line)); }
 
 bool has_two_states_in_a_row(Words words) {
   const auto both = [](const Word& a, const Word& b) { return tables::is_state_word(a) && tables::is_state_word(b); };
@@ -39,9 +42,10 @@ class PasteReader {
 
   /// The lines between two values of JSON.
   void read_all(tables::Lines lines) {
-    while (!lines.empty() && !pasted_.unread &&
-           pasted_.rows + pasted_.described.size() + pasted_.infos.size() <= text::kMostDumpedObjects)
+    while (!lines.empty() && !pasted_.unread && !pasted_.is_too_long()) {
       lines = lines.subspan(read(lines.first(std::min(lines.size(), kMostLinesOfRow))));
+      if (std::exchange(after_heading_, false) && has_too_many_rows(lines)) pasted_.unread = too_much_pasted();
+    }
     end_output();
     table_.reset();
     prefix_ = {};
@@ -55,9 +59,17 @@ class PasteReader {
   }
   std::string_view own_part(std::string_view line) const { return tables::without_prefix(line, prefix_); }
 
+  /// Below a heading each line with an id is a row, so it takes no reading to count them.
+  bool has_too_many_rows(tables::Lines lines) const {
+    const bool nodes = table_->table->listed == tables::Listed::nodes;
+    const auto rows = static_cast<std::size_t>(std::ranges::find_if_not(lines, begins_with_id) - lines.begin());
+    return rows > (nodes ? text::kMostDumpedNodes : text::kMostDumpedObjects);
+  }
+
   std::size_t read(tables::Lines lines);
   void begin_table(tables::HeadingRead read, std::string_view line);
   tables::RowRead row_in(tables::Lines lines) const;
+  bool may_begin_row(std::string_view line) const;
   bool may_go_on(std::string_view line) const;
   void add_row(const tables::DockerRow& row, std::string_view line);
   bool read_joined(std::string_view line, Words words);
@@ -72,6 +84,7 @@ class PasteReader {
   std::vector<tables::Heading> usual_;
   std::optional<tables::Heading> table_;  // the last one; a filtered list may have its columns
   bool in_table_ = false;                 // no prompt has followed it
+  bool after_heading_ = false;            // nor anything else
   int heading_line_ = 0, width_ = kNarrowestWindow;
   std::string_view prefix_;
   std::vector<std::string_view> others_;  // lines since the last row or prompt that are not understood
@@ -85,15 +98,14 @@ std::size_t PasteReader::read(tables::Lines lines) {
     return count;
   }
   std::vector<std::string_view> own{own_part(lines[0])};
-  const std::vector<Word> words = tables::bare_words_of(own[0]);
-  if (!words.empty() && (in_table_ || is_id_word(words[0])))
+  if (may_begin_row(own[0]))
     while (own.size() < lines.size() && may_go_on(own_part(lines[own.size()])))
       own.push_back(own_part(lines[own.size()]));
   if (const tables::RowRead found = row_in(own); found.row) {
     add_row(*found.row, own[0]);
     return found.lines;
   }
-  if (!read_joined(own[0], words) && !read_known(own[0])) read_other(own[0]);
+  if (!read_joined(own[0], tables::bare_words_of(own[0])) && !read_known(own[0])) read_other(own[0]);
   return 1;
 }
 
@@ -114,7 +126,7 @@ void PasteReader::begin_table(tables::HeadingRead read, std::string_view line) {
     pasted_.passed.notes.push_back(fmt::format("line {}: the table is cut off inside its column {}", at.line,
                                                read.heading.columns.back().heading));
   table_ = std::move(read.heading);
-  in_table_ = true;
+  in_table_ = after_heading_ = true;
   heading_line_ = at.line;
   width_ = read.width;
   prefix_ = read.prefix;
@@ -131,8 +143,15 @@ tables::RowRead PasteReader::row_in(tables::Lines lines) const {
   return {};
 }
 
+bool PasteReader::may_begin_row(std::string_view line) const {
+  if (begins_with_id(line)) return true;
+  const std::vector<Word> words = tables::bare_words_of(line);
+  return !words.empty() && (in_table_ || is_id_word(words[0]));
+}
+
 /// Whether a window may have wrapped the line before it here.
 bool PasteReader::may_go_on(std::string_view line) const {
+  if (begins_with_id(line)) return false;
   const std::vector<Word> words = tables::bare_words_of(line);
   if (words.empty()) return line.find('"') != std::string_view::npos;  // the end of an error
   if (words.size() == 1 && tables::is_state_word(words[0]) && words[0].raw != words[0].text) return false;  // a remark

@@ -8,6 +8,7 @@
 
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/byte_order_mark.hpp"
+#include "planner/base/text/size_limits.hpp"
 #include "planner/base/text/text_position.hpp"
 #include "planner/input/live/docker_output.hpp"
 #include "planner/input/live/dump_parts.hpp"
@@ -278,9 +279,9 @@ bool is_part_without_nodes(std::string_view json) {
 }
 
 DumpReading read_dump(std::string_view json, std::string_view file) {
-  if (json.size() > kLargestDump)
+  if (json.size() > text::kLargestDump)
     return refused("too-large", file, {},
-                   fmt::format("{} bytes of JSON, at most {} MiB are read", json.size(), kLargestDump >> 20),
+                   fmt::format("{} bytes of JSON, at most {} MiB are read", json.size(), text::kLargestDump >> 20),
                    std::string(kSmallerDump));
   json = text::without_byte_order_mark(json);
   const text::TextIndex index = text::index_text(json);

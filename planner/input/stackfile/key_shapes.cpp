@@ -14,6 +14,7 @@
 #include "planner/base/docker/unknown_key.hpp"
 #include "planner/base/docker/value_forms.hpp"
 #include "planner/base/docker/variables.hpp"
+#include "planner/base/text/size_limits.hpp"
 #include "planner/base/yaml/yaml_scalar.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 
@@ -91,7 +92,7 @@ class Walk {
 
 void Walk::add_trouble(Kind kind, const Place& place, text::SourceRange where, std::string detail,
                        const docker::ComposeKey* key) {
-  if (troubles_.size() > kMostTroubles) return;
+  if (troubles_.size() > text::kMostTroubles) return;
   troubles_.push_back({.kind = kind,
                        .path = place.path(),
                        .service = text::shortened(place.service),

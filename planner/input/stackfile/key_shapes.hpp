@@ -10,8 +10,6 @@
 
 namespace planner::stackfile {
 
-constexpr std::size_t kMostTroubles = 100'000;
-
 /// Returns every key and value that deploy refuses, does not know or ignores, without duplicates, by position. Stops
 /// soon after `kMostTroubles`. `version`: of the format, 3.N.
 std::vector<StackTrouble> find_key_troubles(const yaml::YamlValue& root, int version);

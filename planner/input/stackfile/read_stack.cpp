@@ -160,7 +160,7 @@ std::string why_too_large(const yaml::YamlValue& root) {
 /// Docker reads a scalar with a tag of its own as a text, and a list or a mapping as if it had no tag.
 void settle_tags(yaml::YamlValue& value, Path& path, std::vector<StackTrouble>& troubles) {
   if (!value.tag.empty() && value.is_scalar()) value.is_text = true;
-  if ((value.tag == "!reset" || value.tag == "!override") && troubles.size() <= kMostTroubles)
+  if ((value.tag == "!reset" || value.tag == "!override") && troubles.size() <= text::kMostTroubles)
     troubles.push_back(
         {.kind = Kind::no_effect,
          .path = fmt::format("{}", fmt::join(path, ".")),
@@ -193,13 +193,13 @@ StackReading read_stack_file(std::string_view yaml, std::string_view file) {
   if (Path top; yaml.find('!') != std::string_view::npos) settle_tags(*reading.root, top, tags);
   StackFile stack = read_stack(std::move(*reading.root), file);
   append(stack.troubles, std::move(tags));
-  if (stack.troubles.size() > kMostTroubles)
-    return {
-        std::nullopt,
-        {{.rule = "too-large",
-          .message = fmt::format("docker stack deploy would refuse more than {} entries of this file", kMostTroubles),
-          .file = std::string(file),
-          .help = "this is hardly a stack file: name another one"}}};
+  if (stack.troubles.size() > text::kMostTroubles)
+    return {std::nullopt,
+            {{.rule = "too-large",
+              .message = fmt::format("docker stack deploy would refuse more than {} entries of this file",
+                                     text::kMostTroubles),
+              .file = std::string(file),
+              .help = "this is hardly a stack file: name another one"}}};
   stack.refused.insert(stack.refused.begin(), std::make_move_iterator(reading.refused.begin()),
                        std::make_move_iterator(reading.refused.end()));
   stack.allowances = std::move(reading.allowances);

@@ -17,50 +17,64 @@ constexpr const char* kOfService = "-of-";
 /// What decides where a service may run, and the label over which it spreads.
 using Limits = std::tuple<std::vector<model::Role>, std::vector<std::string>, std::vector<std::string>, std::string>;
 
+/// Those of one label.
+struct Values {
+  IndexedVector<model::PoolIndex, std::string> of_pool;
+  std::size_t different = 0;
+};
+
 struct Labeller {
   model::Topology& topology;
   SwarmNodes nodes;
   std::vector<model::PoolIndex> pools = {};  // with nodes in the Swarm
-  std::vector<std::string> own = {};         // by pool: its value of the label
+  std::map<std::string, Values> values = {};  // by the key of a label
 
   explicit Labeller(model::Topology& all) : topology(all), nodes(swarm_nodes(all)) {
     for (const model::PoolIndex pool : all.pools.indices())
       if (all.pools[pool].in_swarm && (all.pools[pool].count > 0 || all.pools[pool].scaling)) pools.push_back(pool);
   }
-  bool has_closed_value(const std::vector<bool>& may) const;
-  std::vector<std::string> nearest_open(const std::vector<bool>& may) const;
+  const Values& values_of(const std::string& key);
+  std::vector<std::string> nearest_open(const Values& own, const std::vector<model::PoolIndex>& eligible) const;
   bool label(const model::Service& service, const std::string& over, const std::string& key);
 };
 
-/// Some value has no node that the service may use, and at least two have one.
-bool Labeller::has_closed_value(const std::vector<bool>& may) const {
-  std::set<std::string_view> all, open;
-  for (std::size_t i = 0; i < pools.size(); ++i) {
-    all.insert(own[i]);
-    if (may[i]) open.insert(own[i]);
+const Values& Labeller::values_of(const std::string& key) {
+  const auto [found, fresh] = values.try_emplace(key);
+  Values& own = found->second;
+  if (!fresh) return own;
+  own.of_pool.resize(topology.pools.size());
+  std::set<std::string_view> different;
+  for (const model::PoolIndex pool : pools) {
+    own.of_pool[pool] = docker::label_of(nodes.eligible->attributes(pool).labels, key);
+    different.insert(own.of_pool[pool]);
   }
-  return open.size() > 1 && open.size() < all.size();
+  own.different = different.size();
+  return own;
+}
+
+/// Some value has no node that the service may use, and at least two have one.
+bool has_closed_value(const Values& own, const std::vector<model::PoolIndex>& eligible) {
+  std::set<std::string_view> open;
+  for (const model::PoolIndex pool : eligible) open.insert(own.of_pool[pool]);
+  return open.size() > 1 && open.size() < own.different;
 }
 
 /// For each pool the value of the first usable pool in the innermost place around it that has one.
-std::vector<std::string> Labeller::nearest_open(const std::vector<bool>& may) const {
+std::vector<std::string> Labeller::nearest_open(const Values& own,
+                                                const std::vector<model::PoolIndex>& eligible) const {
   std::map<model::PlaceIndex, const std::string*> first;
-  const std::string* any = nullptr;
-  for (std::size_t i = 0; i < pools.size(); ++i) {
-    if (!may[i]) continue;
-    if (any == nullptr) any = &own[i];
-    for (std::optional<model::PlaceIndex> at = topology.pools[pools[i]].place; at; at = topology.places[*at].parent)
-      if (!first.emplace(*at, &own[i]).second) break;
-  }
-  std::vector<std::string> values;
+  for (const model::PoolIndex pool : eligible)
+    for (std::optional<model::PlaceIndex> at = topology.pools[pool].place; at; at = topology.places[*at].parent)
+      if (!first.emplace(*at, &own.of_pool[pool]).second) break;
+  std::vector<std::string> nearest;
   for (const model::PoolIndex pool : pools) {
     const std::string* value = nullptr;
     for (std::optional<model::PlaceIndex> at = topology.pools[pool].place; at && value == nullptr;
          at = topology.places[*at].parent)
       if (const auto found = first.find(*at); found != first.end()) value = found->second;
-    values.push_back(value == nullptr ? *any : *value);
+    nearest.push_back(value == nullptr ? own.of_pool[eligible.front()] : *value);
   }
-  return values;
+  return nearest;
 }
 
 bool is_taken(const model::Topology& topology, const std::string& key) {
@@ -72,18 +86,13 @@ bool is_taken(const model::Topology& topology, const std::string& key) {
 bool Labeller::label(const model::Service& service, const std::string& over, const std::string& key) {
   const std::vector<model::PoolIndex> eligible = eligible_pools(topology, service, nodes);
   if (eligible.size() < 2) return false;
-  own.clear();
-  std::vector<bool> may;
-  for (const model::PoolIndex pool : pools) {
-    own.emplace_back(docker::label_of(model::labels_of_pool(topology, pool, nodes.levels), over));
-    may.push_back(std::ranges::binary_search(eligible, pool));
-  }
-  if (!has_closed_value(may) || is_taken(topology, key)) return false;
-  const std::vector<std::string> values = nearest_open(may);
+  const Values& own = values_of(over);
+  if (!has_closed_value(own, eligible) || is_taken(topology, key)) return false;
+  const std::vector<std::string> nearest = nearest_open(own, eligible);
   for (std::size_t i = 0; i < pools.size(); ++i) {
     model::Labels& labels = topology.pools[pools[i]].labels;
-    labels.emplace_back(key, values[i]);
-    std::ranges::sort(labels);
+    const std::pair label(key, nearest[i]);
+    labels.insert(std::ranges::lower_bound(labels, label), label);
   }
   return true;
 }

@@ -38,6 +38,17 @@ bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
   return std::ranges::any_of(split_at(list, " "), [&](const std::string& name) { return settings.runs({name}); });
 }
 
+/// False if no variable can give one of the keys. That is much quicker to see than the settings are to read.
+bool may_set(const model::Service& service, std::string_view keys) {
+  const std::string_view stem = keys.substr(0, keys.find('_'));  // the keys of one system begin alike
+  const auto has_stem = [&](std::string_view text) {
+    const auto same = [](char a, char b) { return text::lower_case(a) == b; };
+    return !std::ranges::search(text, stem, same).empty();
+  };
+  return std::ranges::any_of(service.env,
+                             [&](const model::Pair& each) { return has_stem(*each.name) || has_stem(*each.value); });
+}
+
 void read_columns(const System& system, const ProgramSettings& settings, Seat& seat) {
   for (const std::string& key : split_at(system.peers, " "))
     for (std::string& address : addresses_in(settings.all({key}))) seat.peers.push_back(std::move(address));
@@ -98,11 +109,13 @@ std::optional<Server> server_of(const model::Service& service) {
   if (image.empty()) image = name;  // it is built from a Dockerfile
   const std::string words = image.starts_with('$') ? image + " " + name : image;
   if (has_listed_word(words, kTools)) return {};
+  const bool has_command = !service.command.empty() || !service.entrypoint.empty();
   std::optional<ProgramSettings> settings;
   for (const System& system : known_systems()) {
     const bool by_image = has_listed_word(words, system.images);
-    const bool by_keys = !system.own_keys.empty() && !service.env.empty();
-    if (!by_image && !by_keys && service.command.empty() && service.entrypoint.empty()) continue;
+    const bool by_keys =
+        !system.own_keys.empty() && !service.env.empty() && (has_command || may_set(service, system.own_keys));
+    if (!by_image && !by_keys && !has_command) continue;
     if (!settings) settings = settings_of(service);
     const bool started = runs_one_of(*settings, system.servers);
     const bool own_key = by_keys && settings->find_listed(system.own_keys) != nullptr;

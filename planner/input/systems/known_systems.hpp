@@ -94,7 +94,7 @@ struct System {
   std::string_view peers = {};     // keys with the addresses of other members; each shows that it is in a cluster
   std::string_view signs = {};     // further keys that show this
   std::string_view cluster = {};   // keys with the name of its cluster
-  std::string_view own_keys = {};  // keys that only a server has, whatever the name of its image
+  std::string_view own_keys = {};  // that only a server has, whatever its image; all have the same first word
   /// For settings that these columns cannot describe: see read_settings.hpp. The columns fill in what it leaves empty.
   std::optional<Seat> (*read)(const ProgramSettings& settings, std::string_view image, std::string_view name) = nullptr;
 

@@ -23,7 +23,7 @@ bool is_one_of(const Word& word, Vocabulary some) {
 }
 
 bool has_any_of(const Word& word, std::string_view characters) {
-  return word.text.find_first_of(characters) != std::string::npos;
+  return std::ranges::find_first_of(word.text, characters) != word.text.end();
 }
 
 bool is_node_state(const Word& word) { return is_one_of(word, {"Ready", "Down", "Unknown", "Disconnected"}); }
@@ -221,12 +221,14 @@ std::string_view command_of_other_table(Words words) {
 }
 
 bool is_heading_word(const Word& word) {
-  return !word.text.empty() && word.text.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ_") == std::string::npos;
+  const auto is_capital = [](char letter) { return (letter >= 'A' && letter <= 'Z') || letter == '_'; };
+  return !word.text.empty() && std::ranges::all_of(word.text, is_capital);
 }
 
 bool is_docker_id(std::string_view word) {
-  return word.find_first_not_of("0123456789abcdefghijklmnopqrstuvwxyz") == std::string_view::npos &&
-         (word.size() == 25 || (word.size() == 12 && std::ranges::any_of(word, text::is_digit)));
+  const auto is_of_id = [](char letter) { return text::is_digit(letter) || (letter >= 'a' && letter <= 'z'); };
+  return (word.size() == 25 || (word.size() == 12 && std::ranges::any_of(word, text::is_digit))) &&
+         std::ranges::all_of(word, is_of_id);
 }
 
 bool is_state_word(const Word& word) {

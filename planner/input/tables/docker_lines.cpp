@@ -90,6 +90,14 @@ RowRead row_in(std::string_view line, const Heading& heading) {
   return {std::move(row)};
 }
 
+/// False if the last letter or digit shows that the last word is not one of a heading. Most lines are told by that.
+bool may_end_in_capitals(std::string_view line) {
+  const auto last = std::find_if(line.rbegin(), line.rend(), text::is_ascii_alnum);
+  if (last == line.rend()) return false;
+  const bool escaped = last + 1 != line.rend() && last[1] == '\\';  // as \n, which is a separator
+  return escaped || (*last >= 'A' && *last <= 'Z');
+}
+
 bool differ_but_for_error(DockerRow a, const DockerRow& b) {
   a[Cell::error] = b[Cell::error];
   return a != b;
@@ -98,6 +106,7 @@ bool differ_but_for_error(DockerRow a, const DockerRow& b) {
 }  // namespace
 
 std::optional<HeadingRead> read_heading(Lines lines) {
+  if (!may_end_in_capitals(lines[0])) return std::nullopt;
   const std::vector<Word> words = bare_words_of(lines[0]);
   const auto first = std::find_if_not(words.rbegin(), words.rend(), is_heading_word).base();
   if (first == words.end() || std::any_of(words.begin(), first, is_state_word)) return std::nullopt;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/text_position.hpp"
@@ -16,23 +17,43 @@
 namespace planner::tables {
 namespace {
 
+/// Whether a byte is one of some, at one look.
+class Bytes {
+ public:
+  constexpr explicit Bytes(std::string_view some) {
+    for (const char each : some) has_[static_cast<unsigned char>(each)] = true;
+  }
+  constexpr bool has(char byte) const { return has_[static_cast<unsigned char>(byte)]; }
+
+ private:
+  std::array<bool, 256> has_{};
+};
+
+constexpr Bytes kSeparators(" \t\r\n|`");
+
+/// Punctuation, and by their first byte arrows, lines of boxes, curly quotes and emoji.
+constexpr Bytes kMarks("*_<>()[]{}\"'!?\\+-=,.^#\xE2\xF0");
+
+bool is_ascii(char byte) { return static_cast<unsigned char>(byte) < 0x80; }
+
 std::size_t separator_bytes(std::string_view rest) {
-  if (std::string_view(" \t\r\n|`").find(rest[0]) != std::string_view::npos) return 1;
-  if (rest.starts_with("\\n") || rest.starts_with("\\t")) return 2;
-  if (static_cast<unsigned char>(rest[0]) < 0x80) return 0;
+  if (kSeparators.has(rest[0])) return 1;
+  if (is_ascii(rest[0])) return rest.starts_with("\\n") || rest.starts_with("\\t") ? 2 : 0;
   const auto blank = toml_text::pasted_blank_at(rest, 0);
   return blank ? blank->bytes : 0;
 }
 
-/// Punctuation, and by their first byte arrows, lines of boxes, curly quotes and emoji.
-bool is_mark(char first) {
-  return std::string_view("*_<>()[]{}\"'!?\\+-=,.^#\xE2\xF0").find(first) != std::string_view::npos;
+/// The end of the word that begins at `at`; `at` itself if a separator does.
+std::size_t end_of_word(std::string_view line, std::size_t at) {
+  while (at < line.size() && (text::is_ascii_alnum(line[at]) || separator_bytes(line.substr(at)) == 0)) ++at;
+  return at;
 }
 
 std::string_view without_marks(std::string_view word) {
+  if (text::is_ascii_alnum(word.front()) && text::is_ascii_alnum(word.back())) return word;
   std::size_t begin = word.size(), end = word.size();
   for (std::size_t at = 0; at < word.size();) {
-    const bool kept = !is_mark(word[at]) && !word.substr(at).starts_with("\xEF\xB8");  // the style of an emoji
+    const bool kept = !kMarks.has(word[at]) && !word.substr(at).starts_with("\xEF\xB8");  // the style of an emoji
     if (kept) begin = std::min(begin, at);
     at += std::max<std::size_t>(toml_text::character_bytes(word, at), 1);
     if (kept) end = at;
@@ -71,11 +92,14 @@ std::string why_no_fit(Words row, std::span<const Column> columns, const std::ve
 }  // namespace
 
 std::vector<Word> words_of(std::string_view line) {
+  constexpr std::size_t kUsualWords = 10;
   std::vector<Word> words;
+  words.reserve(kUsualWords);
   int start = 0;
   for (std::size_t at = 0, gap = 0; at < line.size();) {
-    std::size_t end = at;
-    while (end < line.size() && separator_bytes(line.substr(end)) == 0) ++end;
+    for (; at < line.size() && line[at] == ' '; ++at, ++start) ++gap;
+    if (at == line.size()) break;
+    const std::size_t end = end_of_word(line, at);
     const std::string_view part = line.substr(at, end > at ? end - at : separator_bytes(line.substr(at)));
     if (end > at) words.push_back({std::string(without_marks(part)), part, start, gap > 1});
     gap = end > at ? 0 : gap + (part == "\t" ? 2 : 1);
@@ -90,6 +114,8 @@ std::vector<Word> bare_words_of(std::string_view line) {
   std::erase_if(words, [](const Word& word) { return word.text.empty(); });
   return words;
 }
+
+std::string_view first_raw_word(std::string_view line) { return line.substr(0, end_of_word(line, 0)); }
 
 std::string text_of(Words words) {
   std::string joined;
@@ -133,6 +159,7 @@ std::vector<Column> columns_of(Words heading, std::span<const Column> known, con
 std::vector<Words> cells_by_position(Words row, std::span<const Column> columns) {
   const bool has_gaps = !row.empty() && std::ranges::any_of(row.subspan(1), &Word::after_gap);
   std::vector<Words> cells;
+  cells.reserve(columns.size());
   for (std::size_t column = 0; column < columns.size(); ++column) {
     std::size_t count = !row.empty() && row[0].start == columns[column].start ? 1 : 0;
     const auto goes_on = [&](const Word& word) {

@@ -23,6 +23,9 @@ std::vector<Word> words_of(std::string_view line);
 /// The same without the words that are only marks, such as "*", "<--" and rulers.
 std::vector<Word> bare_words_of(std::string_view line);
 
+/// What the line has before its first separator.
+std::string_view first_raw_word(std::string_view line);
+
 /// The texts with single blanks between them.
 std::string text_of(Words words);
 

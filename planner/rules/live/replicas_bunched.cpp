@@ -63,18 +63,24 @@ Way way_of(const live::DumpedService& service, const failure::Rebalance& rebalan
   return {"swarmplan rebalance prints the commands that spread the tasks"};
 }
 
-/// Plays the updates only if there is a finding.
+/// Plays the updates only if there is a finding on a service that may lack room.
 class Ways {
  public:
-  explicit Ways(const Facts& facts) : facts_(facts) {}
+  explicit Ways(const Facts& facts) : facts_(facts) {
+    for (std::size_t i = 0; i < facts.stack.services.size(); ++i) numbers_.emplace(facts.stack.services[i].name, i);
+  }
 
   Way of(const live::DumpedService& service) {
+    if (const auto number = numbers_.find(service.name); number != numbers_.end())
+      if (const auto plain = failure::rebalance_with_room(facts_.cluster, facts_.stack, number->second))
+        return way_of(service, *plain);
     if (!rebalance_) rebalance_ = failure::find_rebalance(facts_.cluster, facts_.stack);
     return way_of(service, *rebalance_);
   }
 
  private:
   const Facts& facts_;
+  std::map<std::string_view, std::size_t> numbers_;  // in the stack
   std::optional<failure::Rebalance> rebalance_;
 };
 
