@@ -233,8 +233,9 @@ add_oracle_test(NAME scram
 
 # Commands that follow each other, on random inputs: suggest, migrate and report; the advice of a report, and the next.
 foreach(name random_moves random_advice)
-  add_oracle_test(NAME ${name} COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/distribution/${name}.py
-    $<TARGET_FILE:swarmplan> 500)
+  set(words ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/distribution/${name}.py $<TARGET_FILE:swarmplan>)
+  add_oracle_test(NAME ${name} COMMAND ${words} 200)
+  add_oracle_test(NAME many_${name} SLOW tools COMMAND ${words} 2000)
 endforeach()
 
 add_oracle_test(NAME follow_advice COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/journey/follow_advice.py $<TARGET_FILE:swarmplan>)

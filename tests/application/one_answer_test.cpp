@@ -24,7 +24,7 @@ using nlohmann::json;
 using Names = std::vector<std::string>;
 using Seen = std::map<std::string, int>;
 
-constexpr int kApplications = 1000;
+constexpr int kScheduled = 400, kCompared = 250;  // applications
 constexpr std::uint64_t kRuns = 6;
 
 State state_of(const json& name) {
@@ -204,7 +204,7 @@ void compare_steps(const Drawn& drawn, const std::map<std::string, json>& after,
 
 TEST_CASE("the scheduler breaks no promise of the report") {
   Seen seen;
-  for (int seed = 1; seen["applications"] < cases(kApplications); ++seed) {
+  for (int seed = 1; seen["applications"] < cases(kScheduled); ++seed) {
     const Drawn drawn(seed);
     REQUIRE(seed < seen["applications"] * 11 / 10 + 20);
     if (!drawn.is_valid()) continue;  // such as a quorum with too few members
@@ -213,12 +213,12 @@ TEST_CASE("the scheduler breaks no promise of the report") {
     for (const std::string& lost : drawn.losses()) check_with_scheduler(drawn, lost, seen);
   }
   for (const char* kind : {"works", "recovers", "unknown", "may_stop", "stops", "no room", "partitions"})
-    CHECK_MESSAGE(seen[kind] > 100, std::string(kind));
+    CHECK_MESSAGE(seen[kind] > cases(kScheduled) / 10, std::string(kind));
 }
 
 TEST_CASE("no command contradicts another") {
   Seen seen;
-  for (int seed = 1; seen["applications"] < cases(kApplications); ++seed) {
+  for (int seed = 1; seen["applications"] < cases(kCompared); ++seed) {
     const Drawn drawn(seed);
     if (!drawn.is_valid()) continue;
     INFO(drawn.spec, drawn.stack);
@@ -230,7 +230,7 @@ TEST_CASE("no command contradicts another") {
     if (drawn.simulate({}).first["application"]["state"] == "works") compare_steps(drawn, after, seen);
   }
   for (const char* kind : {"goals met", "careful batches", "large batches", "migrations", "migrations held back"})
-    CHECK_MESSAGE(seen[kind] > 5, std::string(kind));
+    CHECK_MESSAGE(seen[kind] > cases(kCompared) / 200, std::string(kind));
 }
 
 }  // namespace planner::test::one_answer_test

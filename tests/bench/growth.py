@@ -1,9 +1,9 @@
 #!/usr/bin/python3
-"""growth.py SWARMPLAN [--smoke] [WORD...]: what ten times the input costs, for each shape of shapes.py and each command.
+"""growth.py SWARMPLAN [--smoke] [WORD...]: what ten times the input costs, for each shape and each command.
 
-A cell has the ratio of processor times from the usual size to ten times that, and from there to a hundred times. The aim
-is at most 15; * marks a miss. The second table has the seconds at the largest size. With WORDs it measures the shapes
-and the commands that have one of them in their name.
+The shapes are those of shapes.py. A cell has the ratio of processor times from the usual size to ten times that, and
+from there to a hundred times. The aim is at most 15; * marks a miss. The second table has the seconds at the largest
+size. With WORDs it measures the shapes and the commands that have one of them in their name.
 """
 import os
 import pathlib
@@ -68,7 +68,7 @@ def measure(binary: str, shape: str, commands: list[str], smoke: bool) -> dict[s
 
 def ratios_of(seconds: list[float]) -> str:
     ratios = [large / max(small, SHORTEST) for small, large in zip(seconds, seconds[1:])]
-    return "/".join(f"{ratio:.0f}{'*' if ratio > AIM + 0.5 else ''}" for ratio in ratios)
+    return "/".join(f"{ratio:.0f}{'*' if round(ratio) > AIM else ''}" for ratio in ratios)
 
 
 def print_row(title: str, cells: list[str]) -> None:

@@ -1,8 +1,8 @@
 #!/usr/bin/python3
-"""large_dumps.py SWARMPLAN [--smoke]: how the time of each command grows with a dump, and how it compares with a spec.
+"""large_dumps.py SWARMPLAN [--smoke]: how the time of each command with a dump compares with that of its spec.
 
 A dump of size 1 has 100 nodes in 12 zones and 30 services of 33 tasks, placed at random. The spec is its import.
-The goals: ten times the dump costs at most 15 times as much, and a dump at most 3 times its spec.
+The goal: a dump costs at most 3 times its spec.
 """
 import json
 import pathlib
@@ -14,8 +14,7 @@ import tempfile
 
 MANAGERS, REPLICAS = 7, 33
 COMMANDS = (["report"], ["lint"], ["simulate", "--fail", "z0"], ["simulate", "--max", "node"], ["suggest"],
-            ["maintain"], ["diagram"], ["rebalance"], ["import"])
-ONLY_DUMPS = ("rebalance", "import")
+            ["maintain"], ["diagram"])
 
 
 def node_of(number):
@@ -65,15 +64,14 @@ def main():
             dump.write_text(dump_of(size))
             spec = subprocess.run([binary, "import", dump], capture_output=True, check=True).stdout
             dump.with_suffix(".toml").write_bytes(spec)
-        print(f"dumps of {', '.join(f'{100 * size:,}' for size in sizes)} nodes: seconds; growth; against the spec")
+        print(f"dumps of {', '.join(f'{100 * size:,}' for size in sizes)} nodes: seconds; against the spec")
         for name, *options in COMMANDS:
             seconds = [processor_seconds([binary, name, dump, *options]) for dump in dumps]
-            growth = ", ".join(f"{large / small:.1f}" for small, large in zip(seconds, seconds[1:]))
-            specs = [] if name in ONLY_DUMPS else [dump.with_suffix(".toml") for dump in dumps]
+            specs = [dump.with_suffix(".toml") for dump in dumps]
             against = ", ".join(f"{each / processor_seconds([binary, name, spec, *options]):.1f}"
                                 for each, spec in zip(seconds, specs))
             times = ", ".join(f"{each:.2f}" for each in seconds)
-            print(f"  {' '.join([name, *options]):22} {times:20} {growth:12} {against}", flush=True)
+            print(f"  {' '.join([name, *options]):22} {times:20} {against}", flush=True)
 
 
 if __name__ == "__main__":

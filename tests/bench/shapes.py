@@ -46,6 +46,12 @@ def held_by_labels(count: int) -> str:
                        for i in range(count)})
 
 
+def pinned_databases(workers: int) -> str:
+    """The services of a spec: on each worker one that keeps a volume there."""
+    return "".join(f'[services.db{i}]\nimage = "postgres:16"\nwhere = "node.hostname == w{i}"\n'
+                   f'volumes = ["data{i}:{DATA}"]\n' for i in range(workers))
+
+
 def quorums(count: int, pinned: bool = False) -> str:
     """Clusters of etcd with three members, each with a client."""
     services = {}
@@ -170,6 +176,7 @@ SHAPES: dict[str, Callable[[int], Files]] = {
     "applications on a dump": lambda n: {"swarm.json": dump(20 * n), "stack.yml": applications(30 * n)},
     "applications, reserving": lambda n: {"cluster.toml": spec(10 * n),
                                           "stack.yml": applications(30 * n, BY_HOST, True)},
+    "pinned databases": lambda n: {"cluster.toml": spec(30 * n, more=pinned_databases(30 * n))},
     "held by labels": lambda n: with_compose(60 * n, held_by_labels(60 * n), labelled=True),
     "held by labels, no layout": lambda n: {"stack.yml": held_by_labels(18 * n)},
 }

@@ -55,10 +55,10 @@ std::vector<Case> cases() {
       {"a service of text", "services:\n  api: box\n", "invalid-compose", 2, "must be a mapping"},
       {"not that service", "services:\n  apo: {image: box}\n", "unknown-reference", 0, "no such service"},
       {"extends", "services:\n  api:\n    extends: {file: other.yml, service: api}\n", "invalid-compose", 3, "extends"},
-      {"too many ports", good + "    ports: [" + repeated("\"1-1000:1-1000\", ", 1000) + "]\n", "invalid-compose", 4,
+      {"too many ports", good + "    ports: [" + repeated("\"1-1000:1-1000\", ", 1000) + "]\n", "too-large", 4,
        "more than 20000 ports"},
-      {"too many entries", good + "    cap_add: [" + repeated("A, ", 3000) + "]\n", "invalid-compose", 4,
-       "3000 entries in one place"},
+      {"too many entries", good + "    cap_add: [" + repeated("A, ", 3000) + "]\n", "too-large", 4,
+       "services.api: 3000 entries in one place"},
   };
 }
 
@@ -76,7 +76,8 @@ TEST_CASE("an unusable compose file is reported once, stops plan and stack, and 
     if (each.compose) folder.write("docker-compose.yml", *each.compose);
 
     const Outcome linted = run({"lint", "--format", "json", spec});
-    CHECK(linted.code == 1);
+    const bool too_large = std::string_view(each.rule) == "too-large";
+    CHECK(linted.code == (too_large ? 2 : 1));
     const nlohmann::json findings = nlohmann::json::parse(linted.out)["findings"];
     REQUIRE(findings.size() == 1);
     const nlohmann::json& finding = findings[0];
@@ -98,7 +99,7 @@ TEST_CASE("an unusable compose file is reported once, stops plan and stack, and 
       CHECK(refused.err.find(message) != std::string::npos);
     }
     CHECK_FALSE(std::filesystem::exists(out));
-    CHECK(run({"report", spec}).code == 0);  // continues, and reports that services were not judged
+    CHECK(run({"report", spec}).code == (too_large ? 2 : 0));  // or it reports that services were not judged
   }
 }
 

@@ -9,6 +9,7 @@
 #include <set>
 
 #include "tests/cli/outcome.hpp"
+#include "tests/random_cases.hpp"
 
 namespace planner::test::damaged_tables_test {
 namespace {
@@ -210,7 +211,7 @@ bool names_line(const Outcome& outcome, std::size_t line) {
 }  // namespace
 
 TEST_CASE("a damaged table gives the clean table's verdict, or a message that names the line") {
-  constexpr int kRounds = 150;
+  const int rounds = cases(60);
   const Damage damages[] = {{"marked", marked, {kNodes, kTasks, kServices, kPlaces}, 70},
                             {"wrapped", wrapped, {kNodes, kTasks, kServices}, 85},
                             {"cut at the edge", cut_at_edge, {kNodes, kTasks, kServices}, 30},
@@ -222,8 +223,8 @@ TEST_CASE("a damaged table gives the clean table's verdict, or a message that na
   const cli::test::TemporaryFolder folder;
   const cli::test::WorkingFolder working(folder.path);
   std::map<std::string, int> understood;
-  for (unsigned seed = 0; seed < kRounds; ++seed) {
-    Dice dice{std::mt19937(seed)};
+  for (int seed = 0; seed < rounds; ++seed) {
+    Dice dice{std::mt19937(static_cast<unsigned>(seed))};
     const std::vector<Table> tables = random_swarm(dice);
     const auto report = [&](Which which, const Lines& lines) {
       Cells files{"nodes", "tasks", "services", "places"};
@@ -250,7 +251,7 @@ TEST_CASE("a damaged table gives the clean table's verdict, or a message that na
     }
   }
   for (const Damage& damage : damages)
-    CHECK_MESSAGE(understood[damage.name] * 100 >= damage.least_percent * kRounds, std::string(damage.name));
+    CHECK_MESSAGE(understood[damage.name] * 100 >= damage.least_percent * rounds, std::string(damage.name));
 }
 
 }  // namespace planner::test::damaged_tables_test

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 #include <tuple>
+#include <unordered_map>
 
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
@@ -35,7 +36,7 @@ class PartFinder {
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
 
-    if (!on_hosts()) addresses_ = capacity::address_risks(cluster, stack);
+    if (stackfile::EligibleNodes* nodes = tasks_.nodes()) addresses_ = capacity::address_risks(cluster, stack, *nodes);
   }
 
   void add_quorum(std::size_t index);
@@ -49,6 +50,8 @@ class PartFinder {
     return found == sealed_.end() ? model::Sealed::no : found->second;
   }
   Tie tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const;
+  stackfile::KeptData data_of(const model::Service& service, const Part& part);
+  const std::vector<model::Hazard>& hazards_of(const std::string& service) const;
   std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
 
@@ -65,9 +68,11 @@ class PartFinder {
   stackfile::StorageServers servers_;
   HazardsByService hazards_;
   std::map<const model::Service*, capacity::AddressRisk> addresses_;
-  std::map<std::string, std::vector<std::size_t>> deployed_;  // by the declared name: numbers in the stack
-  std::map<std::string, std::size_t> quorum_of_, suspected_;  // by the declared name
-  std::map<std::string, model::Sealed> sealed_;               // the same
+  // By the declared name.
+  std::unordered_map<std::string_view, std::vector<std::size_t>> deployed_;  // numbers in the stack
+  std::unordered_map<std::string_view, std::size_t> quorum_of_, suspected_;
+  std::unordered_map<std::string_view, model::Sealed> sealed_;
+  std::unordered_map<const model::Service*, stackfile::KeptData> member_data_;  // until the member's own part takes it
 
   // Of the part that is being made.
   bool may_grow_ = false;
@@ -94,6 +99,18 @@ Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData&
   if (!tasks.unseen_labels.empty()) return Tie::label;
   if (service.restart_condition() == "none") return Tie::no_restart;
   return tasks.used_up ? Tie::used_up : Tie::none;
+}
+
+stackfile::KeptData PartFinder::data_of(const model::Service& service, const Part& part) {
+  if (part.kind == Kind::quorum) return member_data_[&service] = places_.of(service);
+  auto known = member_data_.extract(&service);
+  return known ? std::move(known.mapped()) : places_.of(service);
+}
+
+const std::vector<model::Hazard>& PartFinder::hazards_of(const std::string& service) const {
+  static const std::vector<model::Hazard> kNone;
+  const auto found = hazards_.find(service);
+  return found == hazards_.end() ? kNone : found->second;
 }
 
 std::vector<SpotIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
@@ -128,8 +145,8 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
 
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
 void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part) {
-  stackfile::KeptData data = places_.of(service);
-  const model::Hazard* hazard = worst_hazard(hazards_[service.declared_name()]);
+  stackfile::KeptData data = data_of(service, part);
+  const model::Hazard* hazard = worst_hazard(hazards_of(service.declared_name()));
   const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
   if (forgets && !data.may_stay_behind())
     data = {.reach = stackfile::Reach::node, .what = hazard->why, .held = data.held};
@@ -278,7 +295,7 @@ void PartFinder::add_service(const model::Service& declared) {
   }
   part.required = !part.is_member() && (!on_hosts() || part.suspected);
   // Nothing is promised of a service that is seen not to run.
-  if (part.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_[declared.name], part);
+  if (part.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
   add_attempts_in_window(declared, part);
   if (!part.held && !declared.is_global() && has_open_waits(declared))
     part.conditions.push_back(

@@ -44,6 +44,7 @@ std::vector<Losable> machines_for(const Application& application, const Part& pa
                                   bool single) {
   const std::vector<std::pair<SpotIndex, int>> holders = most_on_spots(application, part);
   std::vector<Losable> machines;
+  machines.reserve(holders.size() + 1);
   for (const auto& [spot, members] : holders)
     if (application.spots[spot].machine) machines.push_back({std::nullopt, spot, members});
   std::unordered_set<int> others;
@@ -90,7 +91,8 @@ std::vector<Choice> list_choices(const Application& application, const model::To
       for (const model::DomainIndex domain : topology.domains.indices())
         if (topology.domains[domain].level == level) choice.among.push_back({domain, {}, most[domain]});
     }
-    std::ranges::stable_sort(choice.among, std::greater<>(), &Losable::weight);
+    if (!std::ranges::is_sorted(choice.among, std::greater<>(), &Losable::weight))
+      std::ranges::stable_sort(choice.among, std::greater<>(), &Losable::weight);
     choice.count = std::min(count, static_cast<int>(choice.among.size()));
     if (choice.count > 0) choices.push_back(std::move(choice));
   }

@@ -13,6 +13,10 @@ std::string id_of(const Application& application, const model::Topology& topolog
 }
 
 Loss loss_of(const Application& application, std::span<const Losable> together, Loss before) {
+  if (together.size() == 1 && !together.front().domain && before.without_tasks.empty() && before.places.empty()) {
+    const SpotRuns one{{together.front().spot, together.front().spot + 1}};  // the question that is asked most
+    return with_links(application, {one, one});
+  }
   SpotRuns runs;
   std::vector<SpotIndex> machines;
   for (const Losable& one : together) {

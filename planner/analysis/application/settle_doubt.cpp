@@ -41,6 +41,7 @@ std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part&
 }
 
 bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
+  if (cluster.live && !cluster.as_written) return false;  // a running service has no variables
   const std::vector<std::string> names =
       part.kind == Kind::quorum ? cluster.quorums[*part.quorum].services : std::vector{part.id};
   return std::ranges::any_of(cluster.services, [&](const model::Service& service) {

@@ -35,6 +35,9 @@ class TaskGroups {
   /// `service` is one of the stack, by its number. With `votes` only hard limits keep its tasks apart.
   Tasks of(std::size_t service, bool votes);
 
+  /// Null without a Swarm or services.
+  stackfile::EligibleNodes* nodes() { return nodes_ ? &*nodes_ : nullptr; }
+
  private:
   struct Usable {
     SetIndex spots{};  // up, active and large enough

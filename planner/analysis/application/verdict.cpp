@@ -74,17 +74,17 @@ class Surveyor {
 /// small to large.
 void Surveyor::note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost) {
   if (!works_now(part) || outcome.promised() || outcome.cause == Cause::no_managers || outcome.through) return;
-  Weakness loss{{&part, outcome}, level, {id_of(application_, topology_, lost)}, lost};
-  const auto [found, fresh] = weaknesses_.try_emplace(&part, loss);
+  const auto [found, fresh] = weaknesses_.try_emplace(&part);
   Weakness& known = found->second;
-  if (fresh || (known.level != level && known.hit.outcome.stops()) || outcome.state < known.hit.outcome.state) return;
-  if (outcome.state > known.hit.outcome.state) {
-    known = std::move(loss);
-  } else if (known.level == level) {
-    known.lost.push_back(loss.lost.front());
+  const bool same_level = known.level == level;
+  if (!fresh && ((!same_level && known.hit.outcome.stops()) || outcome.state < known.hit.outcome.state)) return;
+  if (fresh || outcome.state > known.hit.outcome.state) {
+    known = {{&part, outcome}, level, {id_of(application_, topology_, lost)}, lost};
+  } else if (same_level) {
+    known.lost.push_back(id_of(application_, topology_, lost));
     if (outcome.left >= known.hit.outcome.left) return;
-    loss.lost = std::move(known.lost);
-    known = std::move(loss);
+    known.hit.outcome = outcome;
+    known.worst = lost;
   }
 }
 

@@ -47,11 +47,11 @@ void add_address_shortages(const CapacityModel& model, const std::vector<std::in
 }
 
 /// At worst a loss takes every task that Swarm replaces, and each new one goes to a node that is new to the network.
-std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster,
-                                                           const stackfile::Stack& stack) {
+std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                                           stackfile::EligibleNodes& nodes) {
   std::map<const model::Service*, AddressRisk> risks;
   if (tight_networks(cluster, stack).empty()) return risks;
-  const std::optional<CapacityModel> model = model_capacity(cluster, stack);
+  const std::optional<CapacityModel> model = model_capacity(cluster, stack, nodes);
   if (!model) return risks;
   std::vector<std::int64_t> all;
   for (const NodeKind& kind : model->question.nodes) all.push_back(kind.count);

@@ -9,7 +9,6 @@
 
 #include "planner/analysis/capacity/fit_room.hpp"
 #include "planner/base/text/index.hpp"
-#include "planner/input/stackfile/eligible_nodes.hpp"
 
 namespace planner::capacity {
 namespace {
@@ -39,7 +38,7 @@ struct ModelMaker {
   Amounts sizes_of(const model::Pool& pool) const;
   void add_kind(const Amounts& has, const Users& users);
   void add_run(model::PoolIndex pool, model::NodeIndex first, int count, Users users);
-  bool add_nodes();
+  bool add_nodes(stackfile::EligibleNodes& nodes);
   void index_tasks(const std::vector<model::DataQuorum>& quorums);
 };
 
@@ -118,8 +117,7 @@ void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int coun
   model.runs.push_back({pool, first, count, found->second});
 }
 
-bool ModelMaker::add_nodes() {
-  stackfile::EligibleNodes nodes(topology);
+bool ModelMaker::add_nodes(stackfile::EligibleNodes& nodes) {
   std::map<const stackfile::Eligible*, std::vector<std::size_t>> tasks;  // of services with the same constraints
   for (std::size_t task = 0; task < model.services.size(); ++task)
     tasks[&nodes.of(*model.services[task])].push_back(task);
@@ -213,13 +211,20 @@ std::vector<OverlayNetwork> tight_networks(const model::Cluster& cluster, const 
 }
 
 std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack) {
+  if (std::ranges::all_of(stack.services, &model::Service::placeholder)) return std::nullopt;
+  stackfile::EligibleNodes nodes(cluster.topology);
+  return model_capacity(cluster, stack, nodes);
+}
+
+std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                            stackfile::EligibleNodes& nodes) {
   if (cluster.control == model::Control::decentralized) return std::nullopt;
   ModelMaker maker{cluster.topology};
   for (const model::Service& service : stack.services)
     if (!service.placeholder && !service.is_job()) maker.add_service(service);
   if (maker.model.services.empty()) return std::nullopt;
   maker.name_resources();
-  if (!maker.add_nodes()) return std::nullopt;
+  if (!maker.add_nodes(nodes)) return std::nullopt;
   maker.index_tasks(cluster.quorums);
   for (std::size_t i = 0; i < maker.unsized.size(); ++i)
     if (maker.unsized[i]) maker.model.unsized.push_back(maker.model.resources[i]);

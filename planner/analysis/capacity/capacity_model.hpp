@@ -8,6 +8,7 @@
 #include "planner/analysis/capacity/fit.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::capacity {
@@ -52,6 +53,10 @@ std::vector<OverlayNetwork> tight_networks(const model::Cluster& cluster, const 
 /// Ignores jobs, because their tasks end and free their resources. `stack` must outlive the result. Returns nullopt if
 /// the user has no service to place, or if the layout is too large.
 std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack);
+
+/// The same with the nodes of the cluster, for who has asked them already.
+std::optional<CapacityModel> model_capacity(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                            stackfile::EligibleNodes& nodes);
 
 /// Returns the number of remaining nodes of each kind.
 std::vector<std::int64_t> count_left(const model::Topology& topology, const CapacityModel& model,

@@ -6,7 +6,9 @@
 // Every placement is also a flow, so a shortage is a proof. The converse does not hold: a flow can split tasks and
 // covers one resource at a time.
 #include <algorithm>
+#include <map>
 #include <numeric>
+#include <tuple>
 
 #include "planner/analysis/capacity/fit_room.hpp"
 #include "planner/base/graph/max_flow.hpp"
@@ -39,30 +41,51 @@ struct Demand {
   std::vector<std::int64_t> has;     // by kind of node, all its nodes together
 };
 
+/// Positions in Demand::entries. Services with as many tasks, the same need and the same room share a vertex: a minimum
+/// cut does not tell them apart.
+std::vector<std::vector<std::size_t>> alike_entries(const Rest& rest, const Demand& demand) {
+  using Traits = std::tuple<std::int64_t, std::int64_t, const std::vector<std::int64_t>&>;
+  std::map<Traits, std::size_t> known;
+  std::vector<std::vector<std::size_t>> alike;
+  for (std::size_t i = 0; i < demand.entries.size(); ++i) {
+    const std::size_t entry = demand.entries[i];
+    const Traits traits(rest.question->tasks[at(rest.tasks[entry])].count, demand.each[i], rest.room[entry]);
+    const auto [found, fresh] = known.emplace(traits, alike.size());
+    if (fresh) alike.emplace_back();
+    alike[found->second].push_back(i);
+  }
+  return alike;
+}
+
 struct DemandNetwork {
+  std::vector<std::vector<std::size_t>> alike;
   graph::FlowNetwork network;
   std::int64_t wanted = 0;
   int source = 0, sink = 0;
 };
 
-/// Builds the flow network. Vertices: the entries, then the kinds of node, then source and sink.
+/// Builds the flow network. Vertices: the services that are alike, then the kinds of node, then source and sink.
 std::optional<DemandNetwork> network_of(const Rest& rest, const Demand& demand) {
-  const int entries = static_cast<int>(demand.entries.size()), nodes = static_cast<int>(rest.nodes.size());
-  DemandNetwork result{{entries + nodes + 2, {}}, 0, entries + nodes, entries + nodes + 1};
-  for (std::size_t i = 0; i < demand.entries.size(); ++i) {
-    const std::int64_t tasks = rest.question->tasks[at(rest.tasks[demand.entries[i]])].count;
-    const std::int64_t wanted = saturated_product(tasks, demand.each[i]);
+  std::vector<std::vector<std::size_t>> alike = alike_entries(rest, demand);
+  const int entries = static_cast<int>(alike.size()), nodes = static_cast<int>(rest.nodes.size());
+  DemandNetwork result{std::move(alike), {entries + nodes + 2, {}}, 0, entries + nodes, entries + nodes + 1};
+  const auto need_of = [&](int vertex, std::int64_t tasks_of_each) {
+    const std::vector<std::size_t>& services = result.alike[at(vertex)];
+    return saturated_product(saturated_product(tasks_of_each, demand.each[services.front()]), std::ssize(services));
+  };
+  const auto entry_of = [&](int vertex) { return demand.entries[result.alike[at(vertex)].front()]; };
+  for (int vertex = 0; vertex < entries; ++vertex) {
+    const std::int64_t wanted = need_of(vertex, rest.question->tasks[at(rest.tasks[entry_of(vertex)])].count);
     result.wanted = saturated_sum(result.wanted, wanted);
-    result.network.edges.push_back({result.source, static_cast<int>(i), wanted});
+    result.network.edges.push_back({result.source, vertex, wanted});
   }
   if (result.wanted > kFlowAtMost) return std::nullopt;
-  for (std::size_t i = 0; i < demand.entries.size(); ++i)
+  for (int vertex = 0; vertex < entries; ++vertex)
     for (int node = 0; node < nodes; ++node) {
       const std::int64_t tasks =
-          saturated_product(rest.room[demand.entries[i]][at(node)], rest.question->nodes[at(node)].count);
+          saturated_product(rest.room[entry_of(vertex)][at(node)], rest.question->nodes[at(node)].count);
       if (tasks == 0) continue;
-      const std::int64_t most = std::min(saturated_product(tasks, demand.each[i]), result.wanted);
-      result.network.edges.push_back({static_cast<int>(i), entries + node, most});
+      result.network.edges.push_back({vertex, entries + node, std::min(need_of(vertex, tasks), result.wanted)});
     }
   for (int node = 0; node < nodes; ++node)
     result.network.edges.push_back({entries + node, result.sink, std::min(demand.has[at(node)], result.wanted)});
@@ -72,12 +95,12 @@ std::optional<DemandNetwork> network_of(const Rest& rest, const Demand& demand) 
 /// Converts a minimum cut to a shortage of the services on the source's side.
 Shortage read_cut(const Rest& rest, const Demand& demand, const DemandNetwork& made, const std::vector<bool>& side,
                   std::int64_t unit) {
-  const int entries = static_cast<int>(demand.entries.size());
+  const int entries = static_cast<int>(made.alike.size());
   Shortage shortage{demand.kind, demand.index, {}, 0, 0, std::vector<std::int64_t>(rest.nodes.size(), 0)};
   for (const graph::FlowNetwork::Edge& edge : made.network.edges) {
     const bool from = side[at(edge.from)], to = side[at(edge.to)];
     if (edge.from == made.source && to) {
-      shortage.tasks.push_back(rest.tasks[demand.entries[at(edge.to)]]);
+      for (const std::size_t i : made.alike[at(edge.to)]) shortage.tasks.push_back(rest.tasks[demand.entries[i]]);
       shortage.wanted += edge.capacity * unit;
     }
     if (edge.from == made.source || !from || to) continue;
@@ -85,6 +108,7 @@ Shortage read_cut(const Rest& rest, const Demand& demand, const DemandNetwork& m
     shortage.held_by[at(node - entries)] += edge.capacity * unit;
     shortage.held += edge.capacity * unit;
   }
+  std::ranges::sort(shortage.tasks);
   return shortage;
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "planner/base/model/cluster.hpp"
+#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::capacity {
@@ -48,7 +49,7 @@ struct AddressRisk {
 };
 
 /// The services of the stack on a network that may have no address for the replacement of a lost task.
-std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster,
-                                                           const stackfile::Stack& stack);
+std::map<const model::Service*, AddressRisk> address_risks(const model::Cluster& cluster, const stackfile::Stack& stack,
+                                                           stackfile::EligibleNodes& nodes);
 
 }  // namespace planner::capacity

@@ -1,6 +1,7 @@
 #include "planner/analysis/capacity/room_left.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "planner/analysis/capacity/capacity_losses.hpp"
 #include "planner/base/text/index.hpp"
@@ -11,10 +12,41 @@ namespace {
 constexpr std::int64_t kStepsOfOne = 20'000;
 constexpr int kStoppedLossesAtMost = 2'000;
 
+/// Whether all tasks fit does not depend on which service a task belongs to, unless it limits its tasks on one node.
+/// The result lacks the networks.
+CapacityModel with_alike_tasks_joined(const CapacityModel& model) {
+  CapacityModel joined;
+  joined.question.nodes = model.question.nodes;
+  joined.runs = model.runs;
+  joined.competing = model.competing;
+  joined.limited = model.limited;
+  std::map<std::tuple<const Amounts&, const std::vector<int>&, bool>, std::size_t> known;
+  for (std::size_t task = 0; task < model.services.size(); ++task) {
+    const TaskKind& tasks = model.question.tasks[task];
+    if (!tasks.global && tasks.ports.empty() && !tasks.most_per_node && !model.members[task]) {
+      const auto [found, fresh] =
+          known.try_emplace({tasks.needs, model.kinds_of[task], model.owed[task]}, joined.services.size());
+      if (!fresh) {
+        joined.question.tasks[found->second].count += tasks.count;
+        continue;
+      }
+    }
+    joined.question.tasks.push_back(tasks);
+    joined.services.push_back(model.services[task]);
+    joined.owed.push_back(model.owed[task]);
+    joined.members.push_back(model.members[task]);
+    joined.kinds_of.push_back(model.kinds_of[task]);
+  }
+  for (NodeKind& kind : joined.question.nodes) kind.may.assign(joined.services.size(), false);
+  for (std::size_t task = 0; task < joined.services.size(); ++task)
+    for (const int kind : joined.kinds_of[task]) joined.question.nodes[at(kind)].may[task] = true;
+  return joined;
+}
+
 }  // namespace
 
 RoomLeft::RoomLeft(const model::Topology& topology, const CapacityModel& model)
-    : topology_(topology), model_(model), rest_(model) {}
+    : topology_(topology), model_(with_alike_tasks_joined(model)), rest_(model_) {}
 
 bool RoomLeft::fits(const std::vector<std::int64_t>& left, bool members_wait) {
   if (!model_.competing) return judge_left(model_, left, kStepsOfOne, members_wait).fits == Fits::yes;

@@ -17,7 +17,7 @@ struct Stopped {
 /// Judges many sets for one layout. Remembers the answers.
 class RoomLeft {
  public:
-  /// Keeps references to both arguments and to the stack of the model.
+  /// Keeps references to the topology and to the stack of the model.
   RoomLeft(const model::Topology& topology, const CapacityModel& model);
 
   /// Returns true if a placement of all tasks was found, apart from members of data quorums that wait for their nodes.
@@ -34,8 +34,8 @@ class RoomLeft {
   void take_out(const Stopped& stopped);
 
   const model::Topology& topology_;
-  const CapacityModel& model_;
-  CapacityModel rest_;  // without what is stopped
+  CapacityModel model_;  // with one kind for tasks that nothing tells apart
+  CapacityModel rest_;   // without what is stopped
   std::map<std::pair<std::vector<std::int64_t>, bool>, bool> known_;
   bool undecided_ = false;
 };

@@ -123,7 +123,7 @@ void SeedRuns::deploy(placement::State& state) {
   std::vector<placement::ServiceIndex> services(state.services.size());
   std::iota(services.begin(), services.end(), placement::ServiceIndex());
   state.random.shuffle(services);
-  for (const placement::ServiceIndex service : services) create_service(state, service);
+  create_services(state, services);
   if (replicated_ > 1) state.chose = true;
 }
 

@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <map>
 #include <set>
+#include <span>
 
 #include "planner/analysis/failure/maintenance.hpp"
 #include "planner/analysis/failure/swarm_layout.hpp"
@@ -47,10 +48,10 @@ struct ZoneBatches {
   std::vector<RebootBatch>& batches;
 
   /// A store that tolerates more may still lose its primary and the standby that was to take over.
-  bool takes_one_member_each(const capacity::Stopped& stopped) const {
+  bool takes_one_member_each(std::span<const model::NodeIndex> nodes) const {
     const application::Application& all = needs.application();
     if (application::find_part(all, application::Kind::quorum) == nullptr) return true;
-    const application::Loss loss = application::loss_of(all, topology, stopped.nodes, {}, {});
+    const application::Loss loss = needs.loss_with(nodes);
     const application::LossJudge judge(all, loss);
     return std::ranges::none_of(all.parts, [&](const application::Part& part) {
       return part.kind == application::Kind::quorum && part.checked() && judge.outcome_of(part).left < part.up - 1;
@@ -62,9 +63,8 @@ struct ZoneBatches {
     int least = 0, most = static_cast<int>(nodes.size() - first);
     while (least < most) {
       const int middle = std::min(2 * least + 1, least + (most - least + 1) / 2);
-      capacity::Stopped stopped = needs.before();
-      for (int i = 0; i < middle; ++i) stopped.nodes[nodes[first + at(i)]] = true;
-      if (needs.met(stopped, goals) && (middle == 1 || takes_one_member_each(stopped)))
+      const std::span<const model::NodeIndex> together = std::span(nodes).subspan(first, at(middle));
+      if (needs.met_without(together, goals) && (middle == 1 || takes_one_member_each(together)))
         least = middle;
       else
         most = middle - 1;
@@ -112,10 +112,11 @@ class Rehearsed {
   /// Returns the services whose tasks all run on the next batch at some point, but on no single batch at the start.
   std::set<ServiceIndex> gathered() {
     std::set<ServiceIndex> found;
+    const std::vector<ServiceIndex> services = with_some_node();
     std::int64_t steps = 0;
     for (std::uint64_t seed = 1; seed <= kOrderSeeds && steps < kOrderSteps; ++seed) {
       placement::State state = placement::start(swarm_.layout, seed);
-      for (const ServiceIndex service : state.services.indices()) placement::create_service(state, service);
+      placement::create_services(state, services);
       const std::set<ServiceIndex> from_start = all_in_some_batch(state);
       for (const std::vector<NodeIndex>& batch : batches_) {
         for (const ServiceIndex service : all_in(state, batch))
@@ -129,6 +130,15 @@ class Rehearsed {
   }
 
  private:
+  /// The tasks of the others would be tried again after each batch, and never be placed.
+  std::vector<ServiceIndex> with_some_node() const {
+    std::vector<ServiceIndex> services;
+    for (const ServiceIndex service : swarm_.layout.services.indices()) {
+      const IndexedVector<NodeIndex, bool>& passes = swarm_.layout.view_of(service).constraint;
+      if (std::find(passes.begin(), passes.end(), true) != passes.end()) services.push_back(service);
+    }
+    return services;
+  }
   std::vector<NodeIndex> active_of(const std::vector<NodeIndex>& batch) const {
     std::vector<NodeIndex> nodes;
     for (const NodeIndex node : batch)

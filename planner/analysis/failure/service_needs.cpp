@@ -74,6 +74,7 @@ void ServiceNeeds::add_view(application::Placed placed) {
   View& view = views_.emplace_back(View{find_application(cluster_, stack_, placed)});
   for (Part& part : view.parts.parts) part.includes.clear();  // the proxies are needs of their own
   const application::Loss before = loss_of(cluster_, view.parts, failed_);
+  if (first) lost_before_ = before;
   const std::vector<std::size_t> alike = application::first_alike(view.parts);
   std::map<std::tuple<std::size_t, bool, bool>, std::size_t> known;
   for (std::size_t index = 0; index < alike.size(); ++index) {
@@ -208,6 +209,14 @@ bool ServiceNeeds::goals_hold(const application::Loss& loss, const capacity::Sto
   return true;
 }
 
+bool ServiceNeeds::parts_hold(const application::Loss& loss) const {
+  return std::ranges::all_of(views_, [&](const View& view) { return parts_hold(view, loss, nullptr); });
+}
+
+bool ServiceNeeds::room_and_goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, bool goals) {
+  return (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
+}
+
 bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
   if (stopped.nodes == before_.nodes && stopped.pools == before_.pools && stopped.places == before_.places) return true;
   Failure failure = failed_;
@@ -217,9 +226,24 @@ bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
     if (stopped.pools[pool] && !before_.pools[pool]) failure.down_pools[pool] = true;
   failure.places = stopped.places;
   std::ranges::sort(failure.places);
-  const application::Loss loss = loss_of(cluster_, application(), failure);  // all views have the same spots
-  return std::ranges::all_of(views_, [&](const View& view) { return parts_hold(view, loss, nullptr); }) &&
-         (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
+  const application::Loss loss = loss_of(cluster_, application(), failure);
+  return parts_hold(loss) && room_and_goals_hold(loss, stopped, goals);
+}
+
+application::Loss ServiceNeeds::loss_with(std::span<const model::NodeIndex> nodes) const {
+  std::vector<application::Losable> more;
+  for (const model::NodeIndex node : nodes)
+    if (!before_.nodes[node]) more.push_back({std::nullopt, application::spot_of(node)});
+  return application::loss_of(application(), more, lost_before_);
+}
+
+bool ServiceNeeds::met_without(std::span<const model::NodeIndex> nodes, bool goals) {
+  if (std::ranges::all_of(nodes, [&](model::NodeIndex node) { return before_.nodes[node]; })) return true;
+  const application::Loss loss = loss_with(nodes);
+  if (!parts_hold(loss)) return false;
+  capacity::Stopped stopped = before_;
+  for (const model::NodeIndex node : nodes) stopped.nodes[node] = true;
+  return room_and_goals_hold(loss, stopped, goals);
 }
 
 NeedsBroken ServiceNeeds::broken(const Failure& failure) {

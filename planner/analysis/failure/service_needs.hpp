@@ -2,6 +2,7 @@
 // What the application needs from the remaining nodes while others are stopped on purpose.
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -62,6 +63,9 @@ class ServiceNeeds {
 
   /// `stopped` must include `before`. If the needs are met for a set, they are met for every subset.
   bool met(const capacity::Stopped& stopped, bool goals);
+  /// The same for `before` and these nodes. If a part is the obstacle, it visits no other node.
+  bool met_without(std::span<const model::NodeIndex> nodes, bool goals);
+  application::Loss loss_with(std::span<const model::NodeIndex> nodes) const;
   NeedsBroken broken(const Failure& failure);
 
   const capacity::Stopped& before() const { return before_; }
@@ -91,6 +95,8 @@ class ServiceNeeds {
   void index_needs(View& view);
   void mark(const application::Spot& spot, int trait);
   bool parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const;
+  bool parts_hold(const application::Loss& loss) const;
+  bool room_and_goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, bool goals);
   bool goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, NeedsBroken* broken);
 
   const model::Cluster& cluster_;
@@ -100,6 +106,7 @@ class ServiceNeeds {
   Failure failed_;
   capacity::Stopped before_, concerned_;
   std::vector<View> views_;
+  application::Loss lost_before_;  // all views have the same spots
   IndexedVector<model::NodeIndex, std::vector<int>> traits_;
   int next_trait_ = 0;
   std::vector<const model::CapacityGoal*> capacity_goals_;

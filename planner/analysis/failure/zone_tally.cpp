@@ -73,8 +73,9 @@ const std::vector<int>& ZoneTally::usable_zones(const placement::State& state, p
   if (!fresh) return found->second;
   std::vector<bool> seen(swarm_.zones.size(), false);
   for (const placement::NodeIndex node : state.nodes.indices()) {
+    if (!takes_tasks(state, view, node)) continue;
     const int zone = swarm_.layout.nodes[node].zone;
-    if (seen[at(zone)] || !takes_tasks(state, view, node)) continue;
+    if (seen[at(zone)]) continue;
     seen[at(zone)] = true;
     found->second.push_back(zone);
   }

@@ -22,8 +22,8 @@ std::string how_to_declare(const model::Cluster& cluster, std::string_view value
 
 std::string on_store(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
-  fix.replacement =
-      replacement_of_store(asked.cluster(), *asked.service, part.importance == application::Importance::database);
+  fix.replacement = replacement_of_store(asked.cluster(), asked.index, *asked.service,
+                                         part.importance == application::Importance::database);
   if (part.importance != application::Importance::cache)
     return fmt::format("to keep the application up, {} needs standbys", part.id);
   return fmt::format(

@@ -41,4 +41,10 @@ std::span<const model::Service* const> ClusterIndex::askers_for(const std::strin
   return found->second;
 }
 
+int ClusterIndex::services_for(const stackfile::TestedRecipe* recipe) const {
+  if (fitting_.empty())
+    for (const model::Service& service : judged_.cluster.services) ++fitting_[stackfile::recipe_for(service)];
+  return fitting_[recipe];
+}
+
 }  // namespace planner::fixes

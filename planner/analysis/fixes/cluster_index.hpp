@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "planner/analysis/fixes/standing.hpp"
+#include "planner/input/stackfile/fitting_recipe.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 
 namespace planner::fixes {
@@ -30,6 +31,9 @@ class ClusterIndex {
   /// The services of the stack that have a constraint on the node label.
   std::span<const model::Service* const> askers_for(const std::string& key) const;
 
+  /// How many services the recipe fits.
+  int services_for(const stackfile::TestedRecipe* recipe) const;
+
  private:
   using Askers = std::map<std::string, std::vector<const model::Service*>>;
 
@@ -40,6 +44,7 @@ class ClusterIndex {
   mutable std::optional<stackfile::DataPlaces> data_places_;
   mutable std::optional<Askers> askers_;
   mutable std::set<std::string> label_keys_;
+  mutable std::map<const stackfile::TestedRecipe*, int> fitting_;
 };
 
 }  // namespace planner::fixes

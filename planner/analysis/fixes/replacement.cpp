@@ -88,11 +88,8 @@ std::vector<std::string> files_with(const model::Cluster& cluster, const model::
 RecipeCommand command_for(const model::Cluster& cluster, const Replacement& replacement) {
   const stackfile::TestedRecipe& recipe = *replacement.recipe;
   const model::Service& service = cluster.services[replacement.service];
-  const auto fits_too = [&](const model::Service& other) {
-    return &other != &service && stackfile::recipe_for(other) == &recipe;
-  };
   std::string folder = stackfile::default_folder(recipe);
-  if (std::ranges::any_of(cluster.services, fits_too)) folder += "-" + service.name;
+  if (replacement.one_of_several) folder += "-" + service.name;
 
   const std::vector<std::string> files = files_with(cluster, service);
   const std::vector<std::string>& anchors = cluster.as_written ? files : cluster.compose_source.files;
@@ -106,11 +103,13 @@ RecipeCommand command_for(const model::Cluster& cluster, const Replacement& repl
           fmt::format("{}{}/{}", cluster.as_written ? beside : "", folder, stackfile::kRecipeStackFile)};
 }
 
-Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database) {
+Replacement replacement_of_store(const model::Cluster& cluster, const ClusterIndex& index, std::size_t service,
+                                 bool database) {
   const model::Service& own = cluster.services[service];
   const std::string_view product = stackfile::database_served(own);
   const stackfile::TestedRecipe* recipe = usable_recipe(cluster, own);
   Replacement replacement{.service = service, .engine = engine_of(product), .recipe = recipe};
+  replacement.one_of_several = index.services_for(recipe) > 1;
   const std::string otherwise = recipe == nullptr
                                     ? fmt::format("replicate it{} on three nodes", own_replication(product))
                                     : fmt::format("replace it with a tested {} for three nodes", recipe->product);
@@ -132,6 +131,7 @@ std::optional<Replacement> replacement_of_proxy(const Judged& judged) {
     Replacement replacement{.service = i, .recipe = recipe};
     const std::string weakness = weakness_of_proxy(judged, *part, replacement);
     if (weakness.empty()) continue;
+    replacement.one_of_several = ClusterIndex(judged).services_for(recipe) > 1;
     replacement.words = fmt::format("the proxy {} {}. Replace it with a tested Traefik that runs on every manager",
                                     service.name, weakness);
     return replacement;

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/analysis/fixes/cluster_index.hpp"
 #include "planner/analysis/fixes/standing.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
 
@@ -17,6 +18,7 @@ struct Replacement {
   std::string words = {};        // the choices, in the form of the texts of a Fix
   std::string_view engine = {};  // of [database], for a managed one; empty: it is not a known database
   const stackfile::TestedRecipe* recipe = nullptr;  // null: none runs its program
+  bool one_of_several = false;                      // that recipe fits other services too
 };
 
 struct RecipeCommand {
@@ -31,7 +33,8 @@ RecipeCommand command_for(const model::Cluster& cluster, const Replacement& repl
 std::vector<std::string> files_with(const model::Cluster& cluster, const model::Service& service);
 
 /// For a database, a cache or a queue that has one copy of its data.
-Replacement replacement_of_store(const model::Cluster& cluster, std::size_t service, bool database);
+Replacement replacement_of_store(const model::Cluster& cluster, const ClusterIndex& index, std::size_t service,
+                                 bool database);
 
 /// For the first Traefik that runs as one task, if that is a weakness of the application. Its words give the reason.
 std::optional<Replacement> replacement_of_proxy(const Judged& judged);

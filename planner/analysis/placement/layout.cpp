@@ -9,6 +9,7 @@ namespace planner::placement {
 namespace {
 
 constexpr std::string_view kNodeLabels = "node.labels.";
+constexpr const char* kHostName = "node.hostname";
 constexpr std::string_view kEngineLabels = "engine.labels.";
 
 bool begins_with(std::string_view text, std::string_view prefix) {
@@ -57,16 +58,63 @@ bool runs_on(const Service& service, const docker::NodeAttributes& node) {
          });
 }
 
-View make_view(const IndexedVector<NodeIndex, Node>& nodes, const Service& service) {
-  View view{{}, {}, {}, {Branch{}}};
-  KnownBranches known;
-  for (const Node& node : nodes) {
-    view.constraint.push_back(docker::may_run(node.attributes, service.constraints));
-    view.platform.push_back(runs_on(service, node.attributes));
-    add_to_tree(view, known, node, service);
+/// Thousands of services may each ask for a label of their own, so they share what they can.
+class ViewMaker {
+ public:
+  explicit ViewMaker(const IndexedVector<NodeIndex, Node>& nodes) : nodes_(nodes) {}
+
+  View view_of(const Service& service) {
+    View view = tree_of(service);
+    view.constraint.assign(nodes_.size(), false);
+    for (const NodeIndex node : candidates(service))
+      view.constraint[node] = docker::may_run(nodes_[node].attributes, service.constraints);
+    view.platform.assign(nodes_.size(), true);
+    if (!service.platforms.empty())
+      for (const NodeIndex node : nodes_.indices()) view.platform[node] = runs_on(service, nodes_[node].attributes);
+    return view;
   }
-  return view;
-}
+
+ private:
+  using Wanted = std::pair<std::string, std::string>;  // the key of a constraint, and a value in lower case
+
+  const View& tree_of(const Service& service) {
+    const auto [found, fresh] = trees_.try_emplace(service.preferences, View{{}, {}, {}, {Branch{}}});
+    if (!fresh) return found->second;
+    KnownBranches known;
+    for (const Node& node : nodes_) add_to_tree(found->second, known, node, service);
+    return found->second;
+  }
+
+  void index_nodes() {
+    for (const NodeIndex node : nodes_.indices()) {
+      const docker::NodeAttributes& attributes = nodes_[node].attributes;
+      all_.push_back(node);
+      all_named_ = all_named_ && attributes.host_name;
+      having_[{kHostName, text::lower_case(attributes.host_name.value_or(""))}].push_back(node);
+      for (const auto& [key, value] : attributes.labels)
+        having_[{std::string(kNodeLabels) + key, text::lower_case(value)}].push_back(node);
+    }
+  }
+
+  /// No other node meets the constraints.
+  const std::vector<NodeIndex>& candidates(const Service& service) {
+    if (all_.empty()) index_nodes();
+    const std::vector<NodeIndex>* fewest = &all_;
+    for (const docker::Constraint& each : service.constraints) {
+      const bool indexed = each.key == kHostName ? all_named_ : each.key.starts_with(kNodeLabels);
+      if (!each.equal || !indexed || each.value.empty()) continue;
+      const std::vector<NodeIndex>& some = having_[{each.key, text::lower_case(each.value)}];
+      if (some.size() < fewest->size()) fewest = &some;
+    }
+    return *fewest;
+  }
+
+  const IndexedVector<NodeIndex, Node>& nodes_;
+  std::map<std::vector<std::string>, View> trees_;  // by the preferences
+  std::vector<NodeIndex> all_;
+  std::map<Wanted, std::vector<NodeIndex>> having_;
+  bool all_named_ = true;
+};
 
 /// Equal for services that see the nodes alike. No part holds a NUL.
 std::string placement_key(const Service& service) {
@@ -89,9 +137,10 @@ Layout make_layout(std::vector<Node> nodes, std::vector<Service> services, bool 
                 {},
                 {}};
   std::map<std::string, std::size_t> known;
+  ViewMaker maker(layout.nodes);
   for (const Service& service : layout.services) {
     const auto [found, fresh] = known.emplace(placement_key(service), layout.views.size());
-    if (fresh) layout.views.push_back(make_view(layout.nodes, service));
+    if (fresh) layout.views.push_back(maker.view_of(service));
     layout.view_numbers.push_back(found->second);
   }
   return layout;

@@ -75,6 +75,19 @@ void create_service(State& state, ServiceIndex service) {
   schedule(state);
 }
 
+/// A new service frees nothing, so the tasks that wait are tried again only once, at the end.
+void create_services(State& state, std::span<const ServiceIndex> services) {
+  std::vector<TaskIndex> waiting;
+  for (const ServiceIndex service : services) {
+    waiting.insert(waiting.end(), state.pending.begin(), state.pending.end());
+    state.pending.clear();
+    create_service(state, service);
+  }
+  if (waiting.empty()) return;
+  state.pending.insert(state.pending.begin(), waiting.begin(), waiting.end());
+  schedule(state);
+}
+
 void resume_service(State& state, ServiceIndex service, std::span<const NodeIndex> nodes) {
   ServiceState& own = state.services[service];
   const Service& spec = state.layout->services[service];

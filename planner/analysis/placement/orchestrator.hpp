@@ -9,6 +9,9 @@ namespace planner::placement {
 /// `docker service create`: schedules all tasks as one group.
 void create_service(State& state, ServiceIndex service);
 
+/// One after another, as `docker stack deploy` does.
+void create_services(State& state, std::span<const ServiceIndex> services);
+
 /// The service runs already, with one task on each of these nodes that is up. Further replicas are pending until the
 /// next event.
 void resume_service(State& state, ServiceIndex service, std::span<const NodeIndex> nodes);

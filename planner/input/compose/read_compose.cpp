@@ -171,6 +171,7 @@ model::Service read_converted(Conversion& conversion, yaml::YamlField entry) {
 std::vector<model::Service> services_of(Conversion& conversion, const yaml::YamlValue& services,
                                         const model::Cluster& cluster) {
   std::vector<model::Service> result;
+  result.reserve(services.entries.size());
   for (const yaml::YamlField& entry : services.entries) {
     const model::Service* spec = in_spec(cluster, entry.key);
     model::Service placed = spec != nullptr ? *spec : unplaced(cluster, cluster.topology, entry.key);

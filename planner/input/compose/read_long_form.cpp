@@ -15,8 +15,8 @@ namespace {
 
 std::size_t width_of(const yaml::YamlValue& value) { return std::max(value.items.size(), value.entries.size()); }
 
-const yaml::YamlValue* widest(const yaml::YamlValue& value, std::size_t most = text::kMostEntries) {
-  if (width_of(value) > most) return &value;
+const yaml::YamlValue* widest(const yaml::YamlValue& value) {
+  if (width_of(value) > text::kMostEntries) return &value;
   for (const yaml::YamlValue& item : value.items)
     if (const yaml::YamlValue* found = widest(item)) return found;
   for (const yaml::YamlField& entry : value.entries)
@@ -98,17 +98,22 @@ std::optional<yaml::YamlValue> read_file(Conversion& conversion, const model::Co
 
 /// A section may have as many entries as a stack may have services.
 bool is_within_limits(Conversion& conversion, const yaml::YamlValue& root) {
-  for (const yaml::YamlField& section : root.entries) {
-    const bool is_known = std::ranges::count(kSections, section.key) > 0 && section.value.is_mapping();
-    const std::size_t most_in_section = is_known ? text::kMostServices : text::kMostEntries;
-    const yaml::YamlValue* wide = width_of(root) > text::kMostEntries ? &root : widest(section.value, most_in_section);
-    if (wide == nullptr) continue;
-    const bool is_section = wide == &section.value;
-    conversion.too_large(*wide, wide == &root ? "stack.compose" : section.key,
-                         fmt::format("{} entries in one place, but at most {} are read", width_of(*wide),
-                                     is_section ? most_in_section : text::kMostEntries),
+  const auto refuse = [&](const yaml::YamlValue& wide, std::string_view path, std::size_t most) {
+    conversion.too_large(wide, path,
+                         fmt::format("{} entries in one place, but at most {} are read", width_of(wide), most),
                          "split it, or remove what the stack does not need");
     return false;
+  };
+  if (width_of(root) > text::kMostEntries) return refuse(root, "stack.compose", text::kMostEntries);
+  for (const yaml::YamlField& section : root.entries) {
+    const bool names_objects = std::ranges::count(kSections, section.key) > 0 && section.value.is_mapping();
+    const std::size_t most = names_objects ? text::kMostServices : text::kMostEntries;
+    if (width_of(section.value) > most) return refuse(section.value, section.key, most);
+    for (const yaml::YamlField& entry : section.value.entries)
+      if (const yaml::YamlValue* wide = widest(entry.value))
+        return refuse(*wide, section.key + "." + entry.key, text::kMostEntries);
+    for (const yaml::YamlValue& item : section.value.items)
+      if (const yaml::YamlValue* wide = widest(item)) return refuse(*wide, section.key, text::kMostEntries);
   }
   return true;
 }

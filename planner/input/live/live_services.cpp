@@ -81,6 +81,7 @@ model::Service service_of(const Dump& dump, const DumpedService& dumped, const s
 
 std::vector<model::Service> services_of(const Dump& dump, const std::vector<std::string>& names) {
   std::vector<model::Service> services;
+  services.reserve(dump.services.size());
   for (const DumpedService& dumped : dump.services) services.push_back(service_of(dump, dumped, names));
   return services;
 }

@@ -229,7 +229,10 @@ void merge_listed_services(Pasted& pasted, Dump& dump) {
   const bool only_listed = dump.tasks.empty();
   std::vector<std::string> partial, ended;
   std::vector<ReplicaCount> counts;
-  for (const auto& [name, listed] : rows_by_service(pasted.tasks)) {
+  const auto by_service = rows_by_service(pasted.tasks);
+  dump.services.reserve(dump.services.size() + by_service.size());
+  dump.tasks.reserve(dump.tasks.size() + pasted.tasks.size());
+  for (const auto& [name, listed] : by_service) {
     if (services.contains(name) && with_tasks.contains(services[name])) continue;
     if (std::optional<ReplicaCount> count = count_with_dead_slots(listed)) counts.push_back(std::move(*count));
     const TaskRows rows = without_false_gaps(listed, pasted.counts);

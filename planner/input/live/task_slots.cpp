@@ -57,21 +57,22 @@ std::map<std::string_view, std::vector<Slot>> slots_by_service(const Dump& dump)
   std::map<std::string_view, const DumpedService*> services;
   for (const DumpedService& service : dump.services)
     if (may_be_given_up(service)) services.emplace(service.id, &service);
-  std::map<std::tuple<std::string_view, int, std::string_view>, Slot> slots;
+  std::map<std::tuple<const DumpedService*, int, std::string_view>, Slot> slots;
   for (const DumpedTask& task : dump.tasks) {
     const auto service = services.find(task.service);
     if (service == services.end()) continue;
     const std::string& without_number = service->second->is_global() ? task.node : task.id;
-    slots[{task.service, task.slot, task.slot > 0 ? std::string_view() : without_number}].push_back(&task);
+    slots[{service->second, task.slot, task.slot > 0 ? std::string_view() : without_number}].push_back(&task);
   }
   std::map<std::string_view, std::vector<Slot>> by_service;
   for (const auto& [id, service] : services) by_service.try_emplace(id);
   for (auto& [key, slot] : slots) {
     // A table lists the newest first.
-    std::ranges::stable_sort(slot, std::greater<>(), [](const DumpedTask* task) {
-      return std::tuple(is_meant_to_run(*task), task->created, task->version);
-    });
-    by_service[std::get<0>(key)].push_back(std::move(slot));
+    if (slot.size() > 1)
+      std::ranges::stable_sort(slot, std::greater<>(), [](const DumpedTask* task) {
+        return std::tuple(is_meant_to_run(*task), task->created, task->version);
+      });
+    by_service[std::get<0>(key)->id].push_back(std::move(slot));
   }
   return by_service;
 }

@@ -32,7 +32,7 @@ bool has_word(std::string_view text, Words words) {
 bool has_listed_word(std::string_view text, std::string_view list) {
   for (std::size_t begin = 0, end = 0; begin < list.size(); begin = end + 1) {
     end = std::min(list.find(' ', begin), list.size());
-    if (has_word(text, {list.substr(begin, end - begin)})) return true;
+    if (find_word(text, list.substr(begin, end - begin)) != std::string_view::npos) return true;
   }
   return false;
 }

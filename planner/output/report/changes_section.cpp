@@ -229,9 +229,10 @@ void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Ad
   const model::Cluster& cluster = survey.facts.cluster;
   std::set<std::string> said;
   const auto add = [&](const application::Part& part, application::Cause cause) {
+    if (said.size() == kSettledAtMost) return;
     if (cause == application::Cause::settings && part.hazard && proxy.covers(*part.hazard)) return;
     std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
-    if (said.size() == kSettledAtMost || !said.insert(words).second) return;
+    if (!said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
     if (!lines.empty() && part.kind == application::Kind::database)
       words += " Add this line to the spec:";

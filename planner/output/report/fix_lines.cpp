@@ -81,19 +81,22 @@ class FixPrinter {
   }
 
   /// An alias has the position of its anchor.
+  bool is_shared(const std::string& service, std::initializer_list<std::string_view> keys) const {
+    const model::ComposeTree& tree = cluster_.compose_source.tree;
+    const yaml::YamlField* written = tree.service(service);
+    const yaml::YamlValue* own = written == nullptr ? nullptr : below(&written->value, keys);
+    return own != nullptr && std::ranges::any_of(tree.root().get("services")->entries, [&](const auto& other) {
+             const yaml::YamlValue* its = below(&other.value, keys);
+             return &other != written && its != nullptr && its->where == own->where;
+           });
+  }
+
   std::string anchor_words() const {
-    const yaml::YamlValue* services = cluster_.compose_source.tree.root().get("services");
     std::vector<std::string> names;
     for (const auto& [index, change] : edit_.services) {
       const std::string& name = cluster_.services[index].name;
-      const auto shares = [&, restarts = change.restarts](const yaml::YamlField& other) {
-        const auto same = [&](std::initializer_list<std::string_view> keys) {
-          const yaml::YamlValue *own = below(services->get(name), keys), *its = below(&other.value, keys);
-          return own != nullptr && its != nullptr && own->where == its->where;
-        };
-        return other.key != name && (same({"deploy"}) || same({"deploy", restarts ? "restart_policy" : "placement"}));
-      };
-      if (std::ranges::any_of(services->entries, shares)) names.push_back(name);
+      if (is_shared(name, {"deploy"}) || is_shared(name, {"deploy", change.restarts ? "restart_policy" : "placement"}))
+        names.push_back(name);
     }
     if (names.empty()) return "";
     return fmt::format(
