@@ -27,8 +27,7 @@ std::string limits_of_spec() {
   return fmt::format(
       "A spec: {}; {} values, tables and comments; {} places and pools, and {} with named nodes, links and parts of "
       "services; {} nodes; {} managers; {} links; {} kinds of domains, {} domains of a kind, {} in all, with {} "
-      "members "
-      "together; {} of labels, defaults and names, counted wherever they apply; {} errors.",
+      "members together; {} of labels, defaults and names, counted wherever they apply; {} errors.",
       in_mebibytes(text::kLargestSpec), grouped(text::kMostTomlValues), grouped(text::kMostTables),
       grouped(text::kMostRecords), grouped(text::kMostNodes), grouped(text::kMostManagers), grouped(text::kMostLinks),
       grouped(text::kMostKinds), grouped(text::kMostDomains), grouped(text::kMostDomainsInAll),
@@ -39,27 +38,25 @@ std::string limits_of_spec() {
 std::string limits_of_judge() {
   return fmt::format(
       "What is judged or planned, from any input: {} services, where per_zone and strict_zone count once for each "
-      "zone; "
-      "{} tasks; and an estimate of {} for all parts together, in which a node counts about 1 kB, a label on it 0.1 "
-      "kB, "
-      "a pool or link 1 kB, a place or domain 1.5 kB, a task 0.25 kB, a service 20 kB, 0.6 kB more for each zone and "
-      "1 kB for each item of its lists, and a DNS record 80 kB and 3 kB for each region and load balancer.",
+      "zone; {} tasks; and an estimate of {} for all parts together, in which a node counts about 1 kB, a label on "
+      "it 0.1 kB, a pool or link 1 kB, a place or domain 1.5 kB, a task 0.25 kB, a service 20 kB, 0.6 kB more for "
+      "each zone and 1 kB for each item of its lists, and a DNS record 80 kB and 3 kB for each region and load "
+      "balancer.",
       grouped(text::kMostServices), grouped(text::kMostTasks), in_megabytes(text::kMostEstimatedBytes));
 }
 
 std::string limits_of_dump() {
   return fmt::format(
-      "A dump: {} and {} lines, where a task counts without its indentation and its spec, about 0.7 kB; {} nodes; {} "
-      "objects or rows of tables, each of {} values; {} labels, options and items of lists.",
+      "A dump: {} and {} lines, where a task counts without its indentation and its spec, about 0.7 kB; {} nodes; "
+      "{} objects or rows of tables, each of {} values; {} labels, options and items of lists.",
       in_mebibytes(text::kLargestDump), grouped(text::kMostDumpLines), grouped(text::kMostDumpedNodes),
       grouped(text::kMostDumpedObjects), grouped(text::kMostJsonValues), grouped(text::kMostDumpedEntries));
 }
 
 std::string limits_of_stack_file() {
   return fmt::format(
-      "A stack or compose file: {}; {} keys and values, aliases expanded; {} entries that deploy refuses. lint reads "
-      "{} "
-      "services, whose names take {} if counted for each of their values, and lists {} findings of a file.",
+      "A stack or compose file: {}; {} keys and values, aliases expanded; {} entries that deploy refuses. lint "
+      "reads {} services, whose names take {} if counted for each of their values, and lists {} findings of a file.",
       in_mebibytes(text::kLargestYaml), grouped(text::kMostYamlValues), grouped(text::kMostTroubles),
       grouped(text::kMostStackServices), in_megabytes(text::kMostRepeatedNameBytes),
       grouped(text::kMostFindingsOfFile));
@@ -67,9 +64,10 @@ std::string limits_of_stack_file() {
 
 std::string limits_of_merged_files() {
   return fmt::format(
-      "The stack or compose files that are judged or planned together: {} files; {} with aliases, variables and env "
-      "files expanded, where a value counts 100 bytes more than its text; {} services, networks, volumes, secrets or "
-      "configs in a file, and {} entries in any other mapping or list; {} published ports. An env file: {}.",
+      "The stack or compose files that are judged or planned together: {} files of a spec; {} with aliases, "
+      "variables and env files expanded, where a value counts 100 bytes more than its text; {} services, networks, "
+      "volumes, secrets or configs in a file, and {} entries in any other mapping or list; {} published ports. An "
+      "env file: {}.",
       grouped(text::kMostComposeFiles), in_megabytes(text::kMostComposeBytes), grouped(text::kMostServices),
       grouped(text::kMostEntries), grouped(text::kMostPorts), in_mebibytes(text::kLargestEnvFile));
 }
@@ -78,10 +76,9 @@ std::string limits_of_merged_files() {
 
 std::string limits_text() {
   return fmt::format(
-      "{}\n{}\n{}\n{}\n{}\nThe limits hold for each file with those that it names. Whatever else needs more than 512 "
-      "MB, "
-      "such as many large files at once, ends the command with one line and exit code 2; SWARMPLAN_MEMORY_MB sets "
-      "another number of megabytes for that.",
+      "{}\n{}\n{}\n{}\n{}\nThe limits hold for each file with those that it names. Whatever else needs more than "
+      "512 MB, such as many large files at once, ends the command with one line and exit code 2; "
+      "SWARMPLAN_MEMORY_MB sets another number of megabytes for that.",
       limits_of_spec(), limits_of_dump(), limits_of_stack_file(), limits_of_merged_files(), limits_of_judge());
 }
 

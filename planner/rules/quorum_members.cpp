@@ -16,12 +16,10 @@ namespace planner::rules {
 std::vector<systems::NamedService> named_services(const stackfile::StackFile& stack) {
   const std::span<const yaml::YamlField> written = stackfile::written_services(stack);
   std::vector<systems::NamedService> services;
-  const yaml::YamlValue* networks = stack.root.get("networks");
-  for (std::size_t i = 0; i < stack.services.size(); ++i) {
+  for (std::size_t i = 0; i < stack.services.size(); ++i)
     services.push_back(systems::with_hostname(stack.services[i], written[i].value));
-    services.back().on_host_network =
-        networks != nullptr && systems::joins_host_network(stack.services[i], networks->entries);
-  }
+  if (const yaml::YamlValue* networks = stack.root.get("networks"))
+    systems::mark_host_networks(services, networks->entries);
   return services;
 }
 

@@ -52,4 +52,13 @@ TEST_CASE("the message on a limit and its page have the same number") {
   check_refused("nodes.txt", node_list_of(100'001), "more than 100000 nodes", "100,000nodes");
 }
 
+TEST_CASE("a refused env file of a stack file is reported at that stack file") {
+  const TemporaryFolder folder;
+  folder.write("big.env", "A=" + std::string(std::size_t{2} << 20U, 'x') + "\n");
+  const Outcome outcome =
+      run({"report", folder.write("stack.yml", "services:\n  web: {image: box, env_file: big.env}\n")});
+  CHECK(outcome.code == 2);
+  CHECK(outcome.err.find("stack.yml:1:1: error:") != std::string::npos);
+}
+
 }  // namespace cli::test::limit_numbers_test

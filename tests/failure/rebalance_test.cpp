@@ -159,4 +159,23 @@ TEST_CASE("a large Swarm, whose updates are played on an excerpt, is evened out 
 }
 
 }  // namespace
+TEST_CASE("an update is not played for a service that finds room everywhere, and the answer is the same") {
+  const std::vector<TestService> services{
+      {"api", {"a1", "a1", "a2", "b1"}}, {"big", {"a1", "a2", "a2"}, true, "", 1}, {"web", {"c1", "c1", "c1"}, false}};
+  pipeline::Opened opened = pipeline::open_dump(swarm_of(services, "", 2), "swarm.json", {});
+  REQUIRE(opened.cluster);
+  stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  const failure::Rebalance played = failure::find_rebalance(*opened.cluster, stack);
+  for (const std::size_t service : {0U, 2U}) {
+    const std::optional<failure::Rebalance> plain = failure::rebalance_with_room(*opened.cluster, stack, service);
+    REQUIRE(plain);
+    const std::string command = failure::command_of(plain->updates.at(0).update);
+    CHECK(std::ranges::count(played.updates, command,
+                             [](const failure::Rebalancing& each) { return failure::command_of(each.update); }) == 1);
+  }
+  CHECK_FALSE(failure::rebalance_with_room(*opened.cluster, stack, 1));
+  stack.services[0].preferences.push_back(model::spread_over("rack"));
+  CHECK_FALSE(failure::rebalance_with_room(*opened.cluster, stack, 0));
+}
+
 }  // namespace planner::test::rebalance_test

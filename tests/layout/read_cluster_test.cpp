@@ -109,7 +109,7 @@ TEST_CASE("what no Swarm has is refused in one line") {
         std::pair(many(101, "[domains.k", "]\nd = ['f.a']\n"), "101 kinds of domains, at most 100"),
         std::pair("[domains.k]\n" + many(10'001, "d", " = ['f.a']\n").substr(19), "10001 domains of one kind"),
         std::pair(many(100'001, "[g.z", "]\nworkers = 1\n"), "places and pools, at most 100000"),
-        std::pair(std::string((std::size_t{12} << 20) + 1, '\n'), "12 MiB, at most 12 are read")}) {
+        std::pair(std::string((std::size_t{12} << 20) + 1, '\n'), "bytes, at most 12 MiB are read")}) {
     const layout::Reading reading = layout::read_cluster(text, "spec.toml");
     CHECK(!reading.cluster);
     REQUIRE(reading.findings.size() == 1);

@@ -165,32 +165,39 @@ Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, 
   return pressure;
 }
 
+SetIndex Crowding::set_of(const std::vector<std::size_t>& kinds) {
+  const auto [found, fresh] = sets_.try_emplace(kinds, application_.sets.next());
+  if (!fresh) return found->second;
+  std::vector<SpotIndex> spots;
+  for (const std::size_t kind : kinds) spots.insert(spots.end(), alike_[kind].spots.begin(), alike_[kind].spots.end());
+  std::ranges::sort(spots);
+  return application_.sets.push_back(std::move(spots));
+}
+
 std::optional<Room> Crowding::room_of(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
   const std::vector<std::size_t>& kinds = alike_in_[demand.spots];
   if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
     return found->second;
   const Demand& own = demands_.find(demand)->first;
-  std::vector<SpotIndex> open, safe;
-  Shares here, anywhere;  // the second has each on the node where it does most
+  std::vector<std::size_t> open, safe;  // kinds
+  Shares here, anywhere;                // the second has each on the node where it does most
   double kind_by_kind = 0;
   for (const std::size_t kind : kinds) {
     const Alike& alike = alike_[kind];
     here.clear();
     const Pressure pressure = pressure_on(alike, own, here);
     if (pressure.full) continue;
-    open.insert(open.end(), alike.spots.begin(), alike.spots.end());
-    if (pressure.safe) safe.insert(safe.end(), alike.spots.begin(), alike.spots.end());
+    open.push_back(kind);
+    if (pressure.safe) safe.push_back(kind);
     anywhere.raise_to(here);
     kind_by_kind += std::min(here.nodes(), static_cast<double>(alike.spots.size()));
   }
-  const auto as_set = [&](std::vector<SpotIndex> spots) {
-    if (spots.size() == application_.sets[demand.spots].size()) return demand.spots;
-    std::ranges::sort(spots);
-    return application_.sets.push_back(std::move(spots));
+  const auto as_set = [&](const std::vector<std::size_t>& some) {
+    return some.size() == kinds.size() ? demand.spots : set_of(some);
   };
   const int full = static_cast<int>(std::min(kind_by_kind, anywhere.nodes()));
-  return found->second = Room{as_set(std::move(open)), as_set(std::move(safe)), full, !all_even_};
+  return found->second = Room{as_set(open), as_set(safe), full, !all_even_};
 }
 
 }  // namespace planner::application

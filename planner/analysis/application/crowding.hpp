@@ -64,13 +64,15 @@ class Crowding {
 
   static bool fits(const Alike& alike, int Demand::*tasks);
   static Pressure pressure_on(const Alike& alike, const Demand& own, Shares& shares);
+  SetIndex set_of(const std::vector<std::size_t>& kinds);
 
   Application& application_;
   std::map<Demand, int> demands_;  // with the number of services that have it
   std::vector<Alike> alike_;
   std::map<SetIndex, std::vector<std::size_t>> alike_in_;
   std::map<Demand, std::optional<Room>> known_;
-  bool all_even_ = true;  // no task is ever turned away at a deploy
+  std::map<std::vector<std::size_t>, SetIndex> sets_;  // by their kinds
+  bool all_even_ = true;                               // no task is ever turned away at a deploy
 };
 
 }  // namespace planner::application

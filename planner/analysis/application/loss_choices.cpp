@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <map>
+#include <set>
 #include <unordered_set>
 
 #include "planner/analysis/application/spots.hpp"
@@ -55,9 +56,14 @@ std::vector<Losable> machines_for(const Application& application, const Part& pa
     if (fresh) machines.push_back({std::nullopt, spot, 0});
     return fresh;
   };
+  std::set<const std::vector<SpotIndex>*> visited;  // those of the branches hold members, so they add nothing
+  for (const Group& group : part.groups)
+    for (const Branch& branch : group.branches) visited.insert(&application.sets[branch.spots]);
   for (const std::vector<SpotIndex>* set :
        spots_that_matter(application, part, joint ? application.spots.size() : at(count), single))
-    for (const SpotIndex spot : *set) add(spot);
+    if (visited.insert(set).second)
+      for (const SpotIndex spot : *set) add(spot);
+  if (machines.size() == application.spots.size()) return machines;
   for (SpotIndex spot; count > 0 && application.spots.has(spot); ++spot)
     if (application.spots[spot].pool && add(spot)) --count;
   return machines;
@@ -100,7 +106,9 @@ std::vector<Choice> list_choices(const Application& application, const model::To
 }
 
 void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice) {
-  const auto sets = spots_that_matter(application, part, application.spots.size(), false);
+  auto sets = spots_that_matter(application, part, application.spots.size(), false);
+  std::ranges::sort(sets, std::less<>());
+  sets.erase(std::unique(sets.begin(), sets.end()), sets.end());
   Traits traits;
   for (const Losable& one : choice.among) traits[one.spot] = {contains(before.without_tasks, one.spot) ? 1 : 0};
   for (std::size_t set = 0; set < sets.size(); ++set) add_trait(*sets[set], static_cast<int>(set), traits);

@@ -161,13 +161,15 @@ IndexedVector<model::DomainIndex, int> most_in_domains(const Application& applic
 
 std::vector<std::pair<SpotIndex, int>> most_on_spots(const Application& application, const Part& part) {
   std::vector<std::pair<SpotIndex, int>> each, sums;
+  std::map<SetIndex, int> of_set;  // the members of a quorum often share one
   for (const Group& group : part.groups) {
     for (const SpotIndex spot : group.fixed) each.emplace_back(spot, 1);
-    for (const Branch& branch : group.branches)
-      for (const SpotIndex spot : application.sets[branch.spots])
-        each.emplace_back(spot, std::min(branch.per_spot, branch.most));
+    for (const Branch& branch : group.branches) of_set[branch.spots] += std::min(branch.per_spot, branch.most);
   }
+  for (const auto& [set, members] : of_set)
+    for (const SpotIndex spot : application.sets[set]) each.emplace_back(spot, members);
   if (!std::ranges::is_sorted(each)) std::ranges::sort(each);
+  sums.reserve(each.size());
   for (const auto& [spot, members] : each) {
     if (sums.empty() || sums.back().first != spot) sums.emplace_back(spot, 0);
     sums.back().second += members;

@@ -100,7 +100,7 @@ const TaskGroups::Usable& TaskGroups::usable_for(const stackfile::Eligible& elig
     if (cluster_.live && !cluster_.live->shows_tasks && pool.availability == model::Availability::pause && !pool.down)
       for (const SpotIndex spot : IndexRange(first, run.count)) paused.push_back(spot);
   }
-  std::ranges::sort(spots);
+  if (!std::ranges::is_sorted(spots)) std::ranges::sort(spots);
   if (!paused.empty()) {
     paused.insert(paused.end(), spots.begin(), spots.end());
     std::ranges::sort(paused);
@@ -142,8 +142,13 @@ const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex 
   const auto [found, fresh] = by_room_.try_emplace({spots, placed.needs, placed.limit});
   if (!fresh) return found->second;
   std::map<int, std::vector<SpotIndex>> lists;
-  for (const SpotIndex spot : application_.sets[spots])
-    lists[room_for(placed.needs, pool_of(spot), placed.limit)].push_back(spot);
+  const model::Pool* pool = nullptr;
+  std::vector<SpotIndex>* of_pool = nullptr;
+  for (const SpotIndex spot : application_.sets[spots]) {
+    if (std::exchange(pool, &pool_of(spot)) != &pool_of(spot))
+      of_pool = &lists[room_for(placed.needs, *pool, placed.limit)];
+    of_pool->push_back(spot);
+  }
   for (auto& [room, list] : lists)
     found->second[room] = lists.size() == 1 ? spots : application_.sets.push_back(std::move(list));
   return found->second;

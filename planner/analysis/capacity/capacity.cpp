@@ -217,16 +217,18 @@ std::optional<Shortage> stuck_on_a_node(const FitQuestion& question, int task) {
 
 std::optional<UpdateStuck> stuck_after(Judge& judge, int task, const Lost& lost) {
   const std::vector<int> runs = runs_left(judge.topology(), judge.model, lost);
-  const FitQuestion question = with_nodes(judge.model, kinds_left(judge.model, runs));
+  const Counts left = kinds_left(judge.model, runs);
   std::string after = lost.empty() ? "" : lost.front()->id;
-  if (question.tasks[at(task)].global) {
-    const std::optional<Shortage> shortage = stuck_on_a_node(question, task);
+  if (judge.model.question.tasks[at(task)].global) {
+    const std::optional<Shortage> shortage = stuck_on_a_node(with_nodes(judge.model, left), task);
     if (!shortage) return std::nullopt;
     return UpdateStuck{at(task), std::move(after), judge.name(*shortage, runs)};
   }
-  if (question.tasks[at(task)].count == 0) return std::nullopt;
-  if (judge.fit(kinds_left(judge.model, runs)).fits != Fits::yes) return std::nullopt;  // reported without an update
-  const Fit fit = judge.ask(kinds_left(judge.model, runs), task);
+  const auto is_left = [&](int kind) { return left[at(kind)] > 0; };
+  const bool wanted = judge.model.owed[at(task)] || std::ranges::any_of(judge.model.kinds_of[at(task)], is_left);
+  if (!wanted || judge.model.question.tasks[at(task)].count == 0) return std::nullopt;
+  if (judge.fit(left).fits != Fits::yes) return std::nullopt;  // reported without an update
+  const Fit fit = judge.ask(left, task);
   if (fit.fits != Fits::no) return std::nullopt;
   return UpdateStuck{at(task), std::move(after), judge.name(fit.shortages.front(), runs)};
 }

@@ -318,6 +318,7 @@ std::optional<Rebalance> rebalance_with_room(const model::Cluster& running, cons
                                              std::size_t service) {
   const model::Service& own = stack.services[service];
   if (!application::needs_of(own).empty() || own.max_per_node.value_or(0) > 0) return std::nullopt;
+  if (own.preferences.size() > 1) return std::nullopt;  // the update may hang the scheduler of an older engine
   Rebalance result;
   if (const model::DataQuorum* quorum = quorum_of(running, own))
     result.left_alone.push_back({own.name, quorum->id});

@@ -112,7 +112,7 @@ class Rehearsed {
   /// Returns the services whose tasks all run on the next batch at some point, but on no single batch at the start.
   std::set<ServiceIndex> gathered() {
     std::set<ServiceIndex> found;
-    const std::vector<ServiceIndex> services = with_some_node();
+    const std::vector<ServiceIndex> services = services_to_play();
     std::int64_t steps = 0;
     for (std::uint64_t seed = 1; seed <= kOrderSeeds && steps < kOrderSteps; ++seed) {
       placement::State state = placement::start(swarm_.layout, seed);
@@ -130,12 +130,13 @@ class Rehearsed {
   }
 
  private:
-  /// The tasks of the others would be tried again after each batch, and never be placed.
-  std::vector<ServiceIndex> with_some_node() const {
+  /// The tasks of a service that no node may run would be tried again after each batch, and never be placed.
+  std::vector<ServiceIndex> services_to_play() const {
+    const bool all = !placement::retries_are_costly(swarm_.layout);
     std::vector<ServiceIndex> services;
     for (const ServiceIndex service : swarm_.layout.services.indices()) {
       const IndexedVector<NodeIndex, bool>& passes = swarm_.layout.view_of(service).constraint;
-      if (std::find(passes.begin(), passes.end(), true) != passes.end()) services.push_back(service);
+      if (all || std::find(passes.begin(), passes.end(), true) != passes.end()) services.push_back(service);
     }
     return services;
   }

@@ -75,12 +75,19 @@ void create_service(State& state, ServiceIndex service) {
   schedule(state);
 }
 
-/// A new service frees nothing, so the tasks that wait are tried again only once, at the end.
+bool retries_are_costly(const Layout& layout) {
+  constexpr std::size_t kFewPairs = 10'000;  // of a service and a node
+  return layout.services.size() * layout.nodes.size() > kFewPairs;
+}
+
+/// A new service frees nothing, so in a large Swarm the tasks that wait are tried again only once, at the end.
 void create_services(State& state, std::span<const ServiceIndex> services) {
   std::vector<TaskIndex> waiting;
   for (const ServiceIndex service : services) {
-    waiting.insert(waiting.end(), state.pending.begin(), state.pending.end());
-    state.pending.clear();
+    if (retries_are_costly(*state.layout)) {
+      waiting.insert(waiting.end(), state.pending.begin(), state.pending.end());
+      state.pending.clear();
+    }
     create_service(state, service);
   }
   if (waiting.empty()) return;

@@ -9,6 +9,10 @@ namespace planner::placement {
 /// `docker service create`: schedules all tasks as one group.
 void create_service(State& state, ServiceIndex service);
 
+/// Swarm tries the tasks that wait again after every event. True if the layout is too large to play each of these
+/// tries.
+bool retries_are_costly(const Layout& layout);
+
 /// One after another, as `docker stack deploy` does.
 void create_services(State& state, std::span<const ServiceIndex> services);
 

@@ -130,7 +130,7 @@ void add_findings(std::vector<text::Finding>& findings, std::vector<text::Findin
 TomlReading read_toml(std::string_view text, std::string_view file) {
   if (text.size() > text::kLargestSpec)
     return too_large(
-        file, {}, fmt::format("the spec has {} MiB, at most {} are read", text.size() >> 20, text::kLargestSpec >> 20));
+        file, {}, fmt::format("the spec has {} bytes, at most {} MiB are read", text.size(), text::kLargestSpec >> 20));
   TomlReading reading;
   if (const std::optional<std::size_t> at = text::first_byte_not_utf8(text)) {
     reading.findings.push_back(not_utf8(text, file, *at));

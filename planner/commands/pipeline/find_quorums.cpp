@@ -68,8 +68,7 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   else
     for (const model::Service& service : cluster.services)
       services.push_back(systems::with_hostname(service, service.other_keys));
-  for (systems::NamedService& named : services)
-    named.on_host_network = systems::joins_host_network(*named.service, cluster.objects.networks);
+  systems::mark_host_networks(services, cluster.objects.networks);
   const std::size_t declared = cluster.quorums.size();
   cluster.quorums = systems::recognise_quorums(services, std::move(cluster.quorums));
   const bool on_hosts = cluster.control == model::Control::decentralized;

@@ -17,7 +17,7 @@ namespace planner::pipeline {
 namespace {
 
 std::vector<text::Finding> findings_of(Opened opened, std::string_view file, const model::InputFiles& inputs) {
-  Assessed assessed = assess(std::move(opened), file, inputs, {.chance = false, .within = 1, .fixes = false});
+  Assessed assessed = assess(std::move(opened), file, inputs, {.chance = false, .within = 1});
   std::vector<text::Finding> findings = std::move(assessed.compose);
   std::ranges::copy(assessed.report->findings, std::back_inserter(findings));
   return findings;

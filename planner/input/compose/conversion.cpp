@@ -31,13 +31,14 @@ bool Conversion::has_room(text::SourceRange where, std::size_t more) {
 model::FileReading Conversion::read_env(const std::string& shown) {
   model::FileReading reading = read(shown);
   if (!reading.text || reading.text->size() <= text::kLargestEnvFile) return reading;
-  // Reported at the spec, so that no message shows a line of the file.
+  // Reported at the spec or else at a stack file, so that no message shows a line of the file.
+  const std::string& file = source.files.front().empty() ? source.files.back() : source.files.front();
   std::string message = fmt::format("{} has {} bytes, at most {} MiB of an env file are read", shown,
                                     reading.text->size(), text::kLargestEnvFile >> 20);
   if (std::ranges::find(errors, message, &text::Finding::message) == errors.end())
     errors.push_back({.rule = "too-large",
                       .message = std::move(message),
-                      .file = source.files.front(),
+                      .file = file,
                       .help = "move long values into configs or secrets"});
   return {std::string(), {}};
 }

@@ -1,6 +1,9 @@
 // The tree of places: their levels and order.
 #include <fmt/format.h>
 
+#include <iterator>
+#include <map>
+
 #include "planner/base/text/nearest.hpp"
 #include "planner/input/layout/decode_places.hpp"
 #include "planner/input/layout/resolve.hpp"
@@ -108,25 +111,20 @@ void add(Resolver& resolver, const PlaceSpec& spec, const std::string& id, model
   place.pool_count = topology.pools.next() - place.first_pool;
 }
 
-/// The nearest region above a line, which a bare [az-1] probably belongs to.
-std::string region_above(const std::vector<PlaceSpec>& places, const std::string& prefix, text::SourceRange line,
-                         text::SourceRange& best) {
-  std::string found;
+using RegionsByLine = std::map<text::SourceRange, std::string>;
+
+void add_regions(const std::vector<PlaceSpec>& places, const std::string& prefix, RegionsByLine& regions) {
   for (const PlaceSpec& place : places) {
-    const bool region = !place.places.empty() && place.places.front().holds_roles;
-    if (region && place.where < line && (found.empty() || best < place.where)) {
-      best = place.where;
-      found = prefix + place.name;
-    }
-    if (std::string below = region_above(place.places, prefix + place.name + ".", line, best); !below.empty())
-      found = std::move(below);
+    if (place.places.empty()) continue;
+    if (place.places.front().holds_roles) regions.emplace(place.where, prefix + place.name);
+    add_regions(place.places, prefix + place.name + ".", regions);
   }
-  return found;
 }
 
-void report_zone_without_region(Resolver& resolver, const PlaceSpec& spec) {
-  text::SourceRange best{0, 0, 0};
-  const std::string region = region_above(resolver.spec.places, "", spec.where, best);
+/// A bare [az-1] probably belongs to the nearest region above it.
+void report_zone_without_region(Resolver& resolver, const PlaceSpec& spec, const RegionsByLine& regions) {
+  const auto next = regions.lower_bound(spec.where);
+  const std::string region = next == regions.begin() ? "" : std::prev(next)->second;
   const std::vector<std::string_view> sections = section_names();
   const std::string_view near = text::nearest(spec.name, sections);
   resolver.decoder.error("invalid-place", spec.where,
@@ -138,11 +136,13 @@ void report_zone_without_region(Resolver& resolver, const PlaceSpec& spec) {
 }  // namespace
 
 void resolve_places(Resolver& resolver) {
+  RegionsByLine regions;
+  add_regions(resolver.spec.places, "", regions);
   for (const PlaceSpec& spec : resolver.spec.places) {
     const std::optional<model::Level> level = level_of(resolver, spec, spec.name);
     if (!level) continue;
     if (*level == model::Level::zone) {
-      report_zone_without_region(resolver, spec);
+      report_zone_without_region(resolver, spec, regions);
       continue;
     }
     add(resolver, spec, spec.name, *level, std::nullopt, {});

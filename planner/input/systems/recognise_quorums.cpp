@@ -258,13 +258,17 @@ NamedService with_hostname(const model::Service& service, const yaml::YamlValue&
           stackfile::read_pairs(keys.get("labels"))};
 }
 
-bool joins_host_network(const model::Service& service, std::span<const yaml::YamlField> networks) {
-  return std::ranges::any_of(service.networks, [&](const model::Attachment& joined) {
-    const auto entry = std::ranges::find(networks, *joined.name, &yaml::YamlField::key);
-    if (entry == networks.end()) return joined.name == "host";
-    const stackfile::StackObject network = stackfile::read_object(*entry);
-    return network.external && (network.name.is_given() ? *network.name : entry->key) == "host";
-  });
+void mark_host_networks(std::span<NamedService> services, std::span<const yaml::YamlField> networks) {
+  std::set<std::string_view> of_host{"host"};
+  for (const yaml::YamlField& entry : networks) {
+    const stackfile::StackObject network = stackfile::read_object(entry);
+    if (network.external && (network.name.is_given() ? *network.name : entry.key) == "host")
+      of_host.insert(entry.key);
+    else
+      of_host.erase(entry.key);
+  }
+  const auto is_of_host = [&](const model::Attachment& joined) { return of_host.contains(*joined.name); };
+  for (NamedService& named : services) named.on_host_network = std::ranges::any_of(named.service->networks, is_of_host);
 }
 
 std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> services,

@@ -12,8 +12,8 @@ namespace planner::systems {
 /// `keys` is a mapping that may have `hostname` and `labels`.
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack = {});
 
-/// `networks` are the top-level definitions: a stack may give the network of the host any name.
-bool joins_host_network(const model::Service& service, std::span<const yaml::YamlField> networks);
+/// Fills in NamedService::on_host_network. `networks` are the definitions of their stack.
+void mark_host_networks(std::span<NamedService> services, std::span<const yaml::YamlField> networks);
 
 /// Returns `declared` and the quorums that labels declare, each with its system if that is recognised, and then the
 /// assumed quorums in the order of their first services. Nothing is assumed of a cluster of which a service is
