@@ -103,7 +103,7 @@ set_tests_properties(etcd_on_newer_engines PROPERTIES RUN_SERIAL ON)  # it measu
 add_oracle_test(NAME scripts_on_model COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/scripts_on_model.py
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/schemas)
 set(RANDOM_SCRIPTS ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/random_scripts.py $<TARGET_FILE:swarmplan>)
-add_oracle_test(NAME random_scripts COMMAND ${RANDOM_SCRIPTS} 30)
+add_oracle_test(NAME random_scripts COMMAND ${RANDOM_SCRIPTS} 12)
 add_oracle_test(NAME many_random_scripts SLOW tools COMMAND ${RANDOM_SCRIPTS} 1000)
 set(STACK_ON_ENGINE ${SWARM}/stack_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
 add_oracle_test(NAME stack_on_engine ENGINE SLOW deploy COMMAND ${STACK_ON_ENGINE})

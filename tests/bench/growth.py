@@ -63,6 +63,8 @@ def measure(binary: str, shape: str, commands: list[str], smoke: bool) -> dict[s
                 took = least_seconds([binary, *arguments_of(command, files)], folder, 1 if smoke else 3)
                 if took is not None:
                     seconds[command].append(took)
+    if "report" in seconds and not seconds["report"]:
+        sys.exit(f"report refuses the shape {shape}")
     return seconds
 
 

@@ -48,7 +48,7 @@ def held_by_labels(count: int) -> str:
 
 def pinned_databases(workers: int) -> str:
     """The services of a spec: on each worker one that keeps a volume there."""
-    return "".join(f'[services.db{i}]\nimage = "postgres:16"\nwhere = "node.hostname == w{i}"\n'
+    return "".join(f'[services.db{i}]\nimage = "postgres:16"\nreplicas = 1\nwhere = "node.hostname == w{i}"\n'
                    f'volumes = ["data{i}:{DATA}"]\n' for i in range(workers))
 
 

@@ -21,6 +21,7 @@ managers = 1
 workers = 1
 [services.ml]
 image = "box:1"
+replicas = 1
 reserve = { generic = { gpu = 1 } }
 )";
   const Outcome outcome = run({"maintain", "-", "--engine", "29.1", "--format", "json"}, spec);

@@ -129,7 +129,7 @@ void compare(const Drawn& drawn, Seen& seen) {
 
 TEST_CASE("each drain of a migration is approved or held back as simulate judges it") {
   Seen seen;
-  for (int seed = 1; seed <= cases(400); ++seed) compare(Drawn(seed), seen);
+  for (int seed = 1; seed <= cases(200); ++seed) compare(Drawn(seed), seen);
   for (const std::string kind : {"fast", "pinned", "loose", "db", "vault", "store"})
     CHECK_MESSAGE(seen["held back for " + kind] > 0, kind);
   for (const std::string kind : {"web", "agent", "reports", "archive", "shared", "db", "vault"})

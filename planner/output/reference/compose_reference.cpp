@@ -46,7 +46,7 @@ worked example.
   later file wins. `KEY: !reset null` removes the value from earlier files, `KEY: !override VALUE` replaces it. A second YAML
   document in a file is an error: Compose merges it, deploy reads only the first.
 - `x-…` keys are left out; YAML anchors in them are expanded where they are used.
-- swarmplan reads files of at most 4 MiB, with at most 2000 entries in one mapping or list and 20,000 ports in total.
+- `swarmplan explain too-large` lists the limits on the size of the files. Past one, a command exits with 2.
 - Overlay networks get the MTU of `[network] mtu`, else the smallest MTU in `[[links]]`.
 
 Swarm cannot bind a port to 127.0.0.1, so swarmplan drops such a port rather than expose it on every address. `network_mode: none`
