@@ -74,7 +74,10 @@ using Traits = std::map<SpotIndex, std::vector<int>>;
 /// Once for each time that `spots` has a machine. It goes through the shorter of the two.
 void add_trait(const std::vector<SpotIndex>& spots, int trait, Traits& traits) {
   if (spots.size() > traits.size()) {
-    for (auto& [spot, own] : traits) own.insert(own.end(), std::ranges::equal_range(spots, spot).size(), trait);
+    for (auto& [spot, own] : traits) {
+      const auto [first, end] = std::equal_range(spots.begin(), spots.end(), spot);
+      own.insert(own.end(), at(end - first), trait);
+    }
     return;
   }
   for (const SpotIndex spot : spots)

@@ -251,6 +251,7 @@ std::vector<UpdateStuck> find_stuck(Judge& judge, const std::vector<LossLevel>& 
   std::vector<UpdateStuck> found;
   for (int task = 0; task < static_cast<int>(judge.model.services.size()); ++task) {
     if (judge.model.services[at(task)]->update_order() != "start-first") continue;
+    if (judge.questions_left <= 0 && !judge.model.question.tasks[at(task)].global) continue;  // nothing can be shown
     std::optional<UpdateStuck> stuck = stuck_after(judge, task, {});
     for (const model::Level level : {model::Level::zone, model::Level::node})
       if (!stuck) stuck = stuck_after_any(judge, task, find_level(levels, model::name_of(level)));

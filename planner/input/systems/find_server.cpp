@@ -43,7 +43,7 @@ bool may_set(const model::Service& service, std::string_view keys) {
   const std::string_view stem = keys.substr(0, keys.find('_'));  // the keys of one system begin alike
   const auto has_stem = [&](std::string_view text) {
     const auto same = [](char a, char b) { return text::lower_case(a) == b; };
-    return !std::ranges::search(text, stem, same).empty();
+    return std::search(text.begin(), text.end(), stem.begin(), stem.end(), same) != text.end();
   };
   return std::ranges::any_of(service.env,
                              [&](const model::Pair& each) { return has_stem(*each.name) || has_stem(*each.value); });
