@@ -10,13 +10,26 @@ inputs:
   sarif:
     description: File to write, for github/codeql-action/upload-sarif
     default: swarmplan.sarif
+  compare:
+    description: Arguments of `swarmplan report`, such as `cluster.toml stack.yml`; the job fails if that report gets worse
+    default: ''
+  base:
+    description: The commit to compare with
+    default: ${{ github.event.pull_request.base.sha }}
 runs:
   using: composite
   steps:
     - name: Install swarmplan
       shell: bash
       run: '"$GITHUB_ACTION_PATH/release/install_on_runner"'
+    - name: Compare with the base
+      shell: bash
+      env:
+        COMPARE: ${{ inputs.compare }}
+        BASE: ${{ inputs.base }}
+      run: '"$GITHUB_ACTION_PATH/release/compare_with_base"'
     - name: Lint
+      if: ${{ !cancelled() }}
       shell: bash
       env:
         PATHS: ${{ inputs.paths }}

@@ -53,6 +53,7 @@ struct ReportArguments {
   planner::model::PlaceLabels places;  // of a dump
   std::optional<int> within;           // largest cut sets to list
   bool details = false;
+  std::string against;                 // the JSON report to compare with; empty: none
   std::string root;                    // as in PlanArguments
   FailOn fail_on = FailOn::never;
   VariableArguments variables;

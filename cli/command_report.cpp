@@ -1,12 +1,14 @@
-// report: prints what the layout survives.
+// report: prints what the layout survives, or what changed since an earlier report.
 #include <algorithm>
 
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
+#include "cli/input_text.hpp"
 #include "cli/judged_input.hpp"
 #include "cli/lint_steps.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/pipeline/plan.hpp"
+#include "planner/output/report/report_changes.hpp"
 
 namespace cli {
 namespace {
@@ -36,10 +38,38 @@ bool has_lint_settings(planner::lint::LintInput input, const planner::text::Sour
   }
 }
 
+planner::report::ReportSummary read_earlier_report(const ReportArguments& arguments, Streams& streams) {
+  if (arguments.format == "html")
+    throw Error(ExitCode::bad_input, Message("--against prints text, json or markdown, and not html"));
+  planner::report::SummaryReading reading = planner::report::read_report(read_text(arguments.against, streams));
+  if (!reading.summary)
+    throw Error(ExitCode::bad_input,
+                Message("{}: --against needs the output of `swarmplan report --format json`, but {}",
+                        shown_name(arguments.against), reading.error));
+  return std::move(*reading.summary);
+}
+
+/// Returns whether nothing got worse.
+bool print_changes(const planner::report::ReportSummary& earlier, const std::string& report,
+                   const ReportArguments& arguments, Streams& streams) {
+  const std::optional<planner::report::ReportSummary> now = planner::report::read_report(report).summary;
+  if (!now)
+    throw Error(ExitCode::bad_input,
+                Message("the Swarm has no leader, so there is nothing to compare; run `swarmplan report` without "
+                        "--against for the steps to take"));
+  const planner::report::ReportChanges changes = planner::report::compare_reports(earlier, *now);
+  const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
+  print(streams, planner::report::print_changes(changes, arguments.against, arguments.format, columns),
+        arguments.format == "text" ? Look::report : Look::plain);
+  return !changes.worse();
+}
+
 ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) {
+  std::optional<planner::report::ReportSummary> earlier;
+  if (!arguments.against.empty()) earlier = read_earlier_report(arguments, streams);
   planner::text::Sources read;
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");
-  const std::string emitter = "report-" + arguments.format + (details ? "-details" : "");
+  const std::string emitter = earlier ? "report-json" : "report-" + arguments.format + (details ? "-details" : "");
   planner::model::InputFiles files = input.files(read, arguments.variables, arguments.places, arguments.root);
   planner::lint::LintInput asked = lint_input_of(input);
   asked.fixes = arguments.format == "json" || arguments.format == "html";  // the others only count those findings
@@ -56,6 +86,8 @@ ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments
       planner::pipeline::print(input.layout.text, input.layout.name, emitter, files, arguments.within,
                                streams.columns_out.value_or(planner::text::kPageWidth), lint_stacks);
   if (!printed.valid) return report_invalid(printed.findings, read, streams);
+  if (earlier && !print_changes(*earlier, printed.content, arguments, streams)) return ExitCode::check_failed;
+  if (earlier) return exit_code_of(printed.findings, arguments.fail_on);
   if (arguments.format == "text")
     print(streams, printed.content, Look::report);
   else

@@ -144,6 +144,8 @@ void add_report(Options& options, Arguments& arguments) {
   options.push_back(choice("--format", report.format, kFormat, {"text", "json", "markdown", "html"}));
   options.push_back({"--details", &report.details, "",
                      "Also print latency, failure rates, links, edges, capacity and the steps for an outage"});
+  options.push_back({"--against", &report.against, "FILE",
+                     "Print only what changed since this JSON report, and exit with 1 if something got worse"});
   options.push_back({"--within", &report.within, "K", "List only cut sets of at most K losses"});
   add_root(options, report.root);
   add_fail_on(options, report.fail_on);
@@ -483,13 +485,14 @@ void add_fmt(Options& options, Arguments& arguments) {
 }
 
 void add_schema(Options& options, Arguments& arguments) {
-  options.push_back(choice(
-      "WHAT", std::get<SchemaArguments>(arguments).what,
-      "cluster: JSON Schema of a spec; report, simulate, rehearse, lint, drift, suggest, migrate, maintain: JSON Schema of "
-      "their JSON output; "
-      "reference: spec reference in Markdown; compose: compose file reference in Markdown; man: manual page",
-      {"cluster", "report", "simulate", "rehearse", "lint", "drift", "suggest", "migrate", "maintain", "reference", "compose",
-       "man"}));
+  options.push_back(
+      choice("WHAT", std::get<SchemaArguments>(arguments).what,
+             "cluster: JSON Schema of a spec; report, simulate, rehearse, lint, drift, suggest, migrate, maintain: "
+             "JSON Schema of "
+             "their JSON output; "
+             "reference: spec reference in Markdown; compose: compose file reference in Markdown; man: manual page",
+             {"cluster", "report", "changes", "simulate", "rehearse", "lint", "drift", "suggest", "migrate", "maintain",
+              "reference", "compose", "man"}));
 }
 
 void add_completion(Options& options, Arguments& arguments) {
@@ -547,6 +550,7 @@ constexpr Example kReport[] = {
     {"report --stack edge=traefik.yml --stack shop=stack.yml", "separate stacks that work together", 0},
     {"report cluster.toml --details", "also latency, links, capacity and the steps for an outage", 0},
     {"report cluster.toml --format json", "the same for programs", 0},
+    {"report cluster.toml --against before.json", "what changed since that JSON report", 0},
     {"report cluster.toml --format html >report.html", "a page on which a click fails a place", 0},
     {"report --live", "the running Swarm that the docker client reaches", 0}};
 constexpr Example kLint[] = {{"lint cluster.toml", "risks in the layout", 10},

@@ -33,11 +33,12 @@ room(planner/analysis/placement USES docker HOT filters map_order scheduler spre
 room(planner/analysis/capacity USES graph stackfile HOT capacity_losses)
 room(planner/analysis/application USES quorum capacity)
 room(planner/analysis/failure USES chance placement capacity application HOT zone_tally)
+room(planner/analysis/availability USES chance application)
 room(planner/analysis/distribution USES failure HOT distribution even_spread partial)
 room(planner/analysis/edges USES failure HOT outage way_home)
 room(planner/analysis/geodns USES edges)
 room(planner/analysis/residency USES capacity)
-room(planner/analysis/fixes USES distribution residency)
+room(planner/analysis/fixes USES availability distribution residency)
 room(planner/analysis/migration USES drift failure)
 
 # Facts become findings.

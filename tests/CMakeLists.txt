@@ -239,6 +239,7 @@ foreach(name random_moves random_advice)
 endforeach()
 
 add_oracle_test(NAME follow_advice COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/journey/follow_advice.py $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME pull_requests COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/release/pull_requests.py $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME recipe_scripts COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/recipes/inline_scripts.py)
 
 # The optimum of suggest against CBC, a solver for integer programs.

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "planner/analysis/application/lost_data.hpp"
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/capacity/capacity.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
@@ -11,6 +12,7 @@
 #include "planner/analysis/edges/endpoints.hpp"
 #include "planner/analysis/edges/judge_edges.hpp"
 #include "planner/analysis/failure/limits.hpp"
+#include "planner/analysis/fixes/availability_after.hpp"
 #include "planner/analysis/fixes/fixes.hpp"
 #include "planner/analysis/fixes/shared_folders.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
@@ -58,8 +60,11 @@ struct Facts {
   distribution::AllAdvice advice = {};         // where the managers and the members of data quorums should be
   application::Application application;        // what stops each part; of a running Swarm from now on
   application::Verdict verdict;
+  std::vector<application::DataLostByLevel> lost_data;  // only for who prints it
   fixes::Fixes fixes;  // of the weak parts
   fixes::SharedFolders unless_shared;
+  std::optional<availability::Availability> availability;  // nullopt without failure rates
+  std::optional<fixes::AvailabilityAfter> after_fixes;     // the same
 
   fixes::Judged judged() const { return {cluster, stack, application, verdict}; }
 };

@@ -53,6 +53,9 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   cluster.topology = in.layout.topology;
   cluster.links = in.layout.links;
   cluster.network = in.layout.network;
+  cluster.node_p = in.layout.node_p;
+  cluster.node_failures_per_year = in.layout.node_failures_per_year;
+  cluster.goals.availability = in.layout.goals.availability;
   cluster.goals.application = in.layout.goals.application;
   cluster.quorums = quorums_of(in.stack, in.layout.quorums);
   const std::vector<systems::NamedService> named = named_services(in.stack);
@@ -72,6 +75,8 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   cluster.hazards = hazards_of(run_rules({.files = {&in, 1}}, harms_service), facts.stack.services);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
+  if (in.layout.goals.availability && in.layout.written.availability)
+    facts.availability = availability::find_availability(cluster, facts.application);
   cluster.as_written.emplace();
   cluster.objects = facts.stack.definitions;
   cluster.shared = facts.stack.shared;

@@ -67,7 +67,7 @@ TEST_CASE("a client that names one member stops with it, unless it learns the ot
              {kSentinels + kRedis + web("redis://redis1"), "stops", "stops"},
              {kSentinels + kRedis + web("redis1:6379 sentinel1:26379 sentinel2:26379"), "recovers", "recovers"},
              {members("kafka", kThree, kafka("")) + web("kafka1:9092"), "recovers", "recovers"},
-             {"  db: {image: postgres, deploy: {replicas: 0}}\n" + web("db:5432"), "unknown", "unknown"}});
+             {"  db: {image: postgres, deploy: {replicas: 0}}\n" + web("db:5432"), "stops", "stops"}});
   const GivenStack given(patroni + web("postgres://pg1:5432/shop"));
   CHECK(has(GivenStack::words({"report", "stack.yml"}), "Give them all members, or a proxy"));
 }

@@ -10,7 +10,7 @@
 #include "tests/cli/outcome.hpp"
 
 namespace cli::test {
-inline namespace maintain_inputs_test {
+namespace maintain_inputs_test {
 namespace {
 
 using Json = nlohmann::json;

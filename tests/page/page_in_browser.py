@@ -3,6 +3,7 @@ page_under_node.py compares what the script computes, on many more layouts.
 
 Usage: page_in_browser.py SWARMPLAN [SETS OF CLICKS FOR EACH LAYOUT]
 Exits with 77 where Chromium is missing."""
+import base64
 import collections
 import json
 import pathlib
@@ -45,6 +46,13 @@ SHOWN = """() => {
     command: document.querySelector("#command").textContent,
     address: location.href,
   };
+}"""
+CUT_OFF = """() => {
+  for (const folded of document.querySelectorAll("details")) folded.open = true;
+  const sticksOut = (each) => each.getBoundingClientRect().right > innerWidth + 1;
+  const scrolls = (each) => each.matches(".scrolls") && each.scrollWidth > each.clientWidth + 1;
+  return [...document.querySelectorAll("main *")].filter((each) => sticksOut(each) || scrolls(each))
+    .map((each) => each.outerHTML.slice(0, 80));
 }"""
 
 
@@ -190,6 +198,29 @@ def check_good_and_bad(browser, folder):
         assert all(good != bad for good, bad in zip(*looks, strict=True)), looks
 
 
+def check_for_who_decides(browser, folder):
+    """The first screen has the verdict, the figures and the first fix, nothing in green contradicts it, and it prints short."""
+    spec = folder / "rated.toml"
+    spec.write_text('[availability]\nnode = { mtbf = "1y", mttr = "2h" }\n'
+                    + "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc"))
+    page = page_of(spec, folder, STACK)
+    for width, height in ((390, 844), (1280, 800)):
+        browser.resize(width, height)
+        browser.open(page)
+        seen = browser.evaluate("""() => [...document.querySelectorAll("p")]
+            .filter((each) => each.checkVisibility() && each.getBoundingClientRect().bottom < innerHeight)
+            .map((each) => each.textContent).join(" ")""")
+        assert all(words in seen for words in ("THE APPLICATION", "Availability: 99.", "Data: if", "1. ")), seen
+    marks = browser.evaluate("""() => [...document.querySelectorAll("#try [data-fate], #verdict")]
+        .map((each) => getComputedStyle(each).getPropertyValue("--sign"))""")
+    assert marks and not any("✓" in mark for mark in marks), marks
+    assert "keeps working" not in browser.evaluate(SHOWN)["verdict"]
+    findings = browser.evaluate("""() => [...document.querySelectorAll(".findings li")].map((each) => each.checkVisibility())""")
+    assert findings and not any(findings)
+    sheets = re.findall(rb"/Type\s*/Page\b", base64.b64decode(browser.call("Page.printToPDF")["data"]))
+    assert 1 <= len(sheets) <= 2, len(sheets)
+
+
 def check_hostile_names(browser, folder):
     nodes = [(name, f"z{number % 3}", number < 3, True) for number, name in enumerate(HOSTILE)]
     nodes += [(f"w{number}", name, False, True) for number, name in enumerate(HOSTILE)]
@@ -215,14 +246,11 @@ def check_small_and_plain(browser, folder):
     for layout in (*LAYOUTS, folder / "one.toml", folder / "headless.toml"):
         browser.open(page_of(layout, folder))
         assert browser.evaluate("() => document.documentElement.scrollWidth") <= 360, layout
+        assert browser.evaluate(CUT_OFF) == [], (layout, browser.evaluate(CUT_OFF))
         assert not browser.troubles(), browser.troubles()
     for inputs in ((SHOP, folder), (STACK, folder), (eight_nodes(folder), folder, STACK)):
         browser.open(page_of(*inputs))
-        head, right, width = browser.evaluate("""() => {
-          const cell = document.querySelector(".losses th:nth-child(2)");
-          return [cell.textContent, cell.getBoundingClientRect().right, document.documentElement.scrollWidth];
-        }""")
-        assert head == "application" and right <= 340 and width <= 360, (inputs, head, right, width)
+        assert browser.evaluate(CUT_OFF) == [], (inputs, browser.evaluate(CUT_OFF))
     browser.call("Emulation.setScriptExecutionDisabled", value=True)
     browser.open(page_of(SHOP, folder))
     browser.call("Emulation.setScriptExecutionDisabled", value=False)
@@ -242,7 +270,7 @@ def main():
         for layout in (*LAYOUTS, dump_of("damaged.json", nodes, folder)):
             check_clicks(browser, layout, folder, sets, seen)
         for check in (check_address_and_keyboard, check_suggestion, check_dependencies, check_good_and_bad,
-                      check_hostile_names, check_small_and_plain):
+                      check_for_who_decides, check_hostile_names, check_small_and_plain):
             check(browser, folder)
     print(f"{sets} sets of clicks on each of {len(LAYOUTS) + 1} layouts agree with simulate: {dict(seen)}")
     assert seen.keys() >= {"kept", "lost", "partitions", "shares", "dark edges", "works", "stops"}

@@ -33,5 +33,14 @@ rehearse() {
   jq -r '.never_up // (.drills[] | "\(.drill): \(.application.summary)")' "$work/result"
 }
 
+# expect_lost PART WHAT INPUT…: the report on these inputs says that the part loses WHAT with a zone. Only if that is not
+# "none" may the last rehearsal have counted lost writes.
+expect_lost() {
+  local said
+  said=$("$swarmplan" report "${@:3}" --format json | jq -r --arg id "$1" '.application.parts[] | select(.id == $id).data_lost.zone')
+  [[ $said == "$2" ]] || fail "the report says that $1 loses $said with a zone, not $2"
+  [[ $said != none ]] || expect 'all(.drills[].application; .lost == 0)'
+}
+
 # expect FILTER: jq must find it true of the last result.
 expect() { jq -e "$1" "$work/result" >/dev/null || fail "this does not hold: $1"; }

@@ -93,7 +93,7 @@ def github(work, sample, packages, environment):
         action = yaml.safe_load(file)
     inputs = {name: str(given.get("default", "")) for name, given in action["inputs"].items()}
     must(set(action_step["with"]) <= set(inputs), "the page uses an input that action.yml lacks")
-    inputs.update(action_step["with"])
+    inputs.update(action_step["with"], base="")  # as for a push; pull_requests.py has the comparison
     path_file = os.path.join(work, "github_path")
     environment = {**environment, "GITHUB_ACTION_PATH": here, "GITHUB_SERVER_URL": serve(web), "GITHUB_PATH": path_file,
                    "RUNNER_TEMP": os.path.join(work, "runner")}

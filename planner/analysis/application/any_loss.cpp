@@ -205,7 +205,8 @@ bool AnyJudge::always_restarts() const {
       safe += group.count;
   }
   const Part* swarm = find_part(application_, Kind::swarm);
-  return safe >= part_.needs && swarm != nullptr &&
+  if (safe < part_.needs || swarm == nullptr) return false;
+  return application_.assumes_quorum ||
          outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Often::never;
 }
 

@@ -70,11 +70,12 @@ struct Group {
   std::vector<Branch> branches;       // disjoint; Swarm chooses among them
   /// Lost members work again on one of these spots if one is left and the managers keep their quorum. Nullopt: never.
   std::optional<SetIndex> restarts_on = {};
-  std::optional<Room> room = {};        // nullopt: every spot always has room
-  int attempts = 0;                     // restarts that its policy still allows; 0: any number
-  RestartWaits waits = {};              // what its settings add to a restart
-  bool holds_volume = false;            // a task on a dead node keeps a cluster volume from its replacement
-  std::vector<SpotIndex> servers = {};  // of its network storage: all members stop with one of these
+  std::optional<Room> room = {};                    // nullopt: every spot always has room
+  int attempts = 0;                                 // restarts that its policy still allows; 0: any number
+  RestartWaits waits = {};                          // what its settings add to a restart
+  bool holds_volume = false;                        // a task on a dead node keeps a cluster volume from its replacement
+  std::vector<SpotIndex> servers = {};              // of its network storage: all members stop with one of these
+  stackfile::Reach reach = stackfile::Reach::node;  // of the data of its members; `node` also if it is in memory
 };
 
 enum class Kind { swarm, entry, quorum, service, database, storage };
@@ -198,6 +199,11 @@ struct Part {
     return required || (!is_member() && (optional == model::Optional::tool ||
                                          (kind == Kind::quorum && optional != model::Optional::no)));
   }
+  /// A cache or a queue without a volume, of which nobody has said that it may start empty.
+  bool keeps_data_in_memory() const {
+    return kind == Kind::service && (store || importance == Importance::store) &&
+           data.reach == stackfile::Reach::none && data.what.empty();
+  }
   /// The service hosts of a decentralized plan.
   bool is_hosts() const { return stands_for_all && tie == Tie::no_swarm; }
   /// The loss of any member interrupts it, for a time that is not known: after one failover each may be the primary.
@@ -210,7 +216,8 @@ struct Links;  // links_after.hpp
 
 struct Application {
   /// In the order of Kind. The Swarm is missing in a decentralized plan; the entry, the database
-  /// and the storage are always there, checked or not. Jobs, stand-ins and services with 0 replicas are left out.
+  /// and the storage are always there, checked or not. Jobs and stand-ins are left out, and so are services with 0
+  /// replicas that the application does not need.
   std::vector<Part> parts;
 
   IndexedVector<SpotIndex, Spot> spots;
@@ -222,6 +229,8 @@ struct Application {
   /// By place: the nodes of a running Swarm that may be in it, because no label says where they are.
   IndexedVector<model::PlaceIndex, std::shared_ptr<const SpotRuns>> maybe_in;
   std::shared_ptr<Links> links;  // null: every place reaches every other
+
+  bool assumes_quorum = false;  // tasks restart even if the managers lose their quorum; for who counts that loss apart
 
   double restart_s = 0;              // at most, from a loss until its tasks start elsewhere, without Group::waits
   double restart_new_leader_s = 0;   // the same if the loss takes the leader

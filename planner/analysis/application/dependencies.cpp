@@ -95,7 +95,7 @@ void PartLinker::name_parts() {
       roles_[part->second] = &cluster_.roles[i];
 }
 
-/// Jobs of Swarm and services without replicas are no parts.
+/// Jobs of Swarm and optional services without replicas are not parts.
 void PartLinker::add_named(const std::vector<std::string>& names, std::vector<std::size_t>& to) const {
   for (const std::string& name : names)
     if (const auto service = services_.find(name); service != services_.end())

@@ -56,6 +56,7 @@ class PartFinder {
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
 
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
+  void add_scaled_to_zero(const model::Service& declared);
   void add_voting_services(const model::DataQuorum& quorum, Part& part);
   void add_outside_members(const model::DataQuorum& quorum, Part& part);
   void finish(Part part, std::string_view members);
@@ -154,6 +155,7 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
   if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
+  if (data.reach != stackfile::Reach::none) tasks.group.reach = data.reach;
   add_held_volume(data.held, tasks);
   add_doubts(service, data, tasks, part);
   if (hazard != nullptr) apply_hazard(*hazard, tasks.seen, tasks.group, part);
@@ -281,9 +283,25 @@ void PartFinder::add_quorum(std::size_t index) {
   finish(std::move(part), "members");
 }
 
+void PartFinder::add_scaled_to_zero(const model::Service& declared) {
+  const std::size_t number = at(&declared - cluster_.services.data());
+  const bool optional = !cluster_.roles.empty() && cluster_.roles[number].optional != model::Optional::no;
+  if (optional || quorum_of_.contains(declared.name)) return;
+  const std::string_view declaration =
+      cluster_.live || cluster_.as_written ? "the label swarmplan.optional=true" : "`optional = true`";
+  Part part = unchecked(new_part(declared.name, Kind::service), Gap::idle, "it has 0 replicas");
+  part.hazard = {
+      .service = declared.name,
+      .harm = model::Harm::start,
+      .kind = text::Bearing::Kind::certain,
+      .why = part.not_checked,
+      .fix = fmt::format("give it replicas, or say with {} that the application works without it", declaration)};
+  application_.parts.push_back(std::move(part));
+}
+
 void PartFinder::add_service(const model::Service& declared) {
-  if (declared.placeholder || declared.is_job() || (!on_hosts() && !declared.is_global() && declared.count() == 0))
-    return;
+  if (declared.placeholder || declared.is_job()) return;
+  if (!on_hosts() && !declared.is_global() && declared.count() == 0) return add_scaled_to_zero(declared);
   Part part = new_part(declared.name, Kind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
   const bool votes = part.is_member() && cluster_.quorums[*part.quorum].has_own_seats();

@@ -139,7 +139,7 @@ std::optional<double> Judge::restart_time() const {
   const Part* swarm = find_part(application, Kind::swarm);
   if (swarm == nullptr) return std::nullopt;
   const Outcome managers = Judge{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
-  if (managers.stops()) return std::nullopt;
+  if (managers.stops() && !application.assumes_quorum) return std::nullopt;
   const bool same_leader = managers.left == swarm->up && !loss.partition;
   return same_leader ? application.restart_s : application.restart_new_leader_s;
 }

@@ -55,6 +55,7 @@ class Surveyor {
   void note(const Part& part, const Outcome& outcome, const std::string& level, const Losable& lost);
   using Machines = std::vector<std::pair<Losable, Outcome>>;
   Machines fatal_machines(const Part& part, Often stops) const;
+  void add_states(const std::string& level, std::vector<State> of_parts);
   void survey_nodes();
   void survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all);
   void survey_domains();
@@ -100,15 +101,23 @@ Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const
   return fatal;
 }
 
+void Surveyor::add_states(const std::string& level, std::vector<State> of_parts) {
+  State worst = State::works;
+  for (std::size_t i = 0; i < of_parts.size(); ++i)
+    if (application_.parts[i].required) worst = std::max(worst, of_parts[i]);
+  verdict_.states.emplace_back(level, worst);
+  verdict_.states_of_parts.push_back(std::move(of_parts));
+}
+
 void Surveyor::survey_nodes() {
   const std::string level(model::name_of(model::Level::node));
   const std::vector<AnyOutcome> outcomes = outcomes_of_any(application_, topology_, {{level, 1}}, alike_);
   std::map<std::size_t, Machines> fatal;
-  State worst = State::works;
+  std::vector<State> worst;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     Part& part = application_.parts[i];
     const AnyOutcome& any = outcomes[i];
-    if (part.required) worst = std::max(worst, any.worst.state);
+    worst.push_back(any.worst.state);
     if (!part.checked() || any.worst.promised()) continue;
     if (!any.worst.stops()) {
       note(part, any.worst, level, any.witness.empty() ? Losable() : any.witness.front());
@@ -117,7 +126,7 @@ void Surveyor::survey_nodes() {
     const auto [found, fresh] = fatal.try_emplace(alike_[i]);
     if (fresh) found->second = fatal_machines(part, any.stops);
     for (const auto& [machine, outcome] : found->second) {
-      if (part.required) worst = std::max(worst, outcome.state);
+      worst[i] = std::max(worst[i], outcome.state);
       if (part.fatal_nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
       if (const auto node = application_.spots[machine.spot].node) part.fatal_nodes.push_back(*node);
     }
@@ -130,13 +139,13 @@ void Surveyor::survey_nodes() {
     part.fatal_nodes.assign(nodes.begin(), nodes.end());
   }
   verdict_.any_node = hits_of(application_, outcomes);
-  verdict_.states.emplace_back(level, worst);
+  add_states(level, std::move(worst));
 }
 
 /// `machines` is -1 for a domain without any spot.
 void Surveyor::survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all) {
   LevelLosses losses{level, {}};
-  State worst = State::works;
+  std::vector<State> worst(application_.parts.size(), State::works);
   int domains = 0;
   for (const model::DomainIndex index : topology_.domains.indices()) {
     const model::FailureDomain& domain = topology_.domains[index];
@@ -149,16 +158,17 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
     if (whole) verdict_.whole.push_back(index);
     if (counts && !whole) losses.domains.emplace_back(index, Hits());
     const LossJudge judge(application_, loss);
-    for (Part& part : application_.parts) {
+    for (std::size_t i = 0; i < worst.size(); ++i) {
+      Part& part = application_.parts[i];
       const Outcome outcome = judge.outcome_of(part);
       if (part.checked() && outcome.stops()) part.fatal.push_back(index);
-      if (counts && part.required) worst = std::max(worst, outcome.state);
+      if (counts) worst[i] = std::max(worst[i], outcome.state);
       if (!counts || whole) continue;
       add_hit(part, outcome, losses.domains.back().second);
       note(part, outcome, level, {index});
     }
   }
-  if (domains > 1) verdict_.states.emplace_back(level, worst);
+  if (domains > 1) add_states(level, std::move(worst));
   if (!losses.domains.empty()) verdict_.levels.push_back(std::move(losses));
 }
 

@@ -50,7 +50,8 @@ struct Verdict {
 
   /// The worst state of any required part after one loss: of a node, and of each level that has several domains.
   std::vector<std::pair<std::string, State>> states;
-  const Part* weakest = nullptr;  // null if nothing is worse than State::recovers
+  std::vector<std::vector<State>> states_of_parts;  // for each of `states`, the same for each part
+  const Part* weakest = nullptr;                    // null if nothing is worse than State::recovers
 
   // Each required part is in one of these.
   std::vector<const Part*> stopped;    // even before a loss

@@ -148,6 +148,9 @@ void add_application(const model::Cluster& cluster, const application::Applicati
       simulation.quorums.push_back(
           {part.id, part.members, outcome.left, part.needs, !outcome.stops(), simulation.parts.size()});
     simulation.parts.push_back(outcome);
+    simulation.data_lost.emplace_back();
+    if (application::has_data(cluster, part))
+      simulation.data_lost.back() = application::data_lost(cluster, application, part, loss);
   }
   simulation.application = application::application_after(application, simulation.parts);
   simulation.heartbeat_risk = application::heartbeat_risk_of(cluster, application, loss);

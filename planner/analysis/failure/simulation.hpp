@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "planner/analysis/application/heartbeat_risk.hpp"
+#include "planner/analysis/application/lost_data.hpp"
 #include "planner/analysis/application/verdict.hpp"
 #include "planner/analysis/failure/failure.hpp"
 #include "planner/analysis/failure/reach.hpp"
@@ -51,8 +52,9 @@ struct Simulation {
   std::vector<PlaceAfter> places;     // every group, region, zone and rack
   std::vector<GoalAfter> goals;
   // add_application fills in these.
-  std::vector<application::Outcome> parts = {};  // in the order of Application::parts
-  std::vector<DataQuorumAfter> quorums = {};     // those that are checked
+  std::vector<application::Outcome> parts = {};                      // in the order of Application::parts
+  std::vector<std::optional<application::DataLost>> data_lost = {};  // for each of these; nullopt: it has no data
+  std::vector<DataQuorumAfter> quorums = {};                         // those that are checked
   application::ApplicationAfter application = {};
   std::vector<std::vector<const application::Part*>> blocked_by = {};  // as `parts`: what each uses, and stops
   std::optional<application::HeartbeatRisk> heartbeat_risk = {};

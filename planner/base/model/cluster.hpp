@@ -54,6 +54,12 @@ struct StatedTime {
   text::SourceRange where;
 };
 
+/// "The application is up for at least this share of the time."
+struct AvailabilityGoal {
+  double percent = 0;
+  text::SourceRange where;
+};
+
 struct Goals {
   std::vector<SurvivalGoal> survive;
   bool levels_stated = false;  // `survive` is written
@@ -62,6 +68,7 @@ struct Goals {
   std::optional<MaxManagers> max_managers;
   std::optional<StatedTime> commit_latency;  // of one change, with the worst leader
   std::optional<StatedTime> downtime;        // expected minutes a year without a quorum
+  std::optional<AvailabilityGoal> availability;
   std::vector<EdgeGoal> edges;
   std::optional<StatedTime> edge_rtt;  // round trip from each edge to the home that serves it
 };
@@ -151,6 +158,7 @@ struct Cluster {
   std::vector<Link> links;                 // in the order of the spec; empty: every place reaches every other
   std::vector<MeasuredRtt> measured_rtts;  // [latency], in the order of the spec
   std::optional<double> node_p;            // unavailability of each node alone; nullopt: not stated
+  double node_failures_per_year = 0;       // 0: the spec gives no mtbf
   std::vector<Service> services;           // as declared; placeholders if the spec has none
   std::vector<ComposeFile> compose;        // the services come from these files, in this order
   ComposeObjects objects;                  // defined in them

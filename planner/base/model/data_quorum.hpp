@@ -16,6 +16,15 @@ struct OutsideMember {
   std::optional<NodeIndex> node;
 };
 
+/// Which members have a write when its client is told that it is done. Later values are safer.
+enum class Replication {
+  unknown,       // a file, a command or the client decides
+  no_data,       // the members only vote
+  asynchronous,  // the primary alone
+  standbys,      // the primary and DataQuorum::synchronous_standbys others
+  majority,      // more than half; with DataQuorum::copies, enough for each loss after which it still works
+};
+
 struct DataQuorum {
   std::string id;
   std::vector<std::string> services;   // names as in Cluster::services; every task of these is a member
@@ -46,6 +55,9 @@ struct DataQuorum {
   std::string doubt = {};                    // why nothing is promised once a member is lost, a clause
   std::vector<std::string> bystanders = {};  // services of its cluster that count for nothing, such as observers
   std::vector<std::string> uses = {};        // ids of the quorums without which it does not work
+  Replication replication = Replication::unknown;
+  int synchronous_standbys = 0;
+  int copies = 0;  // of the piece of its data that has the fewest; 0: each member has all data
 
   /// How many of so many members are enough, whichever they are.
   int needed_of(int count) const {

@@ -22,8 +22,8 @@ struct Condition {
 };
 
 struct Hazard {
-  std::string rule;
-  std::string service;  // as in Cluster::services; empty: the whole application
+  std::string rule = {};  // empty if the judge finds it by itself
+  std::string service;    // as in Cluster::services; empty: the whole application
   Harm harm = Harm::none;
   text::Bearing::Kind kind = text::Bearing::Kind::condition;  // or doubt, or certain
   Condition condition = {};                                   // of a condition

@@ -26,6 +26,7 @@ struct ServiceRole {
   bool cache = false;      // a store that usually holds nothing that cannot be made again
   bool server = false;     // of a replicated system, also if it runs alone
   bool routed = false;     // its labels ask a proxy for requests, which may be in another stack
+  bool makes_backups = false;
   Sealed sealed = Sealed::no;
   std::string doubt = {};  // why its labels cannot be followed, a clause; may be empty
 };

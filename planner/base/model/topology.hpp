@@ -104,6 +104,7 @@ struct FailureDomain {
   text::SourceRange where;
   std::vector<PlaceIndex> whole_places = {};  // places that a declared domain contains completely; sorted
   std::optional<double> p = {};               // unavailability, 0 … 1; nullopt: not stated, never fails
+  double failures_per_year = 0;               // 0: the spec gives no mtbf
 };
 
 struct Topology {

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 
 namespace planner::text {
 
@@ -68,6 +69,23 @@ std::string minutes(double minutes) {
   if (minutes < 100) return fmt::format("{:.2g} min", minutes);
   if (minutes < 48 * 60) return fmt::format("{:.1f} h", minutes / 60);
   return fmt::format("{:.0f} days", minutes / (24 * 60));
+}
+
+std::string downtime(double minutes) {
+  constexpr double kMinutesPerDay = 24 * 60;
+  if (minutes * 60 < 1) return "less than 1 s";
+  if (minutes < 1) return fmt::format("{:.0f} s", minutes * 60);
+  if (minutes < 10) return fmt::format("{:.2g} min", minutes);
+  if (minutes < 2 * kMinutesPerDay) return fmt::format("{:.0f} min", minutes);
+  return fmt::format("{:.3g} days", minutes / kMinutesPerDay);
+}
+
+std::string percentage(double percent) {
+  constexpr int kMostDecimals = 7;
+  if (percent <= 0 || percent >= 100) return fmt::format("{:.0f} %", percent);
+  const int decimals = std::clamp(1 - static_cast<int>(std::floor(std::log10(100 - percent))), 1, kMostDecimals);
+  const double scale = std::pow(10, decimals);
+  return fmt::format("{:.{}f} %", std::floor(percent * scale) / scale, decimals);
 }
 
 std::string shortened(std::string_view name) {

@@ -36,6 +36,13 @@ std::string milliseconds(double ms);
 /// "3 s", "63 min", "7.2 h", "3 days": minutes in the most readable unit.
 std::string minutes(double minutes);
 
+/// "242 min", "3.4 min", "20 s", "5.2 days": a time of downtime. Up to two days it stays in minutes, which are easy to
+/// compare.
+std::string downtime(double minutes);
+
+/// "99.954 %": rounded down, so that it never promises more, with two digits after the nines.
+std::string percentage(double percent);
+
 /// A name for messages: at most 100 bytes of complete characters, then "…".
 std::string shortened(std::string_view name);
 

@@ -233,6 +233,13 @@ void find_advice(rules::Facts& facts, const Ask& ask) {
   }
 }
 
+void judge_availability(rules::Facts& facts, const Ask& ask) {
+  const model::Cluster& cluster = facts.cluster;
+  if (!cluster.written.availability || (!ask.chance && !cluster.goals.availability)) return;
+  facts.availability = availability::find_availability(cluster, facts.application);
+  if (ask.chance) facts.after_fixes = fixes::availability_after(facts.judged(), facts.fixes, facts.advice.managers);
+}
+
 /// After the capacity, which knows the losses that leave too little room.
 std::vector<failure::ServiceLoss> judge_service_losses(const rules::Facts& facts) {
   if (facts.dump && live::nothing_runs(*facts.dump)) return {};
@@ -270,6 +277,9 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.findings) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up
   if (ask.findings) find_advice(facts, ask);
+  if (ask.findings) judge_availability(facts, ask);
+  if (ask.findings && ask.chance)
+    facts.lost_data = application::find_lost_data(facts.cluster, facts.application, facts.verdict);
   if (facts.cluster.as_written) {
     report.findings = ask.linted;
     if (ask.findings) add_missed_goals(facts, report.findings);

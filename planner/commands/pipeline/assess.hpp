@@ -11,6 +11,7 @@
 //     find_hazards     stack → what the rules know that keeps a service from starting, being reached or coming back
 //   6 judge_fitting    whether the tasks fit, where their requests and data go, what stops each part of the application
 //     find_advice      the best places for managers and members, and a tried fix for each weak part
+//     judge_availability   the minutes a year that the application is down, now and with those fixes
 //   7 run_rules        facts → findings
 //   8 judge_stack      stack → findings, as on a user's own stack file
 #include <optional>
@@ -28,7 +29,7 @@ namespace planner::pipeline {
 struct Ask {
   bool quorum = true;         // majority, cut sets, goals
   bool figures = true;        // links and latency
-  bool chance = true;         // probability of losing the quorum; false: only if a goal needs it
+  bool chance = true;         // probabilities and lost data; false: only what a goal needs
   bool stack = true;          // the stack, and what deploy refuses in it
   bool findings = true;       // rules, edges, and whether all tasks fit; needs all of the above
   bool services = false;      // what the worst losses do to the services, for who prints it

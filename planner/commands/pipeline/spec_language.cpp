@@ -1,5 +1,6 @@
 #include "planner/commands/pipeline/spec_language.hpp"
 
+#include "embedded/changes.schema.json.hpp"
 #include "embedded/drift.schema.json.hpp"
 #include "embedded/lint.schema.json.hpp"
 #include "embedded/maintain.schema.json.hpp"
@@ -24,6 +25,7 @@ Formatted format(std::string_view text, std::string_view file) {
 
 std::string schema(std::string_view what) {
   if (what == "report") return embedded::report_schema_json;
+  if (what == "changes") return embedded::changes_schema_json;
   if (what == "simulate") return embedded::simulate_schema_json;
   if (what == "rehearse") return embedded::rehearse_schema_json;
   if (what == "lint") return embedded::lint_schema_json;

@@ -10,8 +10,26 @@
 namespace planner::layout {
 namespace {
 
+constexpr double kSecondsPerYear = 365.0 * 24 * 60 * 60;
+
+struct FailureRate {
+  double p = 0;
+  double failures_per_year = 0;  // 0: not stated
+};
+
+FailureRate rate_of(const FailureSpec& figures) {
+  if (figures.p) return {figures.p->value, 0};
+  const double cycle = figures.mtbf->value + figures.mttr->value;
+  return {figures.mttr->value / cycle, kSecondsPerYear / cycle};
+}
+
+void set_rate(model::FailureDomain& domain, const FailureRate& rate) {
+  domain.p = rate.p;
+  domain.failures_per_year = rate.failures_per_year;
+}
+
 /// Reports an invalid figure and returns nullopt.
-std::optional<double> unavailability(Resolver& resolver, const FailureSpec& figures, const std::string& what) {
+std::optional<FailureRate> unavailability(Resolver& resolver, const FailureSpec& figures, const std::string& what) {
   if (resolver.decoder.damaged.contains(figures.where)) return std::nullopt;
   const bool both = figures.mtbf && figures.mttr;
   const bool either = figures.mtbf || figures.mttr;
@@ -26,16 +44,16 @@ std::optional<double> unavailability(Resolver& resolver, const FailureSpec& figu
   else if (both && figures.mtbf->value + figures.mttr->value <= 0)
     resolver.decoder.error("out-of-range", figures.where, fmt::format("{}: mtbf and mttr are both 0", what));
   else
-    return figures.p ? figures.p->value : figures.mttr->value / (figures.mtbf->value + figures.mttr->value);
+    return rate_of(figures);
   return std::nullopt;
 }
 
-using Own = std::map<model::PlaceIndex, std::pair<double, text::SourceRange>>;
+using Own = std::map<model::PlaceIndex, std::pair<FailureRate, text::SourceRange>>;
 
 /// `availability = {…}` in the place itself.
 void read_attributes(Resolver& resolver, const PlaceSpec& place, const std::string& id, Own& own) {
   if (place.availability) {
-    const std::optional<double> p = unavailability(resolver, *place.availability, id + ".availability");
+    const std::optional<FailureRate> p = unavailability(resolver, *place.availability, id + ".availability");
     const auto found = resolver.places.find(id);
     if (p && found != resolver.places.end()) own.emplace(found->second, std::pair(*p, place.availability->where));
   }
@@ -47,7 +65,7 @@ void read_places(Resolver& resolver, const std::vector<FailureSpec>& specs, Own&
   for (const FailureSpec& figures : specs) {
     const std::string what = "availability.places." + figures.key;
     const std::optional<model::PlaceIndex> place = find_place(resolver, {figures.key, figures.where}, what);
-    const std::optional<double> p = unavailability(resolver, figures, what);
+    const std::optional<FailureRate> p = unavailability(resolver, figures, what);
     if (!place || !p) continue;
     const auto [found, fresh] = own.emplace(*place, std::pair(*p, figures.where));
     if (!fresh)
@@ -61,11 +79,14 @@ void read_levels(Resolver& resolver, const std::vector<FailureSpec>& specs) {
   model::Cluster& cluster = resolver.cluster;
   for (const FailureSpec& figures : specs) {
     const bool known = known_level(resolver, {figures.key, figures.where}, "availability");
-    const std::optional<double> p = unavailability(resolver, figures, "availability." + figures.key);
+    const std::optional<FailureRate> p = unavailability(resolver, figures, "availability." + figures.key);
     if (!known || !p) continue;
-    if (figures.key == model::name_of(model::Level::node)) cluster.node_p = p;
+    if (figures.key == model::name_of(model::Level::node)) {
+      cluster.node_p = p->p;
+      cluster.node_failures_per_year = p->failures_per_year;
+    }
     for (model::FailureDomain& domain : cluster.topology.domains)
-      if (domain.level == figures.key) domain.p = p;
+      if (domain.level == figures.key) set_rate(domain, *p);
   }
 }
 
@@ -76,8 +97,8 @@ void read_domains(Resolver& resolver, const std::vector<FailureSpec>& specs) {
     if (found == resolver.domains.end())
       resolver.decoder.error("unknown-reference", figures.where,
                              fmt::format("{}: {} is not a declared domain", what, figures.key));
-    const std::optional<double> p = unavailability(resolver, figures, what);
-    if (p && found != resolver.domains.end()) resolver.cluster.topology.domains[found->second].p = p;
+    const std::optional<FailureRate> p = unavailability(resolver, figures, what);
+    if (p && found != resolver.domains.end()) set_rate(resolver.cluster.topology.domains[found->second], *p);
   }
 }
 
@@ -94,7 +115,7 @@ void resolve_availability(Resolver& resolver) {
   for (model::FailureDomain& domain : resolver.cluster.topology.domains) {
     if (!domain.place) continue;
     const auto found = own.find(*domain.place);
-    if (found != own.end()) domain.p = found->second.first;
+    if (found != own.end()) set_rate(domain, found->second.first);
   }
 }
 

@@ -19,6 +19,20 @@ bool known_level(Resolver& resolver, const Located<std::string>& level, std::str
   return false;
 }
 
+namespace {
+
+/// 0.999 would be met by an application that is down nearly all year.
+void resolve_availability_goal(Resolver& resolver, const Located<double>& percent) {
+  if (percent.value > 0 && percent.value <= 1)
+    resolver.decoder.error("out-of-range", percent.where,
+                           fmt::format("goals.availability is a percentage, so {} allows the application to be down "
+                                       "for nearly all of the year; did you mean {:.10g}?",
+                                       percent.value, 100 * percent.value));
+  resolver.cluster.goals.availability = model::AvailabilityGoal{percent.value, percent.where};
+}
+
+}  // namespace
+
 void resolve_goals(Resolver& resolver) {
   if (!resolver.spec.goals) return;
   const GoalsSpec& spec = *resolver.spec.goals;
@@ -51,6 +65,7 @@ void resolve_goals(Resolver& resolver) {
   if (spec.commit_latency)
     goals.commit_latency = model::StatedTime{spec.commit_latency->value, spec.commit_latency->where};
   if (spec.downtime) goals.downtime = model::StatedTime{spec.downtime->value, spec.downtime->where};
+  if (spec.availability) resolve_availability_goal(resolver, *spec.availability);
   if (spec.max_managers)
     goals.max_managers = model::MaxManagers{static_cast<int>(spec.max_managers->value), spec.max_managers->where};
 }

@@ -30,6 +30,7 @@ struct GoalsSpec {
   Integer max_managers;
   IntegerMap capacity;
   Number commit_latency, downtime;  // seconds
+  Number availability;              // percent
   IntegerMap edges;
   Number edge_rtt;  // seconds
 };

@@ -15,6 +15,7 @@
 #include <limits>
 #include <numeric>
 #include <optional>
+#include <tuple>
 
 #include "planner/input/systems/count_copies.hpp"
 #include "planner/input/systems/tally.hpp"
@@ -204,6 +205,18 @@ std::vector<Counted> count_members(const System& system, const std::vector<Membe
   if (leaders) others.push_back(std::move(*leaders));
   std::ranges::move(others, std::back_inserter(counted));
   return counted;
+}
+
+void add_replication(const System& system, const std::vector<Member>& group, model::DataQuorum& quorum) {
+  const auto replication_of = [&](const Member& member) {
+    const model::Replication own = member.seat.replication.value_or(system.replication);
+    const bool beside_data = own == model::Replication::no_data && member.seat.beside_server;
+    return std::pair(beside_data ? model::Replication::asynchronous : own, member.seat.synchronous_standbys);
+  };
+  std::tie(quorum.replication, quorum.synchronous_standbys) =
+      replication_of(*std::ranges::min_element(group, {}, replication_of));
+  // The settings of a declared quorum are not counted, so its number of copies is not known.
+  if (!quorum.assumed && !system.copies.of.empty()) quorum.replication = model::Replication::unknown;
 }
 
 }  // namespace planner::systems

@@ -18,4 +18,7 @@ struct Counted {
 /// quorums. None for a single server.
 std::vector<Counted> count_members(const System& system, const std::vector<Member>& group);
 
+/// Says how the quorum copies its writes. Any of the servers may become the primary, so the worst settings count.
+void add_replication(const System& system, const std::vector<Member>& group, model::DataQuorum& quorum);
+
 }  // namespace planner::systems

@@ -8,6 +8,8 @@
 namespace planner::systems {
 namespace {
 
+using model::Replication;
+
 constexpr std::string_view kMySqlClients = "mysql mariadb mysqldump mariadb-dump mariabackup xtrabackup mysqlsh";
 constexpr std::string_view kRedisClients = "redis-cli valkey-cli";
 constexpr std::string_view kPostgresClients = "psql pg_dump haproxy patronictl pgbouncer";
@@ -24,6 +26,7 @@ constexpr System kSystems[] = {
      .without = "takes no writes",
      .source = "https://etcd.io/docs/v3.5/faq/#what-is-failure-tolerance",
      .read = read::etcd,
+     .replication = Replication::majority,
      .settings = {.marks = "force_new_cluster",
                   .harmless = "force_new_cluster=off pre_vote max_learners election_tick_advance"},
      .peer_checks = "endpoint health,endpoint status,member list,alarm list,cluster-health,"
@@ -37,6 +40,7 @@ constexpr System kSystems[] = {
      .without = "serves no clients",
      .source = "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html#sc_zkMulitServerSetup",
      .read = read::zookeeper,
+     .replication = Replication::majority,
      .settings = {.prefixes = "zoo",
                   .marks = "oraclepath",
                   .read = "zookeeper_weights",
@@ -50,6 +54,7 @@ constexpr System kSystems[] = {
      .without = "takes no writes",
      .source = "https://developer.hashicorp.com/consul/docs/architecture/consensus",
      .read = read::consul,
+     .replication = Replication::majority,
      .settings = {.marks = "redundancy_zone",
                   .read = "non_voting_member non_voting_server read_replica",
                   .harmless = "min_quorum weights"},
@@ -64,6 +69,7 @@ constexpr System kSystems[] = {
      .without = "serves no clients",
      .source = "https://developer.hashicorp.com/vault/docs/internals/integrated-storage",
      .read = read::vault,
+     .replication = Replication::majority,
      .settings = {.prefixes = "bao",
                   .marks = "redundancy_zone",
                   .read = "join_as_non_voter",
@@ -78,6 +84,7 @@ constexpr System kSystems[] = {
      .without = "refuses queries",
      .source = "https://galeracluster.com/library/documentation/weighted-quorum.html",
      .read = read::galera,
+     .replication = Replication::majority,
      .settings = {.prefixes = "wsrep xtradb",
                   .marks = "semi_sync pc_npvo",
                   .read = "pc_weight pc_ignore_sb pc_ignore_quorum",
@@ -93,6 +100,7 @@ constexpr System kSystems[] = {
      .peers = "group_replication_group_seeds",
      .signs = "group_replication_group_name",
      .cluster = "group_replication_group_name",
+     .replication = Replication::majority,
      .settings = {.prefixes = "group loose",
                   .marks = "semi_sync",
                   .harmless = "group_seeds start_on_boot bootstrap_group single_primary_mode update_everywhere_checks "
@@ -159,6 +167,7 @@ constexpr System kSystems[] = {
      .without = "cannot fail over",
      .source = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
      .read = read::sentinel,
+     .replication = Replication::no_data,
      .settings = {.read = "replica_priority min_replicas_to_write", .harmless = kRedisHarmless},
      .peer_checks = "ckquorum",
      .own_check = "redis-cli -p 26379 ping"},
@@ -172,6 +181,7 @@ constexpr System kSystems[] = {
      .read = read::redis_cluster,
      .voting = Voting::none,
      .copies = {.of = "shard", .assumed = 2},
+     .replication = Replication::asynchronous,
      .clients_learn = true,
      .settings = {.marks = "min_slaves_to_write",
                   .harmless =
@@ -190,6 +200,7 @@ constexpr System kSystems[] = {
      .source = "https://redis.io/docs/latest/operate/oss_and_stack/management/sentinel/",
      .read = read::redis,
      .voting = Voting::primary,
+     .replication = Replication::asynchronous,
      .uses = "Redis Sentinel",
      .settings = {.prefixes = "sentinel",
                   .read = "replica_priority slave_priority min_replicas_to_write min_slaves_to_write",
@@ -280,6 +291,7 @@ constexpr System kSystems[] = {
      .source = "https://www.cockroachlabs.com/docs/stable/architecture/replication-layer",
      .read = read::cockroachdb,
      .copies = {.of = "range", .assumed = 3, .basis = "the default", .majority = true, .by_default = true},
+     .replication = Replication::majority,
      .peer_checks = "ready=1,cockroach sql,node status"},
     {.name = "Elasticsearch",
      .images = "elasticsearch opensearch opendistro-for-elasticsearch",
@@ -293,6 +305,7 @@ constexpr System kSystems[] = {
      .cluster = "cluster_name",
      .read = read::elasticsearch,
      .copies = {.of = "index", .assumed = 2, .basis = "the default", .by_default = true},
+     .replication = Replication::majority,
      .settings = {.prefixes = "es",
                   .marks = "allocation_enable allocation_exclude allocation_include allocation_require awareness_force "
                            "dedicated_node",

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/data_quorum.hpp"
 #include "planner/base/model/service_role.hpp"
 #include "planner/input/systems/program_settings.hpp"
 
@@ -56,8 +57,10 @@ struct Seat {
   bool configuration_hidden = false;    // the input lacks the value that would show the settings for that
   std::optional<int> tolerates = {};    // members that may be down, if its settings say it
   std::optional<Voting> voting = {};    // in place of System::voting
-  std::string assumption = {};          // as in model::DataQuorum
-  std::string doubt = {};               // the same
+  std::optional<model::Replication> replication = {};  // in place of System::replication
+  int synchronous_standbys = 0;                        // as in model::DataQuorum
+  std::string assumption = {};                         // as in model::DataQuorum
+  std::string doubt = {};                              // the same
 };
 
 /// For a system that keeps each piece of its data on only some of its members.
@@ -102,6 +105,7 @@ struct System {
   int most_voters = 0;             // of any number of servers, only this many vote; 0: all
   bool majority_confirms = false;  // a write waits for a majority of the voters, and arbiters confirm none
   Copies copies = {};
+  model::Replication replication = model::Replication::unknown;
   bool clients_learn = false;  // a client that is given one member learns the others from it
   std::string_view uses = {};  // the systems in which it elects its primary, with commas between them
   SettingWords settings = {};

@@ -30,6 +30,21 @@ void add_synchronous_mode(const ProgramSettings& in, Seat& seat) {
   }
 }
 
+/// Patroni keeps its settings in its store, where a command may change them. So only those that are written count. A
+/// script may set synchronous_commit for a session of its own, which changes nothing for the clients.
+void add_replication(ProgramSettings in, Seat& seat) {
+  for (Setting& setting : settings_within(in.all({"spilo_configuration", "patroni_configuration"})))
+    in.settings.push_back(std::move(setting));
+  const Setting* mode = in.find({"synchronous_mode"});
+  const std::string commit = in.value({"synchronous_commit"});
+  if ((mode != nullptr && mode->is_off()) || commit == "off" || commit == "local") {
+    seat.replication = model::Replication::asynchronous;
+  } else if (seat.synchronous && !seat.configuration_hidden) {
+    seat.replication = model::Replication::standbys;
+    seat.synchronous_standbys = *seat.synchronous;
+  }
+}
+
 /// A tag of Patroni wins over the priority that says the same.
 bool has_tag(const ProgramSettings& in, std::string_view tag, std::string_view priority) {
   if (const Setting* setting = in.find({tag})) return is_on(setting);
@@ -62,6 +77,7 @@ Found patroni(const ProgramSettings& in, std::string_view image, std::string_vie
   }
   const ProgramSettings all = with_nested_settings(in);
   add_synchronous_mode(all, seat);
+  add_replication(in, seat);
   seat.may_lead = !has_tag(all, "nofailover", "failover_priority");
   seat.may_confirm = !has_tag(all, "nosync", "sync_priority");
   return seat;
@@ -74,6 +90,12 @@ Found repmgr(const ProgramSettings& in, std::string_view, std::string_view) {
   Seat seat{.peers = addresses_in(in.value({"repmgr_primary_host"})),
             .at_least = synchronous > 0 ? synchronous + 1 : 0,
             .may_lead = !witness && in.value({"node_priority"}) != "0" && in.value({"repmgr_failover"}) != "manual"};
+  if (const Setting* stated = in.find({"num_synchronous_replicas"}); stated != nullptr && stated->is_shown()) {
+    const std::string commit = in.value({"synchronous_commit_mode"});
+    const bool waits = synchronous > 0 && commit != "off" && commit != "local";
+    seat.replication = waits ? model::Replication::standbys : model::Replication::asynchronous;
+    seat.synchronous_standbys = synchronous;
+  }
   if (witness && synchronous > 0)
     seat.doubt = "its writes wait for synchronous standbys, and its witness confirms none";
   return seat;

@@ -101,6 +101,7 @@ bool is_declared(const std::vector<Member>& group, const System& system,
   for (const Member& member : group)
     for (auto [at, end] = declared.equal_range(member.named->service->declared_name()); at != end; ++at) {
       at->second->system = system.name;
+      add_replication(system, group, *at->second);
       if (member.seat.beside_server) at->second->has_primary = true;
       found = true;
     }
@@ -233,6 +234,7 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   for (auto& [quorum, suffix] : counted) {
     quorum.system = system.name;
     quorum.assumed = true;
+    add_replication(system, group, quorum);
     quorum.evidence = evidence_of(*shown);
     quorum.id = new_id(quorum, group, &quorum == &counted[0].quorum ? std::string() : suffix);
     quorum.uses = used;

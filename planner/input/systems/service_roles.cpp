@@ -193,11 +193,7 @@ void RoleFinder::infer_uses(std::size_t user) {
 }
 
 void RoleFinder::add_use(std::size_t user, std::size_t used) {
-  const model::Service& service = *services_[used].service;
-  roles_.of[user].uses.push_back(service.declared_name());
-  if (!service.is_global() && service.count() == 0 && roles_.of[used].optional == model::Optional::no &&
-      !members_.contains(services_[user].service->name))
-    roles_.of[user].doubt = fmt::format("it uses {}, which has no replicas", service.name);
+  roles_.of[user].uses.push_back(services_[used].service->declared_name());
 }
 
 /// A client that names one member stops with it, unless it learns the others from that member or from Sentinels.

@@ -71,6 +71,9 @@ bool runs_once(const NamedService& named, const VolumeUsers& users) {
   constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
   const model::Service& service = *named.service;
   const bool never = service.restart_condition() == "none";
+  // A scheduler, such as swarm-cronjob, scales such a service up for each run.
+  const bool waits_for_a_run = never || service.label("swarm.cronjob.enable") == "true";
+  if (waits_for_a_run && !service.is_global() && service.count() == 0 && !takes_requests(named)) return true;
   if (!never && service.restart_condition() != "on-failure") return false;
   if (takes_requests(named) || has_check_of_server(service) || has_volume_of_its_own(named, users)) return false;
   std::string words = short_name(named) + " " + image_word(service);
@@ -144,6 +147,7 @@ void mark_side_services(std::span<const NamedService> services, std::vector<mode
       roles[i].optional = model::Optional::job;
     } else if (!serves && (catalogue::is_tool_image(image) || makes_backups(services[i]))) {
       roles[i].optional = model::Optional::tool;
+      roles[i].makes_backups = makes_backups(services[i]) || has_word_among(image_word(service), " backup restic ");
     } else if (!serves && (catalogue::is_runner_image(image) || is_own_build_of_tool(services[i]))) {
       roles[i].optional = model::Optional::tool;
       beside_application.push_back(i);

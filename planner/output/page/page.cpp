@@ -93,11 +93,19 @@ Xml board_html(const rules::Facts& facts, const std::vector<Suggestion>& suggest
          fixed::board_end;
 }
 
+/// On a narrow screen the first fix must come before the long table.
+void put_changes_before_losses(std::vector<report::Section>& sections) {
+  const auto losses = std::ranges::find(sections, report::Purpose::losses, &report::Section::purpose);
+  const auto changes = std::ranges::find(losses, sections.end(), report::Purpose::changes, &report::Section::purpose);
+  if (changes != sections.end()) std::rotate(losses, changes, changes + 1);
+}
+
 }  // namespace
 
 Xml emit_report_html(const report::Report& report) {
   const rules::Facts& facts = report.facts;
-  const report::Story story = report::report_story(report);
+  report::Story story = report::report_story(report);
+  put_changes_before_losses(story.sections);
   const auto leads = [](const report::Section& section) {
     return section.purpose != report::Purpose::other && section.purpose != report::Purpose::pointers;
   };

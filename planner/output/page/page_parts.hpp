@@ -32,10 +32,13 @@ std::vector<Suggestion> suggestions_of(const rules::Facts& facts);
 /// The worst that the first lines of the report say. Only State::works and State::recovers are good.
 application::State first_verdict(const rules::Facts& facts);
 
+/// Text between two backticks is code.
+Xml sentence_html(std::string_view text);
+
 /// `verdict` marks the section if it has the first lines.
 Xml section_html(const report::Section& section, std::optional<application::State> verdict = {});
 
-/// Every finding with its fix. Empty if there is none.
+/// Every rule with its findings and their fixes. Empty if there is none.
 Xml findings_html(const std::vector<text::Finding>& findings);
 
 /// The places as nested tiles with their nodes, then the declared domains, and a legend.

@@ -11,6 +11,7 @@ const allSpots = spotsOf(embedded);
 const untouched = judgeFailure(embedded, allSpots, []);
 const ROLES = ["manager", "loadbalancer", "worker", "service"];
 const OPEN_SERVICES = 6;
+const PROMISING_SUMMARY = '.summary[data-worst="works"], .summary[data-worst="recovers"]';
 
 /** @type {Map<string, Target>} */
 const targets = new Map();
@@ -206,6 +207,11 @@ function showVerdict(judged, rows, failed) {
   const verdict = all("#verdict")[0];
   const headline = headlineOf(embedded, rows, judged);
   if (managers) verdict.dataset.quorum = managers.kept ? "kept" : "lost";
+  // Before the first click, good news here would contradict a report that begins with bad news.
+  const idle = failed.length === 0 && all(PROMISING_SUMMARY).length === 0;
+  all("#try")[0].classList.toggle("idle", idle);
+  all("#try")[0].classList.toggle("tried", failed.length > 0);
+  if (idle && headline.fate === "works") Object.assign(headline, { fate: "idle", words: "No failure is chosen yet." });
   verdict.dataset.worst = headline.fate;
   const nothing = allSpots.some((spot) => spot.down) ? "As the Swarm is now" : "Nothing is down";
   const down = failed.length === 0 ? nothing : `${listed(failed)} ${failed.length === 1 ? "is" : "are"} down`;
@@ -272,5 +278,4 @@ addEventListener("hashchange", () => {
   show();
 });
 show();
-for (const map of all(".map, .graph")) map.scrollLeft = (map.scrollWidth - map.clientWidth) / 2;
 if (chosen.failed.length > 0) all("#try")[0].scrollIntoView();

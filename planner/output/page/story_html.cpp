@@ -1,4 +1,4 @@
-// Prints the sections of a story, and the findings, as HTML.
+// Prints the sections of a story as HTML.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -10,20 +10,7 @@
 namespace planner::page {
 namespace {
 
-constexpr std::size_t kFindingsAtMost = 200;
 constexpr std::array<std::string_view, 5> kFates{"works", "recovers", "unknown", "may-stop", "stops"};
-
-/// Text between two backticks is code.
-Xml sentence_html(std::string_view text) {
-  Xml html;
-  for (std::size_t open = text.find('`'); open != std::string_view::npos; open = text.find('`')) {
-    const std::size_t close = text.find('`', open + 1);
-    if (close == std::string_view::npos) break;
-    html += Xml("{}<code>{}</code>", text.substr(0, open), text.substr(open + 1, close - open - 1));
-    text.remove_prefix(close + 1);
-  }
-  return html + Xml::of(text);
-}
 
 Xml indent_class(int depth) { return depth > 0 ? Xml(" class=\"inner\"") : Xml(); }
 
@@ -55,8 +42,8 @@ Xml as_html(const report::Table& table) {
     html += Xml("<tr><th scope=\"row\">{}</th>", cells.front());
     for (std::size_t i = 1; i < cells.size(); ++i)
       html += table.fates.empty() || i > table.fates[row].size()
-                  ? Xml("<td>{}</td>", cells[i])
-                  : Xml("<td><span data-fate=\"{}\">{}</span></td>",
+                  ? Xml("<td data-column=\"{}\">{}</td>", table.head[i], cells[i])
+                  : Xml("<td data-column=\"{}\"><span data-fate=\"{}\">{}</span></td>", table.head[i],
                         kFates[static_cast<std::size_t>(table.fates[row][i - 1])], cells[i]);
     html += "</tr>\n";
   }
@@ -74,18 +61,47 @@ Xml as_html(const report::Pointers& pointers) {
   return html;
 }
 
-Xml finding_html(const text::Finding& finding) {
-  const std::string_view severity = finding.severity == text::Severity::info ? "hint" : name_of(finding.severity);
-  Xml html("<li><span class=\"severity {0}\">{0}</span><div><p>{1}</p>", severity, sentence_html(finding.message));
-  if (!finding.help.empty()) html += Xml("<p><b>Fix:</b> {}</p>", sentence_html(finding.help));
-  return html + Xml("<p class=\"quiet\">{}, line {} · <code>swarmplan explain {}</code></p></div></li>\n", finding.file,
-                    finding.where.line, finding.rule);
+Xml block_html(const report::Block& block) {
+  return std::visit([](const auto& each) { return as_html(each); }, block);
+}
+
+/// The words of a step and those that close the section stay in sight. The lines to paste are folded away.
+Xml steps_html(const std::vector<report::Block>& blocks) {
+  const auto is_words = [](const report::Block& block) { return std::holds_alternative<report::Paragraph>(block); };
+  const auto is_step = [&](const report::Block& block) {
+    return is_words(block) && !std::get<report::Paragraph>(block).marker.empty();
+  };
+  const auto is_closing = [&](const report::Block& block) {
+    return is_words(block) && std::get<report::Paragraph>(block).depth == 0 && !is_step(block);
+  };
+  const auto closing = std::find_if_not(blocks.rbegin(), blocks.rend() - 1, is_closing).base();
+  Xml html;
+  for (auto step = blocks.begin(); step != closing;) {
+    const auto next = std::find_if(step + 1, closing, is_step);
+    html += block_html(*step);
+    Xml lines;
+    while (++step != next) lines += block_html(*step);
+    if (!lines.text().empty()) html += Xml("<details class=\"how\"><summary>How</summary>\n{}</details>\n", lines);
+  }
+  for (auto block = closing; block != blocks.end(); ++block) html += block_html(*block);
+  return html;
 }
 
 }  // namespace
 
+Xml sentence_html(std::string_view text) {
+  Xml html;
+  for (std::size_t open = text.find('`'); open != std::string_view::npos; open = text.find('`')) {
+    const std::size_t close = text.find('`', open + 1);
+    if (close == std::string_view::npos) break;
+    html += Xml("{}<code>{}</code>", text.substr(0, open), text.substr(open + 1, close - open - 1));
+    text.remove_prefix(close + 1);
+  }
+  return html + Xml::of(text);
+}
+
 Xml section_html(const report::Section& section, std::optional<application::State> verdict) {
-  constexpr std::array<std::string_view, 5> kPurposes{"other", "summary", "losses", "changes", "pointers"};
+  constexpr std::array<std::string_view, 6> kPurposes{"other", "summary", "figures", "losses", "changes", "pointers"};
   const Xml mark = verdict && section.purpose == report::Purpose::verdict
                        ? Xml(" data-worst=\"{}\"", kFates[static_cast<std::size_t>(*verdict)])
                        : Xml();
@@ -94,22 +110,8 @@ Xml section_html(const report::Section& section, std::optional<application::Stat
     html += Xml("<h2>{}</h2>\n", section.title);
   else if (section.purpose == report::Purpose::losses)
     html += "<h2>What each loss does</h2>\n";
-  for (const report::Block& block : section.blocks)
-    html += std::visit([](const auto& each) { return as_html(each); }, block);
-  return html + "</section>\n";
-}
-
-Xml findings_html(const std::vector<text::Finding>& findings) {
-  if (findings.empty()) return {};
-  Xml html = "<section>\n<h2>Findings</h2>\n<ul class=\"findings\">\n";
-  std::size_t count = 0;
-  for (const text::Severity severity : {text::Severity::error, text::Severity::warning, text::Severity::info})
-    for (const text::Finding& finding : findings)
-      if (finding.severity == severity && count++ < kFindingsAtMost) html += finding_html(finding);
-  html += "</ul>\n";
-  if (count > kFindingsAtMost)
-    html +=
-        Xml("<p>These are {} of {} findings. <code>swarmplan lint</code> prints all.</p>\n", kFindingsAtMost, count);
+  if (section.purpose == report::Purpose::changes) return html + steps_html(section.blocks) + "</section>\n";
+  for (const report::Block& block : section.blocks) html += block_html(block);
   return html + "</section>\n";
 }
 

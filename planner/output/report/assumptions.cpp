@@ -117,9 +117,8 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
       sentences.push_back(text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".");
     if (part.required && part.data.certificates && !part.held && !part.data.may_stay_behind())
       proxies.push_back(part.id);
-    const bool keeps_state = part.store || part.importance == application::Importance::store;
-    if (part.required && keeps_state && part.kind == application::Kind::service && part.checked() && !part.suspected &&
-        part.tie == application::Tie::none && part.data.reach == stackfile::Reach::none && part.data.what.empty())
+    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.suspected &&
+        part.tie == application::Tie::none)
       empty.push_back(part.id);
   }
   if (!proxies.empty())

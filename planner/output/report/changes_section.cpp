@@ -10,6 +10,7 @@
 #include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/availability_section.hpp"
 #include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/replacement_steps.hpp"
@@ -48,6 +49,7 @@ std::string fix_of_managers(const rules::Facts& facts) {
   std::string words = rules::managers_fix(facts) + ".";
   words.replace(0, 1, text::upper(words.substr(0, 1)));
   const std::optional<distribution::Advice>& advice = facts.advice.managers;
+  if (advice && advice->best.seat_changes > 0) words += downtime_gain_words(facts, application::Kind::swarm, {"swarm"});
   if (!advice || (advice->best.seat_changes == 0 && !advice->with_new_site)) return words;
   return fmt::format("{} `swarmplan suggest {}` shows that layout.", words, input_words(facts));
 }
@@ -90,11 +92,14 @@ Advice holding_advice(const rules::Facts& facts, const std::vector<const applica
   return advice;
 }
 
-/// The advice for one part. Without `tried` it leaves out the edit, which another step has.
-Advice advice_of(const rules::Facts& facts, const fixes::Fix& fix, bool tried, const std::string& finding) {
+/// The advice for one part. It leaves out an edit that only holds it to its data, which another step has.
+Advice advice_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
+                 const std::string& finding) {
+  const bool tried = !fix.only_holds;
+  const bool changes_part = !fix.gain.empty() || fix.replacement;
   std::string words = fixes::then(tried ? fix.tried() : "", fixes::then(finding, fix.rest));
   if (fix.replacement) words = fixes::then(words, fix.replacement->words);
-  return {as_sentence(words),
+  return {as_sentence(words) + (changes_part ? downtime_gain_words(facts, part.kind, {part.id}) : ""),
           {},
           tried ? fix.edit : fixes::Edit(),
           fix.replacement ? replacement_steps(facts, *fix.replacement) : std::vector<FixLines>()};
@@ -114,6 +119,8 @@ class ProxyAdvice {
   void add_to(std::vector<Advice>& advice) const {
     if (!replacement_) return;
     Advice own{as_sentence(replacement_->words), {}, {}, replacement_steps(facts_, *replacement_)};
+    own.words +=
+        downtime_gain_words(facts_, application::Kind::service, {facts_.cluster.services[replacement_->service].name});
     const model::Hazard* worst = nullptr;
     for (const model::Hazard& hazard : facts_.cluster.hazards)
       if (covers(hazard) && !hazard.fix.empty() && (worst == nullptr || hazard.kind > worst->kind)) worst = &hazard;
@@ -195,13 +202,13 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& prox
     if (!all && advice.size() + following.size() >= kFixesAtMost)
       left_out.push_back(part->id);
     else if (fix->only_copy)
-      advice.push_back({as_sentence(fixes::shared_storage_words(facts.cluster, only_copies)),
+      advice.push_back({as_sentence(fixes::shared_storage_words(facts.cluster, only_copies)) +
+                            downtime_gain_words(facts, part->kind, only_copies),
                         {},
                         {},
                         shared_volume_steps(facts, only_copies)});
     else
-      (follows_others && !fix->only_holds ? following : advice)
-          .push_back(advice_of(facts, *fix, !fix->only_holds, finding));
+      (follows_others && !fix->only_holds ? following : advice).push_back(advice_of(facts, *part, *fix, finding));
   }
   proxy.add_to(advice);
   std::ranges::move(following, std::back_inserter(advice));
@@ -347,6 +354,8 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
     add_lines(survey.facts, edit, fixes.size() == 1 ? 0 : 1, section);
     add_steps(untried, fixes.size() == 1 ? 0 : 1, section);
   }
+  if (const std::string after = availability_after_words(survey.facts); !after.empty() && !fixes.empty())
+    section.blocks.emplace_back(plain(after));
   if (const std::string hint = optional_hint(survey); !hint.empty()) section.blocks.emplace_back(plain(hint));
 
   return section;

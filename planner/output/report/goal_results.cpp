@@ -70,8 +70,18 @@ void add_limits(const failure::Limits& limits, std::vector<GoalResult>& results)
     add(*most, "a commit latency of at most " + text::milliseconds(most->allowed),
         fmt::format("With the slowest leader it is {}", text::milliseconds(most->found)));
   if (const std::optional<failure::Limit>& most = limits.downtime)
-    add(*most, fmt::format("at most {} of downtime a year", text::minutes(most->allowed)),
+    add(*most, fmt::format("at most {} a year without a quorum of managers", text::minutes(most->allowed)),
         fmt::format("Expect {}", text::minutes(most->found)));
+}
+
+GoalResult availability_result(const rules::Facts& facts, const model::AvailabilityGoal& goal) {
+  GoalResult result{fmt::format("an availability of {} %", goal.percent), ""};
+  if (!facts.availability)
+    result.missed = "The spec does not say how often anything fails";
+  else if (!availability::meets(facts.availability, goal))
+    result.missed = fmt::format("That allows {} of downtime a year",
+                                text::downtime(availability::minutes_allowed_by(goal.percent)));
+  return result;
 }
 
 void add_edge_goals(const rules::Facts& facts, std::vector<GoalResult>& results) {
@@ -101,6 +111,7 @@ std::vector<GoalResult> goal_results(const rules::Facts& facts) {
       results.push_back(std::move(result));
   for (std::size_t i = 0; i < facts.cluster.goals.application.size(); ++i)
     results.push_back(application_result(facts, i));
+  if (const auto& goal = facts.cluster.goals.availability) results.push_back(availability_result(facts, *goal));
   add_limits(facts.limits, results);
   if (facts.capacity)
     for (const capacity::CapacityGoalJudged& judged : facts.capacity->goals)

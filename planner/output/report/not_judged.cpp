@@ -37,11 +37,11 @@ std::vector<NotJudged> list_not_judged(const Report& report) {
   const auto add_given = [&](Topic topic, bool given) {
     if (given) list.push_back({topic, true});
   };
-  // Links and failure rates are judged only for their effect on the quorum.
+  // Links are judged only for their effect on the quorum.
   const bool links = !cluster.links.empty();
   if (!facts.quorum || !links || !facts.partitions) add(Topic::links, links);
   if (!facts.latency.latency) add(Topic::latency, links::knows_round_trips(cluster));
-  if (!facts.quorum || !written.availability) add(Topic::failure_rates, written.availability);
+  if (!written.availability) add(Topic::failure_rates, false);
   if (report.services.empty()) add(Topic::where_services_run, gives_services(cluster));
   if (!facts.capacity || !facts.capacity->judged())
     add(Topic::capacity, !cluster.goals.capacity.empty() || gives_sizes(cluster.topology));

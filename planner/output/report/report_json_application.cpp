@@ -40,6 +40,41 @@ Json json_part(const model::Topology& topology, const application::Application& 
   return json;
 }
 
+/// What each level does to the part, so that a later report can be compared with this one.
+void add_states(const rules::Facts& facts, const application::Part& part, Json& json) {
+  const std::size_t number = at(&part - facts.application.parts.data());
+  json["required"] = part.required;
+  for (std::size_t level = 0; level < facts.verdict.states.size(); ++level)
+    json["states"][facts.verdict.states[level].first] = name_of(facts.verdict.states_of_parts[level][number]);
+}
+
+void add_lost_data(const application::DataLostByLevel& lost, Json& json) {
+  for (const auto& [level, what] : lost.levels) json["data_lost"][level] = name_of(what);
+}
+
+Json json_availability(const rules::Facts& facts) {
+  const availability::Availability& found = *facts.availability;
+  Json by_part = Json::array();
+  std::set<std::pair<application::Kind, std::string_view>> listed;
+  for (const std::vector<availability::PartDowntime>* parts : {&found.never_promised, &found.by_part})
+    for (const availability::PartDowntime& part : *parts)
+      if (listed.emplace(part.kind, part.id).second)
+        by_part.push_back({{"id", part.id}, {"kind", name_of(part.kind)}, {"minutes_per_year", part.minutes_per_year}});
+  Json json = {{"percent", availability::percent_without(found.promised_minutes())},
+               {"minutes_per_year", found.promised_minutes()},
+               {"by_part", std::move(by_part)}};
+  if (facts.after_fixes) json["minutes_per_year_after_fixes"] = facts.after_fixes->availability.promised_minutes();
+  return json;
+}
+
+Json json_backups(const model::Cluster& cluster) {
+  Json services = Json::array();
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].makes_backups) services.push_back(cluster.services[i].name);
+  return {{"database", cluster.database ? cluster.database->backups : std::vector<std::string>()},
+          {"services", std::move(services)}};
+}
+
 Json json_fixes(const rules::Facts& facts) {
   Json all = Json::array();
   for (const auto& [id, fix] : facts.fixes) {
@@ -53,6 +88,8 @@ Json json_fixes(const rules::Facts& facts) {
                    {"advice", fix.advice(facts.cluster)},
                    {"changes", std::move(changes)},
                    {"complete", fix.rest.empty() && fix.finding.empty()}});
+    if (facts.after_fixes)
+      all.back()["minutes_per_year"] = facts.after_fixes->availability.minutes_of(id.first, id.second);
   }
   return all;
 }
@@ -62,6 +99,7 @@ Json json_fixes(const rules::Facts& facts) {
 Json json_application(const rules::Facts& facts) {
   const application::Application& all = facts.application;
   Json parts = Json::array(), not_checked = Json::array(), missed = Json::array();
+  auto lost = facts.lost_data.begin();
   for (const application::Part& part : all.parts) {
     if (part.kind == application::Kind::swarm && !facts.cluster.has_layout()) {
       not_checked.push_back({{"id", part.id}, {"kind", "swarm"}, {"why", "stack files do not show the managers"}});
@@ -70,10 +108,14 @@ Json json_application(const rules::Facts& facts) {
     if (!part.checked()) {
       not_checked.push_back(
           {{"id", part.id}, {"kind", std::string(application::name_of(part.kind))}, {"why", part.not_checked}});
+      if (part.required) add_states(facts, part, not_checked.back());
+      if (part.gap == application::Gap::idle) not_checked.back()["runs"] = false;
       continue;
     }
     parts.push_back(json_part(facts.cluster.topology, all, part));
     if (part.is_member()) parts.back()["member_of"] = facts.cluster.quorums[*part.quorum].id;
+    add_states(facts, part, parts.back());
+    if (lost != facts.lost_data.end() && lost->part == &part) add_lost_data(*lost++, parts.back());
   }
   for (const application::MissedGoal& goal : facts.verdict.missed_survival)
     missed.push_back({{"goal", failure::name_of(facts.cluster.goals.survive[goal.goal])},
@@ -91,17 +133,26 @@ Json json_application(const rules::Facts& facts) {
   Json assumed = Json::array();
   const Section section = assumed_section(facts.cluster, all, facts.quorum ? &facts.stack : nullptr);
   for (const Block& block : section.blocks) assumed.push_back(std::get<Paragraph>(block).text);
-  return {{"verdict", std::move(verdict)},
-          {"weakest", facts.verdict.weakest == nullptr ? Json(nullptr) : Json(facts.verdict.weakest->id)},
-          {"parts", std::move(parts)},
-          {"not_checked", std::move(not_checked)},
-          {"missed_goals", std::move(missed)},
-          {"goals", std::move(goals)},
-          {"assumed", std::move(assumed)},
-          {"only_if", json_conditions(application::conditions_of(facts.cluster, all))},
-          {"heartbeat", json_heartbeat(facts.cluster)},
-          {"unless_shared", facts.unless_shared.paths},
-          {"fixes", json_fixes(facts)}};
+  if (const std::optional<model::AvailabilityGoal>& goal = facts.cluster.goals.availability) {
+    const bool met = availability::meets(facts.availability, *goal);
+    goals.push_back({{"goal", "availability"}, {"met", met}, {"because", Json::array()}});
+    const availability::PartDowntime* cause = met || !facts.availability ? nullptr : facts.availability->main_cause();
+    if (cause != nullptr) goals.back()["because"].push_back(cause->id);
+  }
+  Json json = {{"verdict", std::move(verdict)},
+               {"weakest", facts.verdict.weakest == nullptr ? Json(nullptr) : Json(facts.verdict.weakest->id)},
+               {"parts", std::move(parts)},
+               {"not_checked", std::move(not_checked)},
+               {"missed_goals", std::move(missed)},
+               {"goals", std::move(goals)},
+               {"assumed", std::move(assumed)},
+               {"only_if", json_conditions(application::conditions_of(facts.cluster, all))},
+               {"heartbeat", json_heartbeat(facts.cluster)},
+               {"unless_shared", facts.unless_shared.paths},
+               {"fixes", json_fixes(facts)},
+               {"backups", json_backups(facts.cluster)}};
+  if (facts.availability) json["availability"] = json_availability(facts);
+  return json;
 }
 
 Json json_conditions(const std::vector<application::OnlyIf>& conditions) {

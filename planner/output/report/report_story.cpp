@@ -7,26 +7,15 @@
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/availability_section.hpp"
 #include "planner/output/report/down_now.hpp"
 #include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/lost_data_words.hpp"
 #include "planner/output/report/not_judged.hpp"
 #include "planner/output/report/report_formats.hpp"
 
 namespace planner::report {
 namespace {
-
-std::string count_findings(const std::vector<text::Finding>& findings) {
-  const auto count = [&](text::Severity severity) {
-    return static_cast<int>(std::count_if(findings.begin(), findings.end(),
-                                          [&](const text::Finding& finding) { return finding.severity == severity; }));
-  };
-  std::vector<std::string> parts;
-  if (const int errors = count(text::Severity::error); errors > 0) parts.push_back(text::counted(errors, "error"));
-  if (const int warnings = count(text::Severity::warning); warnings > 0)
-    parts.push_back(text::counted(warnings, "warning"));
-  if (const int hints = count(text::Severity::info); hints > 0) parts.push_back(text::counted(hints, "hint"));
-  return fmt::to_string(fmt::join(parts, ", "));
-}
 
 int edge_regions(const model::Topology& topology) {
   return static_cast<int>(std::count_if(topology.places.begin(), topology.places.end(), [](const model::Place& place) {
@@ -62,6 +51,12 @@ std::vector<Section> no_managers_sections(const rules::Facts& facts) {
           {"What to change", {plain(fix)}, Purpose::changes}};
 }
 
+Section figures_section(const rules::Facts& facts) {
+  Section section{"", availability_blocks(facts), Purpose::figures};
+  std::ranges::move(lost_data_blocks(facts), std::back_inserter(section.blocks));
+  return section;
+}
+
 /// What is down in a running Swarm comes first, and so do the steps for it.
 std::vector<Section> main_sections(const Report& report, bool details) {
   const rules::Facts& facts = report.facts;
@@ -71,6 +66,7 @@ std::vector<Section> main_sections(const Report& report, bool details) {
   std::vector<Section> sections = facts.now ? damaged_sections(report) : std::vector<Section>(1);
   sections.front() = verdict_section(survey, std::move(sections.front().blocks));
   if (facts.now && facts.now->up < facts.now->majority) return sections;
+  sections.insert(facts.now ? sections.end() - 1 : sections.end(), figures_section(facts));
   sections.insert(facts.now ? sections.end() - 1 : sections.end(), losses_section(survey));
   if (facts.dump && rules::down_together(*facts.dump)) return sections;  // other advice would count them as lost
   if (repair_section(report).blocks.empty()) sections.push_back(changes_section(survey, report.findings, details));
@@ -116,6 +112,19 @@ Section pointers_section(const Report& report, bool details) {
 }
 
 }  // namespace
+
+std::string count_findings(const std::vector<text::Finding>& findings) {
+  const auto count = [&](text::Severity severity) {
+    return static_cast<int>(std::count_if(findings.begin(), findings.end(),
+                                          [&](const text::Finding& finding) { return finding.severity == severity; }));
+  };
+  std::vector<std::string> parts;
+  if (const int errors = count(text::Severity::error); errors > 0) parts.push_back(text::counted(errors, "error"));
+  if (const int warnings = count(text::Severity::warning); warnings > 0)
+    parts.push_back(text::counted(warnings, "warning"));
+  if (const int hints = count(text::Severity::info); hints > 0) parts.push_back(text::counted(hints, "hint"));
+  return fmt::to_string(fmt::join(parts, ", "));
+}
 
 std::string input_words(const rules::Facts& facts, bool lint) {
   std::vector<std::string> words;
@@ -176,6 +185,7 @@ Story report_story(const Report& report, bool details) {
   }
   story.sections.insert(story.sections.begin(), unread_section(facts));
   story.sections.push_back(not_checked_section(report));
+  story.sections.push_back(missing_rates_section(facts, details));
   story.sections.push_back(pointers_section(report, details));
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;

@@ -186,6 +186,7 @@ Json json_parts_after(const Simulated& simulated) {
                     {"uses", ids(uses)},
                     {"blocked_by", blocked_by}});
     if (outcome.seconds) json.back()["seconds"] = std::ceil(*outcome.seconds);
+    if (const auto lost = simulated.simulation.data_lost[i]) json.back()["data_lost"] = name_of(*lost);
   }
   return json;
 }

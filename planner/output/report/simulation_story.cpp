@@ -7,6 +7,7 @@
 
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
+#include "planner/output/report/lost_data_words.hpp"
 #include "planner/output/report/simulation_report.hpp"
 
 namespace planner::report {
@@ -192,6 +193,17 @@ Section replacement_section(const Simulated& simulated) {
   return section;
 }
 
+/// A drain or a cut destroys nothing.
+Section lost_data_section(const Simulated& simulated) {
+  const std::vector<std::string>& failed = simulated.simulation.asked.fail;
+  PartsLosing parts;
+  for (std::size_t i = 0; i < simulated.simulation.data_lost.size(); ++i)
+    if (const auto lost = simulated.simulation.data_lost[i]) parts.emplace_back(&simulated.application.parts[i], *lost);
+  if (failed.empty() || parts.empty()) return {};
+  const std::string lost = failed.size() == 1 ? failed.front() + " never returns" : "they never return";
+  return {"", {Paragraph{lost_data_sentence(lost, parts) + backups_words(simulated.cluster), "Data:", "", 0}}};
+}
+
 Section limits_section(const Simulated& simulated) {
   std::vector<std::string> topics;
   if (simulated.cluster.goals.commit_latency && simulated.simulation.quorum &&
@@ -234,10 +246,11 @@ Story simulation_story(const Simulated& simulated) {
   if (simulated.maintenance) {
     story = maintenance_story(simulated);
   } else {
-    story.sections = {
-        simulation_verdict(simulated), places_section(simulated),      drained_section(simulation.drained),
-        sides_section(simulated),      edges_after_section(simulated), dns_after_section(simulated),
-        load_after_section(simulated), goals_kept_section(simulated),  replacement_section(simulated)};
+    story.sections = {simulation_verdict(simulated), lost_data_section(simulated),
+                      places_section(simulated),     drained_section(simulation.drained),
+                      sides_section(simulated),      edges_after_section(simulated),
+                      dns_after_section(simulated),  load_after_section(simulated),
+                      goals_kept_section(simulated), replacement_section(simulated)};
     story.sections.push_back(move_first_section(simulated));
     for (Section& section : service_sections(simulated)) story.sections.push_back(std::move(section));
   }

@@ -56,7 +56,7 @@ struct Pointers {
 using Block = std::variant<Paragraph, Command, Listing, Names, Table, Pointers>;
 
 /// The sections that a format may set apart. A report has at most one of each.
-enum class Purpose { other, verdict, losses, changes, pointers };
+enum class Purpose { other, verdict, figures, losses, changes, pointers };
 
 struct Section {
   std::string title;  // "What to change"; may be empty
@@ -148,6 +148,9 @@ std::string assumed_words(const model::Cluster& cluster, const application::Part
 std::vector<std::string> assumed_storage(const application::Application& application);
 
 Section not_checked_section(const Report& report);
+
+/// "1 error, 3 warnings"
+std::string count_findings(const std::vector<text::Finding>& findings);
 
 /// How a command names the same input, with its options: "cluster.toml", "--live". `lint` merges stack files only after
 /// -c, and takes no variables.

@@ -1,0 +1,185 @@
+// Question: which share of the time is some required part down, with the placement that is worst?
+// Model: domains and machines fail independently, as for the loss of the quorum. A part is down while the judge does
+// not promise that it works or recovers, and for the time of the restart or failover after each single failure.
+// Idea: single failures cause nearly all of that time, and are counted place by place (single_failures.cpp). Of several
+// failures at once, the states are searched where the placement does not matter and the machines are few
+// (state_search.cpp), and bounded elsewhere (several_failures.cpp).
+//
+// Example: nodes are down for 120 minutes a year, and so are zones. A database with one task is down for 240 minutes.
+// Three managers in three zones add a third of a minute.
+//
+// Cost: about that of the verdict, and a limited number of questions for the search. Source: own.
+#include "planner/analysis/availability/availability.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "planner/analysis/availability/several_failures.hpp"
+#include "planner/analysis/availability/single_failures.hpp"
+#include "planner/analysis/chance/quorum_loss.hpp"
+
+namespace planner::availability {
+namespace {
+
+using application::Part;
+
+constexpr std::int64_t kMostQuestions = 400'000;
+constexpr std::int64_t kFewestQuestions = 1'000;
+constexpr std::ptrdiff_t kMostSearchedForRestarts = 8;  // machines; all must fail, which is negligible for more
+
+/// A part, for all to which every loss does the same.
+struct Studied {
+  PartAtRisk at_risk;  // without the risks that are certain to stop it alone
+  SingleFailures single;
+  bool searched = false;
+  chance::LossProbability several = {};
+};
+
+double upper_bound_of(const chance::LossProbability& found) { return found.probability + found.error_bound; }
+
+bool all_restart(const Part& part) {
+  return std::ranges::all_of(part.groups, [&](const auto& group) { return restarts_elsewhere(part, group); });
+}
+
+class DowntimeFinder {
+ public:
+  DowntimeFinder(const model::Cluster& cluster, application::Application application)
+      : cluster_(cluster), application_(std::move(application)), risks_(cluster, application_) {
+    // The managers and the services of the entry are required parts themselves.
+    application_.assumes_quorum = true;
+    for (Part& part : application_.parts) part.includes.clear();
+  }
+
+  Availability find() {
+    Availability found{set_aside_parts_never_promised()};
+    const std::vector<std::vector<Part*>> alike = required_parts();
+    const std::int64_t questions = std::max(kFewestQuestions, kMostQuestions / (std::ssize(alike) + 1));
+    std::vector<Studied> all;
+    for (const std::vector<Part*>& parts : alike) {
+      const Studied& studied = all.emplace_back(study(*parts.front(), static_cast<int>(parts.size()), questions));
+      if (const double minutes = minutes_of_one(studied); minutes > 0)
+        for (const Part* part : parts) found.by_part.push_back({part->kind, part->id, minutes});
+      found.counts_failovers = found.counts_failovers || studied.single.fails_over;
+    }
+    std::ranges::stable_sort(found.by_part, std::greater<>(), &PartDowntime::minutes_per_year);
+    found.minutes_per_year = minutes_of_all(all, alike);
+    return found;
+  }
+
+ private:
+  std::vector<PartDowntime> set_aside_parts_never_promised() {
+    std::vector<PartDowntime> found;
+    const application::Loss none = application::with_links(application_, {});
+    const auto is_promised = [&](const Part& part) { return outcome_of(application_, part, none).promised(); };
+    for (Part& part : application_.parts) {
+      if (!part.required || is_promised(part)) continue;
+      found.push_back({part.kind, part.id, chance::kMinutesPerYear});
+      part.always.reset();
+      part.required = is_promised(part);
+    }
+    return found;
+  }
+
+  /// Those that are alike stand together. A quorum stands alone, because its system matters too.
+  std::vector<std::vector<Part*>> required_parts() {
+    const std::vector<std::size_t> first = application::first_alike(application_);
+    std::map<std::size_t, std::vector<Part*>> by_first;
+    for (std::size_t i = 0; i < first.size(); ++i)
+      if (Part& part = application_.parts[i]; part.required && part.needs > 0)
+        by_first[part.quorum ? i : first[i]].push_back(&part);
+    std::vector<std::vector<Part*>> alike;
+    alike.reserve(by_first.size());
+    for (auto& [number, parts] : by_first) alike.push_back(std::move(parts));
+    return alike;
+  }
+
+  bool can_be_searched(const Studied& studied) const {
+    const auto is_machine = [&](RiskIndex index) { return !risks_[index].what.domain; };
+    const std::ptrdiff_t machines = std::ranges::count_if(studied.at_risk.risks, is_machine);
+    const Part& part = *studied.at_risk.part;
+    if (application::is_determined(application_, part)) return at(machines) <= kMostSearchedMachines;
+    return all_restart(part) && studied.single.stops.chosen.empty() && machines <= kMostSearchedForRestarts;
+  }
+
+  Studied study(Part& part, int alike, std::int64_t questions) const {
+    std::vector<RiskIndex> risks = risks_.of(part);
+    SingleFailures single = single_failures_of(cluster_, application_, risks_, part, risks, alike);
+    std::erase_if(risks, [&](RiskIndex index) { return single.stops.certain.contains(index); });
+    // Whatever takes the server of its storage is counted now.
+    if (part.groups.size() == 1) part.groups.front().servers.clear();
+
+    Studied studied{{&part, std::move(risks)}, std::move(single)};
+    studied.searched = can_be_searched(studied);
+    if (studied.searched)
+      studied.several = search_states(application_, risks_, std::span(&studied.at_risk, 1), questions);
+    else
+      studied.several.probability = bound_several_failures(cluster_.topology, application_, risks_, studied.at_risk);
+    return studied;
+  }
+
+  double minutes_of_one(const Studied& studied) const {
+    SingleFailures single = studied.single;
+    for (SingleCosts* costs : {&single.stops, &single.pauses})
+      for (ChosenCosts& chosen : costs->chosen) chosen.parts = 1;
+    return share_of(single, risks_, studied.several.probability) * chance::kMinutesPerYear;
+  }
+
+  double minutes_of_all(const std::vector<Studied>& all, const std::vector<std::vector<Part*>>& alike) const {
+    SingleFailures single;
+    for (const Studied& studied : all) merge(single, studied.single);
+
+    std::vector<PartAtRisk> searched;
+    double searched_one_by_one = 0, bounded = 0;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+      PartAtRisk at_risk = all[i].at_risk;
+      std::erase_if(at_risk.risks, [&](RiskIndex index) { return single.stops.certain.contains(index); });
+      if (at_risk.risks.empty()) continue;
+      if (all[i].searched) {
+        searched_one_by_one += upper_bound_of(all[i].several);
+        searched.push_back(std::move(at_risk));
+        continue;
+      }
+      const bool fail_together = application::is_determined(application_, *at_risk.part);
+      bounded += all[i].several.probability * (fail_together ? 1 : static_cast<double>(alike[i].size()));
+    }
+    const double together = searched.size() < 2 && single.stops.certain.empty()
+                                ? searched_one_by_one
+                                : upper_bound_of(search_states(application_, risks_, searched, kMostQuestions));
+    return share_of(single, risks_, std::min(searched_one_by_one, together) + bounded) * chance::kMinutesPerYear;
+  }
+
+  const model::Cluster& cluster_;
+  application::Application application_;
+  Risks risks_;
+};
+
+}  // namespace
+
+double Availability::promised_minutes() const {
+  return never_promised.empty() ? minutes_per_year : chance::kMinutesPerYear;
+}
+
+const PartDowntime* Availability::main_cause() const {
+  if (!never_promised.empty()) return &never_promised.front();
+  return by_part.empty() ? nullptr : &by_part.front();
+}
+
+double Availability::minutes_of(application::Kind kind, const std::string& id) const {
+  const auto found =
+      std::ranges::find_if(by_part, [&](const PartDowntime& each) { return each.kind == kind && each.id == id; });
+  return found == by_part.end() ? 0 : found->minutes_per_year;
+}
+
+Availability find_availability(const model::Cluster& cluster, application::Application application) {
+  return DowntimeFinder(cluster, std::move(application)).find();
+}
+
+double percent_without(double minutes) { return 100 * (1 - minutes / chance::kMinutesPerYear); }
+
+double minutes_allowed_by(double percent) { return (100 - percent) / 100 * chance::kMinutesPerYear; }
+
+bool meets(const std::optional<Availability>& availability, const model::AvailabilityGoal& goal) {
+  return availability && percent_without(availability->promised_minutes()) >= goal.percent;
+}
+
+}  // namespace planner::availability

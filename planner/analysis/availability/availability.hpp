@@ -1,0 +1,56 @@
+#pragma once
+// How many minutes a year the application is down, from the failure rates of the spec and the answers of the judge.
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "planner/analysis/application/application.hpp"
+#include "planner/base/model/cluster.hpp"
+
+namespace planner::availability {
+
+/// What a failover of a database counts. The recipes take up to 31 s, and Amazon RDS typically 60 to 120 s:
+/// https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.html
+inline constexpr double kFailoverSeconds = 120;
+
+/// The figure counts states that were not tried as down. Unless the input is very large, they are less than this share
+/// of it, or than these minutes a year.
+inline constexpr double kShareLeftOut = 1e-3;
+inline constexpr double kMinutesLeftOut = 1.0 / 60;
+
+struct PartDowntime {
+  application::Kind kind = application::Kind::service;
+  std::string id;
+  double minutes_per_year = 0;
+};
+
+struct Availability {
+  /// Required parts that stop or are not known even without a failure. The other members take them to work.
+  std::vector<PartDowntime> never_promised = {};
+  double minutes_per_year = 0;  // no placement that Swarm may choose gives more
+  /// Each required part by itself, while the managers have a quorum; the longest first, and none with 0. One failure
+  /// may take several parts down, so the sum may exceed `minutes_per_year`.
+  std::vector<PartDowntime> by_part = {};
+  bool counts_failovers = false;  // with kFailoverSeconds
+
+  /// All of the year if a part is never promised.
+  double promised_minutes() const;
+  /// The part that causes most of these; null if none causes any.
+  const PartDowntime* main_cause() const;
+  /// 0 for a part that `by_part` lacks.
+  double minutes_of(application::Kind kind, const std::string& id) const;
+};
+
+/// What has no failure rate in the spec never fails.
+Availability find_availability(const model::Cluster& cluster, application::Application application);
+
+/// The share of the year that is left after so many minutes.
+double percent_without(double minutes);
+
+/// The minutes a year that a percentage allows.
+double minutes_allowed_by(double percent);
+
+/// False also without a figure.
+bool meets(const std::optional<Availability>& availability, const model::AvailabilityGoal& goal);
+
+}  // namespace planner::availability

@@ -1,0 +1,166 @@
+// Question: how long do single failures take the application down, with the worst placement?
+// Idea: the judge says of each domain and machine whether its loss may stop or interrupt a part. If Swarm chooses the
+// nodes, they cannot all do so at once: a part with m members, of which f must be lost, has at most m / f such places
+// on each level. The costliest ones count. Parts add up, but no place counts twice.
+//
+// Example: a database with one task may be on any of four nodes. One node counts. Two such databases count two nodes,
+// and six count four.
+//
+// Cost: one question for each domain of a part, and for each of its machines if the loss of one does anything.
+// Source: own.
+#include "planner/analysis/availability/single_failures.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <numeric>
+
+#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/availability/availability.hpp"
+#include "planner/analysis/chance/fallible_sets.hpp"
+#include "planner/analysis/chance/quorum_loss.hpp"
+
+namespace planner::availability {
+namespace {
+
+using application::Outcome;
+using application::Part;
+using application::State;
+
+constexpr double kSecondsPerYear = chance::kMinutesPerYear * 60;
+
+bool has_primary(const model::Cluster& cluster, const Part& part) {
+  return part.quorum && cluster.quorums[*part.quorum].has_primary;
+}
+
+/// False if the part may be hit although the loss takes none of its members.
+bool hits_only_members(const application::Application& application, const Part& part, const application::Loss& loss) {
+  const auto is_hit_otherwise = [&](const application::Group& group) {
+    return application::count_in(group.servers, loss.down) > 0 || (group.room && group.room->at_deploy);
+  };
+  const bool in_doubt = part.unsure && application::count_in(application.sets[*part.unsure], loss.down) > 0;
+  const bool relies_on_unseen = !loss.places.empty() && part.up - part.unseen < part.needs;
+  return !loss.partition && !in_doubt && !relies_on_unseen && std::ranges::none_of(part.groups, is_hit_otherwise);
+}
+
+/// How many places of one level can each hold enough members to stop or to interrupt the part.
+int fatal_places(const Part& part) {
+  const int must_be_lost = part.if_lost ? 1 : std::max(1, part.up - part.unseen - part.needs + 1);
+  return std::max(1, part.up / must_be_lost);
+}
+
+/// 0 if the part is not interrupted.
+double seconds_of_pause(const Part& part, const Outcome& outcome) {
+  if (outcome.state == State::recovers) return part.fails_over() ? kFailoverSeconds : outcome.seconds.value_or(0);
+  return part.kind == application::Kind::entry ? outcome.seconds.value_or(0) : 0;
+}
+
+/// Asks once for all machines, of which there may be thousands.
+bool ignores_machines(const model::Cluster& cluster, const application::Application& application, const Part& part) {
+  if (has_primary(cluster, part)) return false;
+  const application::AnyLoss one_machine{{std::string(model::name_of(model::Level::node)), 1}};
+  const Outcome worst = application::outcome_of_any(application, cluster.topology, part, one_machine).worst;
+  return worst.state == State::works && seconds_of_pause(part, worst) == 0;
+}
+
+void raise(Costs& costs, RiskIndex risk, double cost) {
+  double& known = costs[risk];
+  known = std::max(known, cost);
+}
+
+double sum_of_largest(std::vector<double> numbers, std::int64_t count) {
+  const auto end = numbers.begin() + std::min<std::int64_t>(count, std::ssize(numbers));
+  std::partial_sort(numbers.begin(), end, numbers.end(), std::greater<>());
+  return std::accumulate(numbers.begin(), end, 0.0);
+}
+
+/// What the chosen costs of one level add to the certain ones. The risks in `counted` add nothing.
+double chosen_share(const SingleCosts& costs, const Costs& counted, const Risks& risks, std::size_t level) {
+  const std::int64_t depth = risks.levels()[level].depth;
+  double part_by_part = 0;
+  std::int64_t places = 0;
+  Costs of_any_part;
+  for (const ChosenCosts& chosen : costs.chosen) {
+    std::vector<double> added;
+    for (const auto& [risk, cost] : chosen.costs) {
+      if (risks[risk].level != level || counted.contains(risk)) continue;
+      const auto certain = costs.certain.find(risk);
+      added.push_back(std::max(0.0, cost - (certain == costs.certain.end() ? 0 : certain->second)));
+      raise(of_any_part, risk, added.back());
+    }
+    if (!added.empty()) places += depth * chosen.places * chosen.parts;
+    part_by_part += chosen.parts * sum_of_largest(std::move(added), depth * chosen.places);
+  }
+  std::vector<double> added;
+  for (const auto& [risk, cost] : of_any_part) added.push_back(cost);
+  return std::min(part_by_part, sum_of_largest(std::move(added), places));
+}
+
+double chosen_share(const SingleCosts& costs, const Costs& counted, const Risks& risks) {
+  double share = 0;
+  for (std::size_t level = 0; level < risks.levels().size(); ++level)
+    share += chosen_share(costs, counted, risks, level);
+  return share;
+}
+
+void merge(SingleCosts& costs, const SingleCosts& more) {
+  for (const auto& [risk, cost] : more.certain) raise(costs.certain, risk, cost);
+  costs.chosen.insert(costs.chosen.end(), more.chosen.begin(), more.chosen.end());
+}
+
+void add_chosen(SingleCosts& costs, ChosenCosts chosen) {
+  if (!chosen.costs.empty()) costs.chosen.push_back(std::move(chosen));
+}
+
+}  // namespace
+
+SingleFailures single_failures_of(const model::Cluster& cluster, const application::Application& application,
+                                  const Risks& risks, const Part& part, std::span<const RiskIndex> risks_of_part,
+                                  int alike) {
+  SingleFailures failures;
+  ChosenCosts stops{{}, fatal_places(part), alike};
+  ChosenCosts restarts = stops;
+  ChosenCosts failovers{{}, 1, alike};  // only one member is the primary
+  const bool determined = application::is_determined(application, part);
+  const bool skips_machines = ignores_machines(cluster, application, part);
+  for (const RiskIndex index : risks_of_part) {
+    const Risk& risk = risks[index];
+    if (skips_machines && !risk.what.domain) break;
+    const application::Loss loss = application::loss_of(application, risk.what);
+    const Outcome outcome = application::outcome_of(application, part, loss);
+    const bool certain = determined || outcome.state == State::stops || !hits_only_members(application, part, loss);
+    if (!outcome.promised()) {
+      (certain ? failures.stops.certain : stops.costs)[index] = risk.p;
+      continue;
+    }
+    const double share_per_second = risk.failures_per_year / kSecondsPerYear;
+    if (share_per_second == 0) continue;
+    if (const double seconds = seconds_of_pause(part, outcome); seconds > 0)
+      (certain ? failures.pauses.certain : restarts.costs)[index] = share_per_second * seconds;
+    const bool may_take_primary = has_primary(cluster, part) && outcome.left < part.up;
+    if (may_take_primary) failovers.costs[index] = share_per_second * kFailoverSeconds;
+    if (may_take_primary || (part.fails_over() && outcome.state == State::recovers)) failures.fails_over = true;
+  }
+  add_chosen(failures.stops, std::move(stops));
+  add_chosen(failures.pauses, std::move(restarts));
+  add_chosen(failures.pauses, std::move(failovers));
+  return failures;
+}
+
+void merge(SingleFailures& failures, const SingleFailures& more) {
+  merge(failures.stops, more.stops);
+  merge(failures.pauses, more.pauses);
+  failures.fails_over = failures.fails_over || more.fails_over;
+}
+
+double share_of(const SingleFailures& failures, const Risks& risks, double share_of_several) {
+  const Costs& fatal = failures.stops.certain;
+  double stopped = std::min(1.0, share_of_several + chosen_share(failures.stops, fatal, risks));
+  for (const auto& [risk, p] : fatal) stopped = chance::either_fails(stopped, p);
+
+  double paused = chosen_share(failures.pauses, fatal, risks);
+  for (const auto& [risk, cost] : failures.pauses.certain) paused += fatal.contains(risk) ? 0 : cost;
+  return std::min(1.0, stopped + paused);
+}
+
+}  // namespace planner::availability

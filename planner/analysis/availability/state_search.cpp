@@ -1,0 +1,179 @@
+// Question: how probable is a state of the domains and machines in which some part is down?
+// Idea: a state is a set of failures. The search adds one failure after another, and ends a branch once a part is down,
+// because more failures do not help it. Branches below a threshold of probability are left out, and the threshold falls
+// until their sum is negligible. For each state of the domains, parts without common machines are independent, so each
+// such group has a search of its own. A group that would be too large is divided, which can only raise the result:
+// failures make all parts worse, never one better (Harris, 1960).
+//
+// Example: three members on a1, a2 and b1, of which two are needed. {a} ends its branch; {b} goes on to {b, a1}.
+//
+// Cost: one question for each part and each state above the threshold. Source: own.
+#include "planner/analysis/availability/state_search.hpp"
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/availability/availability.hpp"
+#include "planner/analysis/chance/fallible_sets.hpp"
+#include "planner/analysis/chance/quorum_loss.hpp"
+
+namespace planner::availability {
+namespace {
+
+using application::Loss;
+
+constexpr double kFirstThreshold = 1e-6;
+constexpr double kThresholdFactor = 1e-3;
+constexpr std::size_t kFewRisks = 14;  // so few have so few states that more digits cost little
+constexpr double kShareOfFewRisks = 1e-6;
+
+struct PartGroup {
+  std::vector<const application::Part*> parts;
+  std::vector<RiskIndex> risks;  // sorted
+};
+
+std::vector<RiskIndex> machines_among(const std::vector<RiskIndex>& all, const Risks& risks) {
+  const auto is_machine = [&](RiskIndex index) { return !risks[index].what.domain; };
+  return {std::ranges::find_if(all, is_machine), all.end()};
+}
+
+/// Parts that share machines, with these machines.
+std::vector<PartGroup> groups_by_machines(std::span<const PartAtRisk> parts, const Risks& risks) {
+  std::vector<PartGroup> groups;
+  std::map<RiskIndex, std::size_t> group_of;
+  for (const PartAtRisk& each : parts) {
+    PartGroup joined{{each.part}, machines_among(each.risks, risks)};
+    std::set<std::size_t> neighbours;
+    for (const RiskIndex machine : joined.risks)
+      if (const auto found = group_of.find(machine); found != group_of.end()) neighbours.insert(found->second);
+    for (const std::size_t neighbour : neighbours) {
+      PartGroup& other = groups[neighbour];
+      std::vector<RiskIndex> both;
+      std::ranges::set_union(joined.risks, other.risks, std::back_inserter(both));
+      if (both.size() > kMostSearchedMachines) continue;
+      joined.risks = std::move(both);
+      joined.parts.insert(joined.parts.end(), other.parts.begin(), other.parts.end());
+      other = {};
+    }
+    for (const RiskIndex machine : joined.risks) group_of[machine] = groups.size();
+    groups.push_back(std::move(joined));
+  }
+  std::erase_if(groups, [](const PartGroup& group) { return group.risks.empty(); });
+  return groups;
+}
+
+PartGroup group_of_domains(std::span<const PartAtRisk> parts, const Risks& risks) {
+  PartGroup all;
+  std::set<RiskIndex> domains;
+  for (const PartAtRisk& each : parts) {
+    all.parts.push_back(each.part);
+    for (const RiskIndex index : each.risks)
+      if (risks[index].what.domain) domains.insert(index);
+  }
+  all.risks.assign(domains.begin(), domains.end());
+  return all;
+}
+
+/// Probabilities of the states in which a part is down, and of those that were left out.
+struct Sums {
+  double down = 0, left_out = 0;
+
+  void add(const Sums& more, double weight) {
+    down += weight * more.down;
+    left_out += weight * more.left_out;
+  }
+};
+
+class StateSearch {
+ public:
+  StateSearch(const application::Application& application, const Risks& risks, std::span<const PartAtRisk> parts,
+              std::int64_t questions)
+      : application_(application),
+        risks_(risks),
+        domains_(group_of_domains(parts, risks)),
+        machines_(groups_by_machines(parts, risks)),
+        most_questions_(questions) {}
+
+  chance::LossProbability run() {
+    Sums best{0, 1};
+    for (threshold_ = kFirstThreshold; questions_ < most_questions_ && !is_enough(best);
+         threshold_ *= kThresholdFactor) {
+      const Sums sums = follow(domains_, {}, 0, 1);
+      if (sums.left_out < best.left_out) best = sums;
+    }
+    return {best.down, best.left_out, is_enough(best)};
+  }
+
+ private:
+  bool is_enough(const Sums& sums) const {
+    std::size_t risks = domains_.risks.size();
+    for (const PartGroup& group : machines_) risks += group.risks.size();
+    if (risks <= kFewRisks) return sums.left_out <= kShareOfFewRisks * sums.down;
+    return sums.left_out <= std::max(kShareLeftOut * sums.down, kMinutesLeftOut / chance::kMinutesPerYear);
+  }
+
+  bool is_down(const PartGroup& group, const Loss& loss) {
+    const application::LossJudge judge(application_, loss);
+    return std::ranges::any_of(group.parts, [&](const application::Part* part) {
+      ++questions_;
+      return !judge.outcome_of(*part).promised();
+    });
+  }
+
+  /// A machine changes who reaches whom only if it passes on packets.
+  Loss with_failure(const Loss& before, const application::Losable& failed) const {
+    if (failed.domain || (application_.links && std::ranges::binary_search(application_.links->relays, failed.spot)))
+      return application::loss_of(application_, std::span(&failed, 1), before);
+    const application::SpotRuns down = application::united(before.down, {{failed.spot, failed.spot + 1}});
+    return {down, down, before.places, before.partition};
+  }
+
+  /// Given `loss`, which has the probability `mass` and leaves all parts up. The risks before `next` are decided.
+  Sums follow(const PartGroup& group, const Loss& loss, std::size_t next, double mass) {
+    Sums sums;
+    double none_failed = 1;
+    for (std::size_t i = next; i < group.risks.size(); ++i) {
+      const Risk& risk = risks_[group.risks[i]];
+      if (!risk.what.domain && application::contains(loss.down, risk.what.spot)) continue;
+      const double first_to_fail = none_failed * risk.p;
+      none_failed *= 1 - risk.p;
+      if (mass * first_to_fail <= threshold_ || questions_ >= most_questions_) {
+        sums.left_out += first_to_fail;
+        continue;
+      }
+      if (risk.what.domain && application_.links) questions_ += static_cast<std::int64_t>(application_.links->cost);
+      const Loss more = with_failure(loss, risk.what);
+      sums.add(is_down(group, more) ? Sums{1, 0} : follow(group, more, i + 1, mass * first_to_fail), first_to_fail);
+    }
+    if (&group == &domains_) sums.add(follow_machines(loss, mass * none_failed), none_failed);
+    return sums;
+  }
+
+  Sums follow_machines(const Loss& loss, double mass) {
+    Sums all;
+    for (const PartGroup& group : machines_) {
+      const Sums own = follow(group, loss, 0, mass);
+      all.left_out = all.left_out * (1 - own.down) + own.left_out * (1 - all.down - all.left_out);
+      all.down = chance::either_fails(all.down, own.down);
+    }
+    return all;
+  }
+
+  const application::Application& application_;
+  const Risks& risks_;
+  PartGroup domains_;                // all parts
+  std::vector<PartGroup> machines_;  // independent of each other
+  std::int64_t most_questions_, questions_ = 0;
+  double threshold_ = kFirstThreshold;
+};
+
+}  // namespace
+
+chance::LossProbability search_states(const application::Application& application, const Risks& risks,
+                                      std::span<const PartAtRisk> parts, std::int64_t questions) {
+  return StateSearch(application, risks, parts, questions).run();
+}
+
+}  // namespace planner::availability

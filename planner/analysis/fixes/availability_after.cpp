@@ -1,0 +1,138 @@
+// The changes that were tried are made on a copy of the cluster. The others are given to the judge as what they lead
+// to: a store with three members, a Traefik on every manager, data that all nodes reach, managers in other zones.
+#include "planner/analysis/fixes/availability_after.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "planner/analysis/application/outside_parts.hpp"
+#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/failure/application_after.hpp"
+#include "planner/analysis/quorum/quorum.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
+
+namespace planner::fixes {
+namespace {
+
+using application::Kind;
+using application::Part;
+using application::SpotIndex;
+
+constexpr std::size_t kMembersOfRecipe = 3;
+
+void move_to_storage(model::Service& service) {
+  std::erase_if(service.labels, [](const model::Pair& label) { return label.name == model::kDataLabel; });
+  model::Pair& label = service.labels.emplace_back();
+  label.name = model::Text(std::string(model::kDataLabel));
+  label.value = model::Text("all");
+  std::erase_if(service.constraints, stackfile::picks_nodes);
+}
+
+/// Three nodes that run tasks and share as few domains as they can; fewer if the layout lacks them.
+std::vector<SpotIndex> nodes_for_members(const model::Topology& topology, const application::Application& application) {
+  std::vector<SpotIndex> candidates, chosen;
+  for (const model::NodeIndex node : topology.nodes.indices())
+    if (const model::Pool& pool = topology.pools[topology.nodes[node].pool];
+        pool.in_swarm && pool.availability == model::Availability::active)
+      candidates.push_back(application::spot_of(node));
+  std::map<model::DomainIndex, int> members_in;
+  const auto shared_domains = [&](SpotIndex spot) {
+    int shared = 0;
+    for (const model::DomainIndex domain : application.domains_of[spot]) shared += members_in[domain];
+    const bool is_worker = topology.pools[*application.spots[spot].pool].role == model::Role::worker;
+    return std::pair(shared, !is_worker);
+  };
+  while (chosen.size() < kMembersOfRecipe && !candidates.empty()) {
+    const auto best = std::ranges::min_element(candidates, {}, shared_domains);
+    for (const model::DomainIndex domain : application.domains_of[*best]) ++members_in[domain];
+    chosen.push_back(*best);
+    candidates.erase(best);
+  }
+  return chosen;
+}
+
+/// Keeps the name and the kind, by which its figure is looked up.
+void put_members_on(std::vector<SpotIndex> spots, const application::Application& application, Part& part) {
+  Part placed = application::new_part(part.id, part.kind);
+  placed.required = part.required;
+  application::add_fixed(application, std::move(spots), placed);
+  placed.needs = quorum::majority_of(placed.members);
+  part = std::move(placed);
+}
+
+/// Any machines of a zone stand for its managers. Empty if a zone has too few.
+std::vector<SpotIndex> nodes_for_managers(const model::Topology& topology, const distribution::ByZone& zones) {
+  std::map<std::string_view, std::vector<SpotIndex>> machines;  // by place; today's managers first
+  for (const bool managers : {true, false})
+    for (const model::NodeIndex node : topology.nodes.indices())
+      if ((model::role_of(topology, node) == model::Role::manager) == managers)
+        for (std::optional place = model::place_of(topology, node); place; place = topology.places[*place].parent)
+          machines[topology.places[*place].id].push_back(application::spot_of(node));
+  std::vector<SpotIndex> spots;
+  for (const auto& [zone, count] : zones) {
+    const std::vector<SpotIndex>& own = machines[zone];
+    if (std::ssize(own) < count) return {};
+    spots.insert(spots.end(), own.begin(), own.begin() + count);
+  }
+  return spots;
+}
+
+/// Holding a service to its data changes no figure, and the steps after it undo that.
+Edit tried_changes(const Fixes& fixes) {
+  Edit all;
+  for (const auto& [id, fix] : fixes)
+    if (!fix.only_holds) merge(all, fix.edit);
+  return all;
+}
+
+/// Returns the services whose only copy of their data has moved.
+std::set<PartId> move_only_copies(const Fixes& fixes, model::Cluster& cluster) {
+  std::set<PartId> on_storage;
+  for (model::Service& service : cluster.services)
+    if (const auto fix = fixes.find({Kind::service, service.name}); fix != fixes.end() && fix->second.only_copy) {
+      move_to_storage(service);
+      on_storage.insert(fix->first);
+    }
+  return on_storage;
+}
+
+}  // namespace
+
+std::optional<AvailabilityAfter> availability_after(const Judged& judged, const Fixes& fixes,
+                                                    const std::optional<distribution::Advice>& managers) {
+  const bool moves_managers = managers && managers->best.seat_changes > 0;
+  const std::optional<Replacement> proxy = replacement_of_proxy(judged);
+  if (fixes.empty() && !moves_managers && !proxy) return std::nullopt;
+
+  AvailabilityAfter after;
+  const Edit edit = tried_changes(fixes);
+  model::Cluster cluster = edited(judged.cluster, edit);
+  after.on_storage = move_only_copies(fixes, cluster);
+  if (proxy)
+    std::erase_if(cluster.hazards, [&](const model::Hazard& each) { return goes_with_proxy(cluster, *proxy, each); });
+  application::Application application = failure::find_application(cluster, stackfile::stack_to_judge(cluster));
+  const bool same_network = !moves_managers && edit.nodes.empty() && edit.links.empty() && edit.members.empty();
+  if (same_network) application.links = judged.application.links;  // it knows the partitions already
+  Part& swarm = application.parts.front();
+  if (moves_managers)
+    if (std::vector<SpotIndex> spots = nodes_for_managers(cluster.topology, managers->best.zones); !spots.empty())
+      put_members_on(std::move(spots), application, swarm);
+
+  const std::vector<SpotIndex> members = nodes_for_members(cluster.topology, application);
+  for (Part& part : application.parts) {
+    const auto fix = fixes.find(id_of(part));
+    if (fix != fixes.end() && fix->second.replacement && members.size() == kMembersOfRecipe) {
+      put_members_on(members, application, part);
+      part.quorum = cluster.quorums.size();
+      cluster.quorums.emplace_back().has_primary = true;
+      after.replicated.insert(fix->first);
+    } else if (proxy && part.kind == Kind::service && part.id == cluster.services[proxy->service].name) {
+      put_members_on(application::member_spots(application, swarm), application, part);
+      part.needs = 1;
+    }
+  }
+  after.availability = availability::find_availability(cluster, std::move(application));
+  return after;
+}
+
+}  // namespace planner::fixes

@@ -1,0 +1,97 @@
+#include "planner/output/report/availability_section.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/rules/availability_words.hpp"
+
+namespace planner::report {
+namespace {
+
+std::string figure_words(const availability::Availability& found) {
+  return fmt::format("{}, or {} of downtime a year",
+                     text::percentage(availability::percent_without(found.minutes_per_year)),
+                     text::downtime(found.minutes_per_year));
+}
+
+bool has_services(const model::Cluster& cluster) {
+  return cluster.services_unread || !std::ranges::all_of(cluster.services, &model::Service::placeholder);
+}
+
+bool has_frequencies(const model::Cluster& cluster) {
+  const auto has_own = [](const model::FailureDomain& domain) { return domain.failures_per_year > 0; };
+  return cluster.node_failures_per_year > 0 || std::ranges::any_of(cluster.topology.domains, has_own);
+}
+
+std::string left_out_words(const model::Cluster& cluster) {
+  std::vector<std::string> topics{"bad deploys", "bugs", "overload"};
+  if (!cluster.node_p) topics.emplace_back("failures of single nodes");
+  if (std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.p.has_value(); }))
+    topics.emplace_back("failures of links");
+  if (!has_frequencies(cluster)) topics.emplace_back("the time of restarts, which needs `mtbf`");
+  return fmt::format("The figure leaves out {}.", text::join(topics, " and "));
+}
+
+}  // namespace
+
+std::vector<Block> availability_blocks(const rules::Facts& facts) {
+  if (!facts.availability) return {};
+  const availability::Availability& found = *facts.availability;
+  std::string words = figure_words(found) + ".";
+  if (!found.never_promised.empty())
+    words = fmt::format("nothing is promised for {}, even without a failure. Apart from that, it is {}",
+                        rules::never_promised_words(found), words);
+  if (!has_services(facts.cluster))
+    words += fmt::format(" The spec has no services, so this is about {}.",
+                         application::parts_in_short(facts.verdict.parts));
+  if (!found.by_part.empty()) words += fmt::format(" Most of it comes from {}.", rules::main_causes(found));
+  if (found.counts_failovers)
+    words +=
+        fmt::format(" Each failover of a database counts as {}.", text::downtime(availability::kFailoverSeconds / 60));
+  return {Paragraph{words + " " + left_out_words(facts.cluster), "Availability:", "", 0}};
+}
+
+Section missing_rates_section(const rules::Facts& facts, bool details) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.written.availability || cluster.live || !cluster.has_layout()) return {};
+  if (!details && !has_services(cluster) && !cluster.database && !cluster.goals.availability) return {};
+  Listing rates{"toml", {"[availability]", R"(node = { mtbf = "1y", mttr = "2h" })"}};
+  if (model::count_places(cluster.topology, model::Level::zone) > 0)
+    rates.lines.emplace_back(R"(zone = { mtbf = "2y", mttr = "4h" })");
+  return {"",
+          {plain("To see the availability, add these lines to the spec, with your own times between failures and "
+                 "until the repair:"),
+           std::move(rates)}};
+}
+
+std::string downtime_gain_words(const rules::Facts& facts, application::Kind kind,
+                                const std::vector<std::string>& ids) {
+  if (!facts.after_fixes) return "";
+  const fixes::AvailabilityAfter& after = *facts.after_fixes;
+  double minutes_now = 0, minutes_then = 0;
+  for (const std::string& id : ids) {
+    minutes_now = std::max(minutes_now, facts.availability->minutes_of(kind, id));
+    minutes_then = std::max(minutes_then, after.availability.minutes_of(kind, id));
+  }
+  const std::string name = ids.size() > 1 ? "each" : rules::name_in_downtime(kind, ids.front());
+  const std::string now = text::downtime(minutes_now), then = text::downtime(minutes_then);
+  if (minutes_now == 0) return "";  // it does not run yet, or no failure that has a rate stops it
+  if (now == then) return fmt::format(" With your failure rates, the downtime of {} stays at {} a year.", name, now);
+  const fixes::PartId first{kind, ids.front()};
+  const std::string_view lead = after.replicated.contains(first)   ? "With three members in different places, the"
+                                : after.on_storage.contains(first) ? "While that storage is up, the"
+                                                                   : "The";
+  return fmt::format(" {} downtime of {} goes from {} to {} a year.", lead, name, now, then);
+}
+
+std::string availability_after_words(const rules::Facts& facts) {
+  if (!facts.after_fixes || !facts.after_fixes->availability.never_promised.empty()) return "";
+  const availability::Availability& after = facts.after_fixes->availability;
+  if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->promised_minutes())) return "";
+  return fmt::format("After all changes, the availability is {}.", figure_words(after));
+}
+
+}  // namespace planner::report

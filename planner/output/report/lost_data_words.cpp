@@ -1,0 +1,85 @@
+#include "planner/output/report/lost_data_words.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+
+#include "planner/analysis/application/part_words.hpp"
+#include "planner/base/text/wording.hpp"
+
+namespace planner::report {
+namespace {
+
+using application::DataLost;
+using application::Part;
+
+/// What is said of one part, and of several.
+struct Predicate {
+  std::string_view singular, plural;
+};
+
+enum Clause : std::uint8_t { kAll, kAllOfTasks, kRecent, kNoneIfStorage, kNone, kUnknown };
+
+constexpr std::array<Predicate, kUnknown> kPredicates{{
+    {"can lose all its data", "can lose all their data"},
+    {"can lose all data of its lost tasks", "can lose all data of their lost tasks"},
+    {"can lose its last writes", "can lose their last writes"},
+    {"loses nothing if its storage outlives the loss", "lose nothing if their storage outlives the loss"},
+    {"loses nothing", "lose nothing"},
+}};
+
+Clause clause_for(const Part& part, DataLost lost) {
+  const bool has_server = std::ranges::any_of(part.groups, [](const auto& group) { return !group.servers.empty(); });
+  const bool several_tasks =
+      part.members > 1 && !has_server && (part.kind == application::Kind::service || !part.needs_all.empty());
+  if (lost == DataLost::all) return several_tasks ? kAllOfTasks : kAll;
+  if (lost == DataLost::none) return part.data.storage.empty() || has_server ? kNone : kNoneIfStorage;
+  return lost == DataLost::recent ? kRecent : kUnknown;
+}
+
+}  // namespace
+
+std::string lost_data_sentence(const std::string& lost, const PartsLosing& parts) {
+  std::array<std::vector<std::string>, kUnknown + 1> names;
+  for (const auto& [part, what] : parts) names.at(clause_for(*part, what)).push_back(application::part_name(*part));
+  std::vector<std::string> clauses;
+  for (std::size_t clause = 0; clause < kPredicates.size(); ++clause)
+    if (const std::vector<std::string>& own = names.at(clause); !own.empty())
+      clauses.push_back(fmt::format("{} {}", application::any_of_names(own, " and "),
+                                    own.size() == 1 ? kPredicates.at(clause).singular : kPredicates.at(clause).plural));
+  if (const std::vector<std::string>& own = names.back(); !own.empty())
+    clauses.push_back(fmt::format("it is not known what {} {}, because the input does not show how the data is copied",
+                                  application::any_of_names(own, " and "), own.size() == 1 ? "loses" : "lose"));
+  return fmt::format("if {}, {}.", lost, fmt::join(clauses, "; "));
+}
+
+std::vector<Block> lost_data_blocks(const rules::Facts& facts) {
+  if (facts.lost_data.empty()) return {};
+  std::vector<std::pair<std::vector<std::string>, PartsLosing>> by_levels;
+  for (std::size_t level = 0; level < facts.verdict.states.size(); ++level) {
+    PartsLosing parts;
+    for (const application::DataLostByLevel& each : facts.lost_data)
+      parts.emplace_back(each.part, each.levels[level].second);
+    if (by_levels.empty() || by_levels.back().second != parts) by_levels.emplace_back().second = std::move(parts);
+    by_levels.back().first.push_back("one " + facts.verdict.states[level].first);
+  }
+  std::string words;
+  for (const auto& [levels, parts] : by_levels) {
+    const std::string sentence = lost_data_sentence(text::join(levels, " or ") + " never returns", parts);
+    words += words.empty() ? sentence : " I" + sentence.substr(1);
+  }
+  return {Paragraph{words + backups_words(facts.cluster), "Data:", "", 0}};
+}
+
+std::string backups_words(const model::Cluster& cluster) {
+  std::vector<std::string> backups;
+  if (cluster.database && !cluster.database->backups.empty())
+    backups.push_back("of the database in " + text::enumerate(cluster.database->backups));
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].makes_backups) backups.push_back("that " + cluster.services[i].name + " makes");
+  return backups.empty() ? "" : fmt::format(" This does not count the backups {}.", text::enumerate(backups));
+}
+
+}  // namespace planner::report

@@ -1,0 +1,188 @@
+// Parts are matched by kind and name, and compared on each level that both reports have.
+#include "planner/output/report/report_changes.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <tuple>
+
+#include "planner/analysis/availability/availability.hpp"
+
+namespace planner::report {
+namespace {
+
+using application::DataLost;
+using application::State;
+
+/// The difference may come from the states that were not tried.
+bool is_same_downtime(double earlier, double now) {
+  return std::abs(now - earlier) <= std::max(availability::kShareLeftOut * earlier, availability::kMinutesLeftOut);
+}
+
+template <class Enum>
+ChangedValue named(Enum value) {
+  return std::string(name_of(value));
+}
+
+std::string role_of(const PartSummary& part) { return part.required ? "required" : "optional"; }
+
+class ReportComparer {
+ public:
+  ReportComparer(const ReportSummary& before, const ReportSummary& after) : before_(before), after_(after) {}
+
+  std::vector<ReportChange> compare() {
+    std::map<std::pair<std::string_view, std::string_view>, const PartSummary*> earlier;
+    for (const PartSummary& part : before_.parts) earlier[{part.kind, part.id}] = &part;
+    for (const PartSummary& part : after_.parts)
+      if (const auto found = earlier.extract({part.kind, part.id}))
+        compare_part(*found.mapped(), part);
+      else
+        add_new_part(part);
+    for (const auto& [key, part] : earlier)
+      if (part->runs.has_value() && part->kind != "entry")
+        changes_.push_back({Aspect::part, part->id, part->kind, "", role_of(*part), {}});
+    drop_those_through_the_entry();
+    compare_levels();
+    compare_managers();
+    compare_availability();
+    compare_conditions();
+    std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
+      return std::tuple(!change.worse, -change.gravity, change.aspect);
+    });
+    return std::move(changes_);
+  }
+
+ private:
+  /// On the scale of State, where a part that does not run comes last.
+  static int gravity_of(State state) { return static_cast<int>(state); }
+  static int gravity_of(DataLost lost) { return gravity_of(lost == DataLost::all ? State::stops : State::unknown); }
+
+  void add_runs(const PartSummary& part, ChangedValue before) {
+    const bool stopped = part.runs == false;
+    changes_.push_back({.aspect = Aspect::runs,
+                        .part = part.id,
+                        .kind = part.kind,
+                        .before = std::move(before),
+                        .after = named(stopped ? State::stops : State::works),
+                        .worse = stopped && part.required,
+                        .gravity = gravity_of(State::stops) + 1,
+                        .why = part.why_not});
+  }
+
+  void add_state(const PartSummary& part, const std::string& level, ChangedValue before, bool worse,
+                 bool exact = true) {
+    const State state = part.states.at(level).worst;
+    changes_.push_back({Aspect::state, part.id, part.kind, level, std::move(before), named(state),
+                        worse && part.required, exact, gravity_of(state)});
+  }
+
+  /// Returns whether there was a level on which it is not promised.
+  bool add_weak_levels(const PartSummary& part) {
+    const std::size_t known = changes_.size();
+    for (const std::string& level : after_.levels)
+      if (part.states.at(level).worst > State::recovers) add_state(part, level, {}, true);
+    return changes_.size() > known;
+  }
+
+  void add_new_part(const PartSummary& part) {
+    if (part.runs == false) return add_runs(part, {});
+    if (part.required && add_weak_levels(part)) return;
+    if (part.kind != "entry") changes_.push_back({Aspect::part, part.id, part.kind, "", {}, role_of(part)});
+  }
+
+  void compare_part(const PartSummary& before, const PartSummary& after) {
+    if (before.runs.has_value() && before.runs != after.runs)
+      return add_runs(after, named(*before.runs ? State::works : State::stops));
+    if (before.required != after.required && before.kind != "database" && before.kind != "storage") {
+      changes_.push_back({Aspect::part, after.id, after.kind, "", role_of(before), role_of(after)});
+      if (after.required && add_weak_levels(after)) return;
+    }
+    for (const std::string& level : after_.levels) {
+      const auto earlier = before.states.find(level);
+      if (earlier == before.states.end()) continue;
+      const auto [best, worst] = earlier->second;
+      const State state = after.states.at(level).worst;
+      if (state > worst) add_state(after, level, named(worst), true, best == worst);
+      if (state < best) add_state(after, level, named(best), false, best == worst);
+      if (before_.complete) compare_data(before, after, level);
+    }
+  }
+
+  void compare_data(const PartSummary& before, const PartSummary& after, const std::string& level) {
+    const auto lost_of = [&](const PartSummary& part) {
+      const auto found = part.data_lost.find(level);
+      return found == part.data_lost.end() ? DataLost::none : found->second;
+    };
+    const DataLost earlier = lost_of(before), now = lost_of(after);
+    if (earlier != now && before.why_not.empty() && after.why_not.empty())
+      changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier), named(now), now > earlier,
+                          true, gravity_of(now)});
+  }
+
+  /// The entry has the state of its proxy, whose change is told already.
+  void drop_those_through_the_entry() {
+    const auto entry = std::ranges::find(after_.parts, "entry", &PartSummary::kind);
+    if (entry == after_.parts.end()) return;
+    std::set<std::pair<std::string, bool>> explained;  // the level or "" for all, and whether it is worse
+    for (const ReportChange& change : changes_)
+      if (change.aspect <= Aspect::state && std::ranges::count(entry->uses, change.part) > 0)
+        explained.emplace(change.loss, change.worse);
+    std::erase_if(changes_, [&](const ReportChange& change) {
+      return change.kind == "entry" &&
+             (explained.contains({change.loss, change.worse}) || explained.contains({"", change.worse}));
+    });
+  }
+
+  /// A report has no verdict for a level with one domain, whose loss stops everything.
+  void compare_levels() {
+    for (const auto& [level, state] : before_.verdict)
+      if (after_.single.contains(level) && state != State::stops)
+        changes_.push_back({Aspect::one_domain, "", "", level, named(state), named(State::stops), true, true,
+                            gravity_of(State::stops)});
+    for (const auto& [level, state] : after_.verdict)
+      if (before_.single.contains(level) && state != State::stops)
+        changes_.push_back({Aspect::one_domain, "", "", level, named(State::stops), named(state)});
+  }
+
+  void compare_managers() {
+    for (const auto& [level, count] : after_.managers_survive) {
+      const auto earlier = before_.managers_survive.find(level);
+      if (earlier == before_.managers_survive.end() || earlier->second == count) continue;
+      changes_.push_back({Aspect::managers, "swarm", "swarm", level, static_cast<double>(earlier->second),
+                          static_cast<double>(count), count < earlier->second, true,
+                          gravity_of(count == 0 ? State::stops : State::recovers)});
+    }
+  }
+
+  void compare_availability() {
+    const std::optional<double>&earlier = before_.minutes_per_year, &now = after_.minutes_per_year;
+    if (!before_.complete || (!earlier && !now)) return;
+    if (earlier && now && is_same_downtime(*earlier, *now)) return;
+    const auto value = [](const std::optional<double>& minutes) {
+      return minutes ? ChangedValue(*minutes) : ChangedValue();
+    };
+    changes_.push_back(
+        {Aspect::availability, "", "", "", value(earlier), value(now), earlier && now && *now > *earlier});
+  }
+
+  void compare_conditions() {
+    if (!before_.conditions) return;
+    for (const auto& condition : *after_.conditions)
+      if (!before_.conditions->contains(condition))
+        changes_.push_back({Aspect::condition, condition.first, "", "", {}, condition.second, true});
+    for (const auto& condition : *before_.conditions)
+      if (!after_.conditions->contains(condition))
+        changes_.push_back({Aspect::condition, condition.first, "", "", condition.second, {}});
+  }
+
+  const ReportSummary& before_;
+  const ReportSummary& after_;
+  std::vector<ReportChange> changes_;
+};
+
+}  // namespace
+
+ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after) {
+  return {after.name, before.complete, ReportComparer(before, after).compare()};
+}
+
+}  // namespace planner::report

@@ -1,0 +1,52 @@
+#pragma once
+// What differs between two reports, and whether it is worse.
+#include <cstdint>
+#include <string>
+#include <variant>
+#include <vector>
+
+#include "planner/output/report/report_summary.hpp"
+
+namespace planner::report {
+
+/// In the order in which changes are told.
+enum class Aspect : std::uint8_t {
+  runs,          // the states without a loss: "works" and "stops"
+  one_domain,    // all nodes are now in one domain of the level; states
+  state,         // `before` is null for a new part
+  data_lost,     // names of DataLost
+  managers,      // how many losses they survive
+  availability,  // minutes a year
+  condition,     // its text, on the side that has it
+  part,          // "required", "optional", or null on the side that lacks it
+};
+
+using ChangedValue = std::variant<std::monostate, std::string, double>;
+
+struct ReportChange {
+  Aspect aspect = Aspect::state;
+  std::string part = {};  // empty: the whole application
+  std::string kind = {};
+  std::string loss = {};  // the level; empty: it belongs to none
+  ChangedValue before = {}, after = {};
+  bool worse = false;
+  bool exact = true;     // false: the earlier report shows only that the state was no worse, or no better
+  int gravity = 0;       // the higher, the worse it is now
+  std::string why = {};  // of a part that does not run, a clause
+};
+
+struct ReportChanges {
+  std::string name;
+  bool complete = true;               // false: the earlier report lacks some of what is compared
+  std::vector<ReportChange> changes;  // the worst first
+
+  bool worse() const { return !changes.empty() && changes.front().worse; }
+};
+
+/// `after` must be complete.
+ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after);
+
+/// `format`: text, markdown or json. `file` has the earlier report. `columns`: of the text.
+std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns);
+
+}  // namespace planner::report

@@ -1,0 +1,174 @@
+// Prints what changed between two reports. The text tells a change that is the same on several levels once.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <nlohmann/json.hpp>
+#include <tuple>
+
+#include "planner/base/text/terminal_text.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/languages/json_text.hpp"
+#include "planner/output/report/report_changes.hpp"
+#include "planner/output/report/report_formats.hpp"
+
+namespace planner::report {
+namespace {
+
+/// What a value of the JSON report means, in the present and in the past.
+struct Tenses {
+  std::string_view value, now, earlier;
+};
+
+constexpr std::array<Tenses, 5> kStateTenses{{
+    {"works", "keeps working", "kept working"},
+    {"recovers", "is down until it recovers by itself", "was down until it recovered by itself"},
+    {"unknown", "is not known to work", "was not known to work"},
+    {"may_stop", "may stop", "could stop"},
+    {"stops", "stops", "stopped"},
+}};
+
+constexpr std::array<Tenses, 4> kDataTenses{{
+    {"none", "loses no data", "lost none"},
+    {"recent", "can lose its last writes", "could lose its last writes"},
+    {"unknown", "can lose an unknown part of its data", "could lose an unknown part"},
+    {"all", "can lose all its data", "could lose all of it"},
+}};
+
+bool is_given(const ChangedValue& value) { return !std::holds_alternative<std::monostate>(value); }
+
+const Tenses& tenses_of(std::span<const Tenses> table, const ChangedValue& value) {
+  return *std::ranges::find(table, std::get<std::string>(value), &Tenses::value);
+}
+
+std::string subject_of(const ReportChange& change) {
+  if (change.kind == "swarm") return "the Swarm";
+  return change.kind == "service" || change.kind == "quorum" ? change.part : "the " + change.part;
+}
+
+std::string state_words(const ReportChange& change, const std::string& losses) {
+  const std::string_view now = tenses_of(kStateTenses, change.after).now;
+  if (!is_given(change.before))
+    return fmt::format("The application now needs {}, which {} after the loss of {}.", subject_of(change), now, losses);
+  const bool was_stopped = change.before == ChangedValue("may_stop");
+  const std::string_view bound = was_stopped ? "could stop" : "did not stop";
+  return fmt::format("After the loss of {}, {} now {}. Before, it {}.", losses, subject_of(change), now,
+                     change.exact ? tenses_of(kStateTenses, change.before).earlier : bound);
+}
+
+std::string availability_words(const ReportChange& change) {
+  const auto figure = [](const ChangedValue& value) {
+    const double minutes = std::get<double>(value);
+    return fmt::format("{} ({} of downtime a year)", text::percentage(availability::percent_without(minutes)),
+                       text::downtime(minutes));
+  };
+  if (!is_given(change.before)) return fmt::format("The availability is now known: {}.", figure(change.after));
+  if (!is_given(change.after))
+    return fmt::format("The spec no longer has failure rates. The availability was {}.", figure(change.before));
+  return fmt::format("The availability goes from {} to {}.", figure(change.before), figure(change.after));
+}
+
+std::string part_change_words(const ReportChange& change) {
+  if (!is_given(change.after)) return fmt::format("The report no longer has {}.", subject_of(change));
+  const bool required = change.after == ChangedValue("required");
+  if (is_given(change.before))
+    return fmt::format("The application {} {}.", required ? "now needs" : "no longer needs", subject_of(change));
+  return required ? fmt::format("The application now needs {}, which survives each loss.", subject_of(change))
+                  : fmt::format("The report now has {}, which the application does not need.", subject_of(change));
+}
+
+/// `losses`: "one node or one zone".
+std::string change_words(const ReportChange& change, const std::string& losses) {
+  switch (change.aspect) {
+    case Aspect::runs:
+      if (change.after == ChangedValue("works"))
+        return fmt::format("Now {} runs. Before, it did not.", subject_of(change));
+      return fmt::format("Even without a loss, {} does not work: {}.", subject_of(change), change.why);
+    case Aspect::one_domain:
+      return change.worse ? fmt::format("All nodes are now in {}, whose loss stops everything.", losses)
+                          : fmt::format("The nodes are no longer all in {}.", losses);
+    case Aspect::state: return state_words(change, losses);
+    case Aspect::data_lost:
+      return fmt::format("If {} never returns, {} now {}. Before, it {}.", losses, subject_of(change),
+                         tenses_of(kDataTenses, change.after).now, tenses_of(kDataTenses, change.before).earlier);
+    case Aspect::managers:
+      return fmt::format("The managers now survive the loss of {}. Before, they survived {}.",
+                         text::counted(static_cast<int>(std::get<double>(change.after)), change.loss),
+                         std::get<double>(change.before));
+    case Aspect::availability: return availability_words(change);
+    case Aspect::condition:
+      return change.worse ? fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after))
+                          : fmt::format("It no longer matters whether {}.", std::get<std::string>(change.before));
+    case Aspect::part: return part_change_words(change);
+  }
+  return "";
+}
+
+/// One sentence for all changes that differ only in their level.
+Section section_of(std::string title, const std::vector<ReportChange>& changes, bool worse) {
+  using Key = std::tuple<Aspect, std::string, std::string, ChangedValue, ChangedValue>;
+  std::map<Key, std::size_t> known;
+  std::vector<std::pair<const ReportChange*, std::vector<std::string>>> merged;
+  for (const ReportChange& change : changes) {
+    if (change.worse != worse) continue;
+    const std::string subject = change.aspect == Aspect::managers    ? change.loss
+                                : change.aspect == Aspect::condition ? ""
+                                                                     : change.part;
+    const auto [found, fresh] =
+        known.try_emplace({change.aspect, change.kind, subject, change.before, change.after}, merged.size());
+    if (fresh) merged.emplace_back().first = &change;
+    merged[found->second].second.push_back("one " + change.loss);
+  }
+  Section section{std::move(title), {}};
+  for (const auto& [change, losses] : merged)
+    section.blocks.emplace_back(Paragraph{change_words(*change, text::join(losses, " or ")), "", "-", 0});
+  return section;
+}
+
+Story changes_story(const ReportChanges& found, const std::string& file, int columns) {
+  Story story{found.name, "", file, {section_of("Worse", found.changes, true)}, columns, false};
+  const int worse = static_cast<int>(story.sections.front().blocks.size());
+  story.name += worse == 0 ? ": nothing got worse" : fmt::format(": {} got worse", text::counted(worse, "thing"));
+  story.sections.push_back(section_of("Better, or no worse", found.changes, false));
+  if (!found.complete)
+    story.sections.push_back({"",
+                              {plain("The earlier report is from release 0.4.0. It lacks the lost data and the "
+                                     "availability, and may not show that a part is now interrupted.")}});
+  std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
+  return story;
+}
+
+Json json_changes(const ReportChanges& found) {
+  constexpr std::array<const char*, 8> kAspects{"runs",     "one_domain",   "state",     "data_lost",
+                                                "managers", "availability", "condition", "part"};
+  const auto or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
+  const auto json_of = [](const ReportChange& change, const ChangedValue& value) {
+    if (const auto* text = std::get_if<std::string>(&value)) return Json(*text);
+    if (!is_given(value)) return Json();
+    const double number = std::get<double>(value);
+    return change.aspect == Aspect::managers ? Json(static_cast<int>(number))
+                                             : Json(availability::percent_without(number));
+  };
+  Json changes = Json::array();
+  for (const ReportChange& change : found.changes)
+    changes.push_back({{"part", or_null(change.part)},
+                       {"loss", or_null(change.loss)},
+                       {"before", json_of(change, change.before)},
+                       {"after", json_of(change, change.after)},
+                       {"worse", change.worse},
+                       {"what", kAspects.at(static_cast<std::size_t>(change.aspect))},
+                       {"text", change_words(change, "one " + change.loss)}});
+  return {{"changes", std::move(changes)}, {"worse", found.worse()}, {"complete", found.complete}};
+}
+
+}  // namespace
+
+std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns) {
+  if (format == "json") return (json_text(json_changes(changes)) + "\n").text();
+  if (changes.changes.empty())
+    return changes.complete ? "Nothing changed.\n" : "Nothing changed, as far as a report of release 0.4.0 shows.\n";
+  const Story story = changes_story(changes, file, columns);
+  return format == "markdown" ? story_markdown(story).text() : terminal_lines(story_text(story)).text();
+}
+
+}  // namespace planner::report

@@ -1,0 +1,144 @@
+#include "planner/output/report/report_summary.hpp"
+
+#include <algorithm>
+#include <nlohmann/json.hpp>
+#include <stdexcept>
+
+#include "planner/output/languages/json_text.hpp"
+
+namespace planner::report {
+namespace {
+
+using application::State;
+
+/// `last` is the last value of the enumeration.
+template <class Enum>
+Enum value_named(const Json& name, Enum last) {
+  for (int number = 0; number <= static_cast<int>(last); ++number)
+    if (name.get<std::string>() == name_of(static_cast<Enum>(number))) return static_cast<Enum>(number);
+  throw std::invalid_argument("an unknown value");
+}
+
+/// Null if the object lacks the key.
+const Json& optional_at(const Json& object, const char* key) {
+  static const Json kNull;
+  return object.is_object() && object.contains(key) ? object.at(key) : kNull;
+}
+
+class SummaryReader {
+ public:
+  explicit SummaryReader(const Json& report) : report_(report), application_(report.at("application")) {}
+
+  ReportSummary read() {
+    summary_.name = report_.at("cluster").at("name").get<std::string>();
+    const auto has_states = [](const Json& part) { return part.contains("states"); };
+    summary_.complete = std::ranges::any_of(application_.at("parts"), has_states) ||
+                        std::ranges::any_of(optional_at(application_, "not_checked"), has_states);
+    read_levels();
+    for (const Json& part : application_.at("parts")) add_part(part, true);
+    for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
+    for (const auto& [level, count] : optional_at(optional_at(report_, "quorum"), "survives").items())
+      summary_.managers_survive[level] = count.get<int>();
+    if (application_.contains("availability"))
+      summary_.minutes_per_year = application_.at("availability").at("minutes_per_year").get<double>();
+    if (application_.contains("only_if")) read_conditions();
+    return std::move(summary_);
+  }
+
+ private:
+  void read_levels() {
+    for (const auto& [level, state] : application_.at("verdict").items()) {
+      summary_.levels.push_back(level);
+      summary_.verdict[level] = value_named(state, State::stops);
+    }
+    for (const std::string level : {"group", "region", "zone", "rack"})
+      if (report_.at("cluster").value(level + "s", 0) == 1) summary_.single.insert(level);
+    for (const Json* domains :
+         {&optional_at(optional_at(report_, "quorum"), "domains"), &optional_at(report_, "losses")})
+      for (const Json& domain : *domains)
+        level_of_[domain.at("id").get<std::string>()] = domain.at("level").get<std::string>();
+  }
+
+  void read_conditions() {
+    summary_.conditions.emplace();
+    for (const Json& each : application_.at("only_if")) {
+      const Json& part = each.at("part");
+      summary_.conditions->emplace(part.is_null() ? "" : part.get<std::string>(), each.at("text").get<std::string>());
+    }
+  }
+
+  bool is_stopped_on(const Json& part, const std::string& level) const {
+    if (level == "node") return !part.at("fatal_nodes").empty();
+    return std::ranges::any_of(part.at("fatal"), [&](const Json& id) {
+      const auto found = level_of_.find(id.get<std::string>());
+      return found != level_of_.end() && found->second == level;
+    });
+  }
+
+  /// No required part is worse than the verdict.
+  StateRange range_of(const Json& part, bool checked, bool required, const std::string& level) const {
+    if (!checked) return {State::unknown, State::stops};
+    StateRange range = is_stopped_on(part, level) ? StateRange{State::may_stop, State::stops}
+                                                  : StateRange{State::works, State::unknown};
+    if (required) range.worst = std::max(range.best, std::min(range.worst, summary_.verdict.at(level)));
+    return range;
+  }
+
+  /// A required part that is not checked keeps every verdict from being a promise.
+  bool is_required(const Json& part, bool checked) const {
+    if (summary_.complete) return part.value("required", false);
+    if (checked) return !part.value("optional", false) && !part.contains("member_of");
+    return std::ranges::all_of(summary_.verdict, [](const auto& each) { return each.second > State::recovers; });
+  }
+
+  void add_part(const Json& json, bool checked) {
+    PartSummary part;
+    part.id = json.at("id").get<std::string>();
+    part.kind = json.at("kind").get<std::string>();
+    part.required = is_required(json, checked);
+    if (!part.required && (!checked || json.contains("member_of"))) return;
+    part.runs = checked || summary_.complete ? std::optional(json.value("runs", true)) : std::nullopt;
+    part.why_not = json.value("why", "");
+    part.uses = json.value("uses", std::vector<std::string>());
+    for (const std::string& level : summary_.levels) {
+      if (!summary_.complete) {
+        part.states[level] = range_of(json, checked, part.required, level);
+        continue;
+      }
+      const State state = value_named(json.at("states").at(level), State::stops);
+      part.states[level] = {state, state};
+    }
+    for (const auto& [level, lost] : optional_at(json, "data_lost").items())
+      part.data_lost[level] = value_named(lost, application::DataLost::all);
+    summary_.parts.push_back(std::move(part));
+  }
+
+  const Json& report_;
+  const Json& application_;
+  ReportSummary summary_;
+  std::map<std::string, std::string> level_of_;  // by the id of a domain
+};
+
+}  // namespace
+
+SummaryReading read_report(std::string_view json) {
+  constexpr int kDeepest = 64;  // a report has about 8 levels, and copying a value needs the stack for each
+  bool too_deep = false;
+  const auto keeps = [&](int depth, Json::parse_event_t /*event*/, const Json& /*value*/) {
+    too_deep = too_deep || depth > kDeepest;
+    return !too_deep;
+  };
+  if (json.find_first_not_of(" \t\r\n") == std::string_view::npos) return {std::nullopt, "it is empty"};
+  const Json report = Json::parse(json, keeps, false);
+  if (report.is_discarded() || too_deep) return {std::nullopt, "it is not JSON, or it is cut off"};
+  if (optional_at(report, "application").contains("state")) return {std::nullopt, "it is the output of simulate"};
+  if (!optional_at(report, "application").contains("verdict"))
+    return {std::nullopt, "it has no verdict on the application, as reports have since release 0.4.0"};
+  try {
+    return {SummaryReader(report).read(), ""};
+  } catch (const std::exception&) {  // a key is missing, or has a value of another type
+    return {std::nullopt, "some of its keys are missing or have other values than swarmplan writes"};
+  }
+}
+
+}  // namespace planner::report

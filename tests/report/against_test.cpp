@@ -1,0 +1,148 @@
+// report --against: what changed since an earlier report, and whether that is worse.
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::against_test {
+namespace {
+
+using nlohmann::json;
+
+const std::string kDatabase = "  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data']}\n";
+
+std::string web(int replicas, const std::string& more = "") {
+  return fmt::format("  web: {{image: shop/web:1, ports: ['80:80'], deploy: {{replicas: {}}}{}}}\n", replicas, more);
+}
+
+/// The report on some services is before.json, and the input has changed since.
+class PullRequest {
+ public:
+  PullRequest(const std::string& before, const std::string& after, const std::string& more_spec = "")
+      : given_(before, more_spec) {
+    given_.folder.write("before.json", run({"report", "cluster.toml", "--format", "json"}).out);
+    given_.folder.write("stack.yml", "services:\n" + after + "volumes: {data: {}}\n");
+  }
+
+  void write(const std::string& name, const std::string& content) const { given_.folder.write(name, content); }
+
+  static Outcome compare(const std::string& format = "text") {
+    return run({"report", "cluster.toml", "--against", "before.json", "--format", format});
+  }
+
+  /// Each as [part, loss, before, after, worse].
+  static json changes() {
+    json rows = json::array();
+    const json printed = json::parse(compare("json").out);
+    for (const json& each : printed.at("changes"))
+      rows.push_back({each["part"], each["loss"], each["before"], each["after"], each["worse"]});
+    return rows;
+  }
+
+ private:
+  GivenStack given_;
+};
+
+TEST_CASE("if nothing changed, that is one line") {
+  const PullRequest request(web(3) + kDatabase, web(4) + kDatabase);
+  for (const char* format : {"text", "markdown"}) CHECK(PullRequest::compare(format).out == "Nothing changed.\n");
+  CHECK(PullRequest::compare().code == 0);
+  CHECK(PullRequest::changes().empty());
+}
+
+TEST_CASE("one replica in place of three is worse, and the way back is not") {
+  {
+    const PullRequest request(web(3), web(1));
+    CHECK(PullRequest::compare().code == 1);
+    CHECK(PullRequest::changes() == R"([["web", "node", "works", "recovers", true],
+                                        ["web", "zone", "works", "recovers", true]])"_json);
+    CHECK(has(PullRequest::compare("markdown").out, "- After the loss of one node or one zone, web now is down until"));
+  }
+  const PullRequest request(web(1), web(3));
+  CHECK(PullRequest::compare().code == 0);
+  CHECK(PullRequest::changes()[0] == R"(["web", "node", "recovers", "works", false])"_json);
+}
+
+TEST_CASE("0 replicas are worse, also for a service that every loss could stop") {
+  const std::string stopped = "  db: {image: 'postgres:16', volumes: ['data:/d'], deploy: {replicas: 0}}\n";
+  const PullRequest request(web(3) + kDatabase, web(1) + stopped);
+  CHECK(PullRequest::changes()[0] == R"(["db", null, "works", "stops", true])"_json);
+  CHECK(has(PullRequest::compare().out, "Even without a loss, db does not work: it has 0 replicas."));
+}
+
+TEST_CASE("a new part is worse only if it is required and not promised") {
+  {
+    const PullRequest request(web(3), web(3) + kDatabase);
+    CHECK(PullRequest::changes()[0] == R"(["db", "node", null, "may_stop", true])"_json);
+  }
+  const PullRequest request(web(3), web(3) + "  api: {image: shop/api:1}\n");
+  CHECK(PullRequest::changes() == R"([["api", null, null, "required", false]])"_json);
+  CHECK(PullRequest::compare().code == 0);
+}
+
+TEST_CASE("a new condition, more lost data and a lower availability are worse") {
+  {
+    const PullRequest request(web(3), web(3, ", volumes: ['/mnt/nfs/files:/files']"));
+    CHECK(has(PullRequest::compare().out, "The verdict now holds only if the storage behind"));
+    CHECK(PullRequest::compare().code == 1);
+  }
+  const PullRequest request(web(1), web(1, ", volumes: ['data:/files']"), "[availability]\nnode = { p = 0.001 }\n");
+  const json changes = PullRequest::changes();
+  CHECK(changes[0] == R"(["web", "node", "none", "all", true])"_json);
+  CHECK(changes.back()[0].is_null());
+  CHECK(changes.back()[3].get<double>() == doctest::Approx(99.9).epsilon(1e-5));
+  CHECK(changes.back()[4] == true);
+}
+
+TEST_CASE("fewer managers and fewer zones are worse") {
+  const PullRequest request(web(3), web(3));
+  request.write("cluster.toml", "[stack]\ncompose = [\"stack.yml\"]\n[eu.a]\nmanagers = 1\nworkers = 3\n");
+  const std::string words = GivenStack::words({"report", "cluster.toml", "--against", "before.json"});
+  CHECK(has(words, "All nodes are now in one zone, whose loss stops everything."));
+  CHECK(has(words, "The managers now survive the loss of 0 nodes. Before, they survived 1."));
+  CHECK(PullRequest::compare().code == 1);
+}
+
+TEST_CASE("a report of 0.4.0 is compared as far as it goes") {
+  const auto write_old_report = [](const PullRequest& request) {
+    request.write("before.json", read_file(repository("tests/report/report_of_0.4.0.json")));
+  };
+  {
+    const PullRequest request(web(3), web(3));
+    write_old_report(request);
+    CHECK(PullRequest::compare().out == "Nothing changed, as far as a report of release 0.4.0 shows.\n");
+  }
+  const PullRequest request(web(3), web(1) + kDatabase);
+  write_old_report(request);
+  const json changes = PullRequest::changes();
+  CHECK(changes.front() == R"(["db", "node", null, "may_stop", true])"_json);
+  CHECK(changes.back() == R"(["web", "zone", "works", "recovers", true])"_json);
+}
+
+TEST_CASE("a file that is not a report is refused with the cause, and one that Windows saved is read") {
+  const PullRequest request(web(3), web(3));
+  const std::string report = read_file("before.json");
+  std::string wrong_type = report;
+  wrong_type.replace(wrong_type.find(R"("works")"), 7, "[3]");
+  for (const auto& [content, cause] :
+       {std::pair<std::string, std::string>{"", "it is empty"},
+        {report.substr(0, report.size() / 2), "cut off"},
+        {std::string(100'000, '['), "cut off"},
+        {run({"report", "cluster.toml"}).out, "it is not JSON"},
+        {run({"simulate", "cluster.toml", "--format", "json"}).out, "the output of simulate"},
+        {"[]", "it has no verdict"},
+        {wrong_type, "other values"}}) {
+    request.write("before.json", content);
+    const Outcome refused = PullRequest::compare();
+    CHECK(refused.code == 2);
+    CHECK(has(refused.err, cause));
+  }
+  std::string utf16 = "\xff\xfe";
+  for (const char letter : report) utf16 += std::string{letter, '\0'};
+  request.write("before.json", utf16);
+  CHECK(PullRequest::compare().out == "Nothing changed.\n");
+  CHECK(PullRequest::compare("html").code == 2);
+}
+
+}  // namespace
+}  // namespace cli::test::against_test
