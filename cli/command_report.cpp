@@ -1,5 +1,6 @@
 // report: prints what the layout survives, or what changed since an earlier report.
 #include <algorithm>
+#include <filesystem>
 
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
@@ -57,9 +58,14 @@ bool print_changes(const planner::report::ReportSummary& earlier, const std::str
     throw Error(ExitCode::bad_input,
                 Message("the Swarm has no leader, so there is nothing to compare; run `swarmplan report` without "
                         "--against for the steps to take"));
+  if (now->services_unread)
+    throw Error(ExitCode::bad_input,
+                Message("the compose files have errors, so their services cannot be compared; `swarmplan lint` shows "
+                        "the errors"));
   const planner::report::ReportChanges changes = planner::report::compare_reports(earlier, *now);
   const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
-  print(streams, planner::report::print_changes(changes, arguments.against, arguments.format, columns),
+  const std::string earlier_name = std::filesystem::path(arguments.against).filename().string();
+  print(streams, planner::report::print_changes(changes, earlier_name, arguments.format, columns),
         arguments.format == "text" ? Look::report : Look::plain);
   return !changes.worse();
 }

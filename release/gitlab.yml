@@ -1,5 +1,8 @@
 # Jobs for GitLab CI; docs/ci.md says how to include it. SWARMPLAN_IMAGE is the image with a shell (release/Dockerfile),
 # SWARMPLAN_PATHS and SWARMPLAN_OPTIONS are for `swarmplan lint`.
+variables:
+  SWARMPLAN_GIT_IMAGE: alpine/git
+
 swarmplan:
   image: $SWARMPLAN_IMAGE
   script:
@@ -36,12 +39,16 @@ swarmplan-compare:
     - git cat-file -e "$base^{commit}" 2>/dev/null || git fetch --quiet --no-tags --depth 1 origin "$base"
     - GIT_INDEX_FILE=$work/index git read-tree "$base"
     - GIT_INDEX_FILE=$work/index git checkout-index --all --prefix "$work/base/"
-    # A stack file that the merge request adds had no services.
+    # A stack file that the merge request renames had the same services, and one that it adds had none.
     - |
-      git diff --name-only --no-renames --diff-filter=A "$base" HEAD -- '*.yml' '*.yaml' | while read -r file; do
-        mkdir -p "$(dirname "$work/base/$file")"
-        echo 'services: {}' >"$work/base/$file"
-      done
+      git diff --name-status --find-renames --diff-filter=AR "$base" HEAD -- '*.yml' '*.yaml' '*.toml' |
+        while IFS=$(printf '\t') read -r how file renamed; do
+          mkdir -p "$(dirname "$work/base/${renamed:-$file}")"
+          case $how$file in
+            R*) cp -P "$work/base/$file" "$work/base/$renamed" ;;
+            A*.yml | A*.yaml) echo 'services: {}' >"$work/base/$file" ;;
+          esac
+        done
     - |
       code=0
       if (cd "$work/base" && swarmplan report $SWARMPLAN_COMPARE --format json) >"$work/base.json" || [ $? = 1 ]; then

@@ -75,7 +75,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   cluster.hazards = hazards_of(run_rules({.files = {&in, 1}}, harms_service), facts.stack.services);
   facts.application = failure::find_application(cluster, facts.stack);
   facts.verdict = application::find_verdict(cluster, facts.application);
-  if (in.layout.goals.availability && in.layout.written.availability)
+  if (in.layout.goals.availability && availability::has_failure_rates(cluster))
     facts.availability = availability::find_availability(cluster, facts.application);
   cluster.as_written.emplace();
   cluster.objects = facts.stack.definitions;

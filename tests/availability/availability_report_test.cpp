@@ -90,7 +90,8 @@ TEST_CASE("the managers alone have the downtime of their quorum") {
 
 TEST_CASE("the goal availability fails lint, also for a stack file beside the spec, and downtime is about managers") {
   const GivenStack given(kWeb + kDatabase, kRates + "[goals]\navailability = 99.99\ndowntime = \"53m\"\n");
-  CHECK(has(report(), "GOAL MISSED: an availability of 99.99 %. That allows 53 min of downtime a year."));
+  CHECK(has(report(), "GOAL MISSED: an availability of 99.99 %. That allows 53 min of downtime a year, "));
+  CHECK(has(report(), "and the application may have 240 min."));
   CHECK(has(report(), "Goals met: at most 53 min a year without a quorum of managers."));
   const Outcome linted = run({"lint", "cluster.toml"});
   CHECK(linted.code == 1);
@@ -115,6 +116,12 @@ TEST_CASE("without rates there is no figure, the report has the lines to add, an
   given.folder.write("cluster.toml", read_file("cluster.toml") + text.substr(lines, text.find("\n\n", lines) - lines));
   CHECK(minutes() > 0);
   CHECK(run({"lint", "cluster.toml"}).code == 0);
+}
+
+TEST_CASE("a table without rates gives no figure, and meets no goal") {
+  const GivenStack given(kWeb + kDatabase, "[availability]\n[goals]\navailability = 99.9\n");
+  CHECK_FALSE(GivenStack::application({"cluster.toml"}).contains("availability"));
+  CHECK(has(report(), "GOAL MISSED: an availability of 99.9 %."));
 }
 
 TEST_CASE("a goal that is written as a fraction is refused") {

@@ -2,6 +2,8 @@
 #include <doctest/doctest.h>
 #include <fmt/format.h>
 
+#include <regex>
+
 #include "tests/cli/given_stack.hpp"
 
 namespace cli::test::lost_data_test {
@@ -63,6 +65,9 @@ TEST_CASE("only settings that show synchronous replication promise that nothing 
   for (const auto& [configuration, lost] : {std::pair{"synchronous_mode: true", "none"},
                                             {"synchronous_mode: false", "recent"},
                                             {"{synchronous_mode: true, synchronous_commit: local}", "recent"},
+                                            {"{synchronous_mode: true, synchronous_commit: false}", "recent"},
+                                            {"{synchronous_mode: true, synchronous_commit: $COMMIT}", "unknown"},
+                                            {"{synchronous_mode: true, tags: {nosync: true}}", "recent"},
                                             {"ttl: 30", "unknown"},
                                             {"", "unknown"}}) {
     INFO(configuration);
@@ -73,6 +78,33 @@ TEST_CASE("only settings that show synchronous replication promise that nothing 
   const GivenStack given(patroni("synchronous_mode: true"));
   CHECK(lost_after("pg", {"--fail", "a1", "--fail", "b1"}) == "recent");
   CHECK(lost_after("pg", {"--fail", "a1", "--fail", "b1", "--fail", "c1"}) == "all");
+}
+
+TEST_CASE("storage that outlives the loss does not have the writes that a standby or a file had not yet got") {
+  const std::string cache = "  cache: {image: 'redis:7', volumes: ['/mnt/nfs/cache:/data']}\n";
+  for (const auto& [configuration, lost] :
+       {std::pair{"synchronous_mode: true", "none"}, {"synchronous_mode: false", "recent"}, {"", "unknown"}}) {
+    INFO(configuration);
+    const GivenStack given(std::regex_replace(patroni(configuration), std::regex("'data"), "'/mnt/nfs/pg") + cache);
+    CHECK(lost_by_level("pg") == by_level(lost, lost));
+    CHECK(lost_by_level("cache") == by_level("recent", "recent"));
+  }
+}
+
+TEST_CASE("an arbiter has no copy of the data") {
+  std::string services = R"(  arb: {image: bitnami/mariadb-galera, command: [garbd, -a, 'gcomm://g1,g2', -g, galera],
+        deploy: {placement: {constraints: [node.hostname == b1]}}}
+)";
+  for (const int number : {1, 2})
+    services += fmt::format(R"(  g{0}:
+    image: bitnami/mariadb-galera
+    environment: {{MARIADB_GALERA_CLUSTER_ADDRESS: 'gcomm://g1,g2,arb'}}
+    volumes: ['data{0}:/bitnami/mariadb']
+    deploy: {{placement: {{constraints: [node.hostname == a{0}]}}}}
+)",
+                            number);
+  const GivenStack given(services);
+  CHECK(lost_by_level(GivenStack::part(GivenStack::application(), "g1").at("member_of")) == by_level("none", "all"));
 }
 
 TEST_CASE("a database outside the Swarm loses all with its only place, and its backups are named") {

@@ -29,6 +29,7 @@ REQUESTS = [
     ({}, {"app.yml": APP.replace("3", "0")}, 1, "web does not work: it has 0 replicas."),
     ({"app.yml": APP.replace("3", "1")}, {}, 0, "nothing got worse"),
     ({"data.yml": None}, {}, 1, "db, which may stop after the loss of one node or one zone."),
+    ({"data.yml": None, "old.yml": DATA}, {"old.yml": None}, 0, "Nothing changed."),
     ({"cluster.toml": None}, {}, 0, "The base could not be judged"),
     ({}, {"cluster.toml": "[fra"}, 2, ""),
 ]
@@ -71,7 +72,7 @@ def github(clone, base):
 def gitlab(clone, base):
     page = yaml.safe_load(snippet("GitLab CI"))
     jobs = yaml.safe_load((ROOT / page["include"][0]["file"]).read_text())
-    variables = {**page["variables"], "CI_MERGE_REQUEST_DIFF_BASE_SHA": base}
+    variables = {**jobs["variables"], **page["variables"], "CI_MERGE_REQUEST_DIFF_BASE_SHA": base}
     job = jobs["swarmplan-compare"]
     assert all(variables[name] for name in re.findall(r"\$(\w+)", job["rules"][0]["if"] + job["image"]["name"]))
     assert shell("\n".join(jobs[job["needs"][0]]["script"]), clone, variables).returncode == 0

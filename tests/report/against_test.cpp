@@ -70,6 +70,39 @@ TEST_CASE("0 replicas are worse, also for a service that every loss could stop")
   CHECK(has(PullRequest::compare().out, "Even without a loss, db does not work: it has 0 replicas."));
 }
 
+TEST_CASE("0 replicas are worse, also if the service then looks like a job that waits for its run") {
+  const auto api = [](int replicas) {
+    return fmt::format("  api: {{image: shop/api:1, deploy: {{replicas: {}, restart_policy: {{condition: none}}}}}}\n",
+                       replicas);
+  };
+  for (const char* use : {"", ", depends_on: [api]", ", environment: {API_URL: 'http://api:80'}"}) {
+    INFO(use);
+    const PullRequest request(web(3, use) + api(3), web(3, use) + api(0));
+    CHECK(PullRequest::changes()[0] == R"(["api", null, "works", "stops", true])"_json);
+    CHECK((GivenStack::application().at("verdict").at("node") == "works") == (*use == '\0'));
+  }
+}
+
+TEST_CASE("a database that loses its volume is worse, and no removal of data is called better") {
+  {
+    const PullRequest request(web(3) + kDatabase, web(3) + "  db: {image: 'postgres:16'}\n");
+    CHECK(PullRequest::changes()[0] == R"(["db", null, "volume", "task", true])"_json);
+  }
+  const PullRequest request(web(1, ", volumes: ['data:/files']") + kDatabase, web(1));
+  CHECK(has(PullRequest::compare("markdown").out, "The report no longer counts any data of web."));
+  CHECK(has(PullRequest::compare("markdown").out, "The report no longer has db, which had data."));
+}
+
+TEST_CASE("services that cannot be read are not compared, and the change that fixes their file passes") {
+  const std::string broken = "  web: {image: shop/web:1, deploy: {replicas: many}}\n";
+  {
+    const PullRequest request(broken, broken);
+    CHECK(PullRequest::compare().code == 2);
+  }
+  const PullRequest request(broken, web(3) + kDatabase);
+  CHECK(PullRequest::compare().code == 0);
+}
+
 TEST_CASE("a new part is worse only if it is required and not promised") {
   {
     const PullRequest request(web(3), web(3) + kDatabase);

@@ -35,6 +35,7 @@ class PartFinder {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
+    for (const model::ServiceRole& role : cluster.roles) used_.insert(role.uses.begin(), role.uses.end());
 
     if (stackfile::EligibleNodes* nodes = tasks_.nodes()) addresses_ = capacity::address_risks(cluster, stack, *nodes);
   }
@@ -73,6 +74,7 @@ class PartFinder {
   std::unordered_map<std::string_view, std::vector<std::size_t>> deployed_;  // numbers in the stack
   std::unordered_map<std::string_view, std::size_t> quorum_of_, suspected_;
   std::unordered_map<std::string_view, model::Sealed> sealed_;
+  std::set<std::string_view> used_;                                             // by another service
   std::unordered_map<const model::Service*, stackfile::KeptData> member_data_;  // until the member's own part takes it
 
   // Of the part that is being made.
@@ -285,8 +287,9 @@ void PartFinder::add_quorum(std::size_t index) {
 
 void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   const std::size_t number = at(&declared - cluster_.services.data());
-  const bool optional = !cluster_.roles.empty() && cluster_.roles[number].optional != model::Optional::no;
-  if (optional || quorum_of_.contains(declared.name)) return;
+  const model::Optional optional = cluster_.roles.empty() ? model::Optional::no : cluster_.roles[number].optional;
+  if (optional == model::Optional::declared || quorum_of_.contains(declared.name)) return;
+  if (optional != model::Optional::no && !used_.contains(declared.name)) return;
   const std::string_view declaration =
       cluster_.live || cluster_.as_written ? "the label swarmplan.optional=true" : "`optional = true`";
   Part part = unchecked(new_part(declared.name, Kind::service), Gap::idle, "it has 0 replicas");

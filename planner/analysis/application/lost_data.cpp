@@ -38,11 +38,26 @@ DataLost lost_of_volumes(const model::Topology& topology, const Application& app
   return DataLost::all;
 }
 
+/// Redis and its like write their files some time after they have answered.
+DataLost lost_of_service(const Part& part, const Outcome& outcome, DataLost of_volumes) {
+  if (of_volumes != DataLost::none) return part.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
+  return part.importance == Importance::cache && outcome.left < part.up ? DataLost::recent : DataLost::none;
+}
+
 /// For members that keep each piece of the data on only some of them.
 DataLost lost_of_pieces(const model::DataQuorum& quorum, const Part& part, int left) {
   if (left < part.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
   if (quorum.rests_on_it || quorum.replication == Replication::unknown) return DataLost::unknown;
   return quorum.replication == Replication::asynchronous ? DataLost::recent : DataLost::none;
+}
+
+/// The members that are left, and are not arbiters.
+int holders_left(const Application& application, const model::DataQuorum& quorum, Part part, const Loss& loss) {
+  const auto is_arbiter = [&](const std::string& name) { return std::ranges::count(quorum.arbiters, name) > 0; };
+  const auto has_arbiter = [&](const Group& group) { return std::ranges::any_of(group.services, is_arbiter); };
+  for (const Group& group : part.groups) part.up -= has_arbiter(group) ? group.count : 0;
+  std::erase_if(part.groups, has_arbiter);
+  return outcome_of(application, part, loss).left;
 }
 
 DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int left) {
@@ -101,9 +116,15 @@ DataLost data_lost(const model::Cluster& cluster, const Application& application
   if (part.kind == Kind::database || part.kind == Kind::storage) return lost_outside(cluster, part, outcome);
 
   const DataLost of_volumes = lost_of_volumes(cluster.topology, application, part, gone, part.up - outcome.left);
-  if (of_volumes == DataLost::none) return DataLost::none;
-  if (part.kind == Kind::service) return part.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
-  return std::min(of_volumes, lost_of_quorum(cluster.quorums[*part.quorum], part, outcome.left));
+  if (part.kind == Kind::service) return lost_of_service(part, outcome, of_volumes);
+
+  const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
+  const bool only_arbiters = !quorum.arbiters.empty() && holders_left(application, quorum, part, gone) == 0;
+  const DataLost of_copies = lost_of_quorum(quorum, part, only_arbiters ? 0 : outcome.left);
+  if (of_volumes != DataLost::none) return std::min(of_volumes, of_copies);
+  // A member that takes over goes on without the writes that only the volume of a lost one has.
+  const bool goes_on = of_copies != DataLost::all && outcome.state != State::stops;
+  return goes_on && quorum.replication != Replication::majority ? of_copies : DataLost::none;
 }
 
 std::vector<DataLostByLevel> find_lost_data(const model::Cluster& cluster, const Application& application,

@@ -170,6 +170,11 @@ double Availability::minutes_of(application::Kind kind, const std::string& id) c
   return found == by_part.end() ? 0 : found->minutes_per_year;
 }
 
+bool has_failure_rates(const model::Cluster& cluster) {
+  const auto has_rate = [](const model::FailureDomain& domain) { return domain.p.has_value(); };
+  return cluster.node_p || std::ranges::any_of(cluster.topology.domains, has_rate);
+}
+
 Availability find_availability(const model::Cluster& cluster, application::Application application) {
   return DowntimeFinder(cluster, std::move(application)).find();
 }

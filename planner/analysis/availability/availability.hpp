@@ -41,6 +41,9 @@ struct Availability {
   double minutes_of(application::Kind kind, const std::string& id) const;
 };
 
+/// False also for an [availability] that is empty, or that names only levels which the layout lacks.
+bool has_failure_rates(const model::Cluster& cluster);
+
 /// What has no failure rate in the spec never fails.
 Availability find_availability(const model::Cluster& cluster, application::Application application);
 

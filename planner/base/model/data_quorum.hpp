@@ -57,7 +57,8 @@ struct DataQuorum {
   std::vector<std::string> uses = {};        // ids of the quorums without which it does not work
   Replication replication = Replication::unknown;
   int synchronous_standbys = 0;
-  int copies = 0;  // of the piece of its data that has the fewest; 0: each member has all data
+  std::vector<std::string> arbiters = {};  // of `services`: they vote, and have no copy of the data
+  int copies = 0;                          // of the piece of its data that has the fewest; 0: each member has all data
 
   /// How many of so many members are enough, whichever they are.
   int needed_of(int count) const {

@@ -235,7 +235,7 @@ void find_advice(rules::Facts& facts, const Ask& ask) {
 
 void judge_availability(rules::Facts& facts, const Ask& ask) {
   const model::Cluster& cluster = facts.cluster;
-  if (!cluster.written.availability || (!ask.chance && !cluster.goals.availability)) return;
+  if (!availability::has_failure_rates(cluster) || (!ask.chance && !cluster.goals.availability)) return;
   facts.availability = availability::find_availability(cluster, facts.application);
   if (ask.chance) facts.after_fixes = fixes::availability_after(facts.judged(), facts.fixes, facts.advice.managers);
 }

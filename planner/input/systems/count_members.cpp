@@ -215,6 +215,11 @@ void add_replication(const System& system, const std::vector<Member>& group, mod
   };
   std::tie(quorum.replication, quorum.synchronous_standbys) =
       replication_of(*std::ranges::min_element(group, {}, replication_of));
+  const auto may_confirm = [](const Member& each) { return each.seat.may_confirm; };
+  if (!std::ranges::all_of(group, may_confirm))  // the primary may be one of those that confirm
+    quorum.synchronous_standbys = std::clamp(tally_of(group, may_confirm).tasks() - 1, 0, quorum.synchronous_standbys);
+  for (const auto& [named, seat] : group)
+    if (!seat.holds_data && system.copies.of.empty()) quorum.arbiters.push_back(named->service->name);
   // The settings of a declared quorum are not counted, so its number of copies is not known.
   if (!quorum.assumed && !system.copies.of.empty()) quorum.replication = model::Replication::unknown;
 }

@@ -30,17 +30,24 @@ void add_synchronous_mode(const ProgramSettings& in, Seat& seat) {
   }
 }
 
+/// For a server with synchronous standbys. `commit` is PostgreSQL's synchronous_commit, or null.
+model::Replication replication_with(const Setting* commit) {
+  if (commit == nullptr) return model::Replication::standbys;
+  if (!commit->is_shown()) return model::Replication::unknown;
+  return commit->is_off() || commit->value == "local" ? model::Replication::asynchronous : model::Replication::standbys;
+}
+
 /// Patroni keeps its settings in its store, where a command may change them. So only those that are written count. A
 /// script may set synchronous_commit for a session of its own, which changes nothing for the clients.
 void add_replication(ProgramSettings in, Seat& seat) {
   for (Setting& setting : settings_within(in.all({"spilo_configuration", "patroni_configuration"})))
     in.settings.push_back(std::move(setting));
   const Setting* mode = in.find({"synchronous_mode"});
-  const std::string commit = in.value({"synchronous_commit"});
-  if ((mode != nullptr && mode->is_off()) || commit == "off" || commit == "local") {
+  const model::Replication by_commit = replication_with(in.find({"synchronous_commit"}));
+  if ((mode != nullptr && mode->is_off()) || by_commit == model::Replication::asynchronous) {
     seat.replication = model::Replication::asynchronous;
   } else if (seat.synchronous && !seat.configuration_hidden) {
-    seat.replication = model::Replication::standbys;
+    seat.replication = by_commit;
     seat.synchronous_standbys = *seat.synchronous;
   }
 }
@@ -91,9 +98,8 @@ Found repmgr(const ProgramSettings& in, std::string_view, std::string_view) {
             .at_least = synchronous > 0 ? synchronous + 1 : 0,
             .may_lead = !witness && in.value({"node_priority"}) != "0" && in.value({"repmgr_failover"}) != "manual"};
   if (const Setting* stated = in.find({"num_synchronous_replicas"}); stated != nullptr && stated->is_shown()) {
-    const std::string commit = in.value({"synchronous_commit_mode"});
-    const bool waits = synchronous > 0 && commit != "off" && commit != "local";
-    seat.replication = waits ? model::Replication::standbys : model::Replication::asynchronous;
+    seat.replication =
+        synchronous > 0 ? replication_with(in.find({"synchronous_commit_mode"})) : model::Replication::asynchronous;
     seat.synchronous_standbys = synchronous;
   }
   if (witness && synchronous > 0)

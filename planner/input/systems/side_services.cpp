@@ -71,9 +71,6 @@ bool runs_once(const NamedService& named, const VolumeUsers& users) {
   constexpr std::string_view kChoresIfNever = " seed seeder bootstrap job mc ";
   const model::Service& service = *named.service;
   const bool never = service.restart_condition() == "none";
-  // A scheduler, such as swarm-cronjob, scales such a service up for each run.
-  const bool waits_for_a_run = never || service.label("swarm.cronjob.enable") == "true";
-  if (waits_for_a_run && !service.is_global() && service.count() == 0 && !takes_requests(named)) return true;
   if (!never && service.restart_condition() != "on-failure") return false;
   if (takes_requests(named) || has_check_of_server(service) || has_volume_of_its_own(named, users)) return false;
   std::string words = short_name(named) + " " + image_word(service);
@@ -82,6 +79,15 @@ bool runs_once(const NamedService& named, const VolumeUsers& users) {
       never && service.volumes.empty() && !contains_any(settings.command, {"&&", ";"}))
     for (const std::string& word : settings.words) words += word.starts_with('-') ? "" : " " + word;
   return has_word_among(words, kChores) || (never && has_word_among(words, kChoresIfNever));
+}
+
+/// A scheduler, such as swarm-cronjob, scales such a service up for each run.
+bool waits_for_a_run(const NamedService& named, const std::set<std::string>& depended_on) {
+  const model::Service& service = *named.service;
+  if (service.is_global() || service.count() > 0 || takes_requests(named)) return false;
+  if (service.label("swarm.cronjob.enable") == "true") return true;
+  return service.restart_condition() == "none" && !has_check_of_server(service) &&
+         !depended_on.contains(short_name(named));
 }
 
 /// Two of three signs: its name, a program that dumps a database, and an image that holds no application.
@@ -137,13 +143,16 @@ bool asks_for_requests(const model::Service& service, const std::string& proxy) 
 
 void mark_side_services(std::span<const NamedService> services, std::vector<model::ServiceRole>& roles) {
   const VolumeUsers users = count_volume_users(services);
+  std::set<std::string> depended_on;
+  for (const NamedService& named : services)
+    for (const std::string& name : named.service->depends_on) depended_on.insert(text::lower_case(name));
   std::vector<std::size_t> beside_application;  // these may be the purpose of a stack that has no other
   for (std::size_t i = 0; i < services.size(); ++i) {
     const model::Service& service = *services[i].service;
     if (service.placeholder) continue;
     const std::string image = stackfile::plain_image(service);
     const bool serves = roles[i].store || is_clustered_server(service);
-    if (service.is_job() || (!serves && runs_once(services[i], users))) {
+    if (service.is_job() || (!serves && (runs_once(services[i], users) || waits_for_a_run(services[i], depended_on)))) {
       roles[i].optional = model::Optional::job;
     } else if (!serves && (catalogue::is_tool_image(image) || makes_backups(services[i]))) {
       roles[i].optional = model::Optional::tool;

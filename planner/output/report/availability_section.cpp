@@ -26,6 +26,18 @@ bool has_frequencies(const model::Cluster& cluster) {
   return cluster.node_failures_per_year > 0 || std::ranges::any_of(cluster.topology.domains, has_own);
 }
 
+/// True if the figures of the first two parts add up to clearly more than the whole.
+bool causes_overlap(const availability::Availability& found) {
+  constexpr double kClearlyMore = 1.05;
+  return found.by_part.size() > 1 &&
+         found.by_part[0].minutes_per_year + found.by_part[1].minutes_per_year > kClearlyMore * found.minutes_per_year;
+}
+
+bool has_unknown_state(const application::Verdict& verdict) {
+  return std::ranges::any_of(verdict.states,
+                             [](const auto& each) { return each.second == application::State::unknown; });
+}
+
 std::string left_out_words(const model::Cluster& cluster) {
   std::vector<std::string> topics{"bad deploys", "bugs", "overload"};
   if (!cluster.node_p) topics.emplace_back("failures of single nodes");
@@ -48,6 +60,8 @@ std::vector<Block> availability_blocks(const rules::Facts& facts) {
     words += fmt::format(" The spec has no services, so this is about {}.",
                          application::parts_in_short(facts.verdict.parts));
   if (!found.by_part.empty()) words += fmt::format(" Most of it comes from {}.", rules::main_causes(found));
+  if (causes_overlap(found)) words += " One failure can take several of these down.";
+  if (has_unknown_state(facts.verdict)) words += " A part counts as down while it is not known to work.";
   if (found.counts_failovers)
     words +=
         fmt::format(" Each failover of a database counts as {}.", text::downtime(availability::kFailoverSeconds / 60));
@@ -56,7 +70,7 @@ std::vector<Block> availability_blocks(const rules::Facts& facts) {
 
 Section missing_rates_section(const rules::Facts& facts, bool details) {
   const model::Cluster& cluster = facts.cluster;
-  if (cluster.written.availability || cluster.live || !cluster.has_layout()) return {};
+  if (availability::has_failure_rates(cluster) || cluster.live || !cluster.has_layout()) return {};
   if (!details && !has_services(cluster) && !cluster.database && !cluster.goals.availability) return {};
   Listing rates{"toml", {"[availability]", R"(node = { mtbf = "1y", mttr = "2h" })"}};
   if (model::count_places(cluster.topology, model::Level::zone) > 0)

@@ -79,8 +79,9 @@ GoalResult availability_result(const rules::Facts& facts, const model::Availabil
   if (!facts.availability)
     result.missed = "The spec does not say how often anything fails";
   else if (!availability::meets(facts.availability, goal))
-    result.missed = fmt::format("That allows {} of downtime a year",
-                                text::downtime(availability::minutes_allowed_by(goal.percent)));
+    result.missed = fmt::format("That allows {} of downtime a year, and the application may have {}",
+                                text::downtime(availability::minutes_allowed_by(goal.percent)),
+                                text::downtime(facts.availability->promised_minutes()));
   return result;
 }
 

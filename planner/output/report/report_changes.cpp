@@ -37,14 +37,13 @@ class ReportComparer {
         compare_part(*found.mapped(), part);
       else
         add_new_part(part);
-    for (const auto& [key, part] : earlier)
-      if (part->runs.has_value() && part->kind != "entry")
-        changes_.push_back({Aspect::part, part->id, part->kind, "", role_of(*part), {}});
+    for (const auto& [key, part] : earlier) add_removed_part(*part);
     drop_those_through_the_entry();
     compare_levels();
     compare_managers();
     compare_availability();
     compare_conditions();
+    if (before_.services_unread) excuse_services();
     std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
       return std::tuple(!change.worse, -change.gravity, change.aspect);
     });
@@ -87,12 +86,31 @@ class ReportComparer {
     if (part.runs == false) return add_runs(part, {});
     if (part.required && add_weak_levels(part)) return;
     if (part.kind != "entry") changes_.push_back({Aspect::part, part.id, part.kind, "", {}, role_of(part)});
+    for (const auto& [level, lost] : part.data_lost)
+      if (lost != DataLost::none) changes_.push_back({Aspect::data_lost, part.id, part.kind, level, {}, named(lost)});
+  }
+
+  void add_removed_part(PartSummary part) {
+    if (!part.runs.has_value() || part.kind == "entry") return;
+    if (*part.runs && after_.jobs_without_replicas.contains(part.id)) {
+      part.runs = false;
+      part.why_not = "it has 0 replicas";
+      return add_runs(part, named(State::works));
+    }
+    changes_.push_back({.aspect = Aspect::part,
+                        .part = part.id,
+                        .kind = part.kind,
+                        .before = role_of(part),
+                        .why = part.data_lost.empty() ? "" : "which had data"});
   }
 
   void compare_part(const PartSummary& before, const PartSummary& after) {
     if (before.runs.has_value() && before.runs != after.runs)
       return add_runs(after, named(*before.runs ? State::works : State::stops));
-    if (before.required != after.required && before.kind != "database" && before.kind != "storage") {
+    // A report of 0.4.0 does not show that the hosts of a decentralized plan stand for their services.
+    const bool role_is_known =
+        before.kind != "database" && before.kind != "storage" && (before_.complete || after.required);
+    if (before.required != after.required && role_is_known) {
       changes_.push_back({Aspect::part, after.id, after.kind, "", role_of(before), role_of(after)});
       if (after.required && add_weak_levels(after)) return;
     }
@@ -105,6 +123,15 @@ class ReportComparer {
       if (state < best) add_state(after, level, named(best), false, best == worst);
       if (before_.complete) compare_data(before, after, level);
     }
+    compare_volumes(before, after);
+  }
+
+  void compare_volumes(const PartSummary& before, const PartSummary& after) {
+    if (before.data_lost.empty() || after.data_lost.empty()) return;
+    if (before.data_without_volume == after.data_without_volume) return;
+    const auto place_of = [](const PartSummary& part) { return part.data_without_volume ? "task" : "volume"; };
+    changes_.push_back({Aspect::volume, after.id, after.kind, "", place_of(before), place_of(after),
+                        after.data_without_volume, true, gravity_of(DataLost::all)});
   }
 
   void compare_data(const PartSummary& before, const PartSummary& after, const std::string& level) {
@@ -113,9 +140,9 @@ class ReportComparer {
       return found == part.data_lost.end() ? DataLost::none : found->second;
     };
     const DataLost earlier = lost_of(before), now = lost_of(after);
-    if (earlier != now && before.why_not.empty() && after.why_not.empty())
-      changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier), named(now), now > earlier,
-                          true, gravity_of(now)});
+    if (earlier == now || !before.why_not.empty() || !after.why_not.empty()) return;
+    changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier),
+                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, true, gravity_of(now)});
   }
 
   /// The entry has the state of its proxy, whose change is told already.
@@ -164,13 +191,22 @@ class ReportComparer {
         {Aspect::availability, "", "", "", value(earlier), value(now), earlier && now && *now > *earlier});
   }
 
+  /// Nothing was promised for any service before.
+  void excuse_services() {
+    for (ReportChange& change : changes_)
+      if (change.aspect != Aspect::managers && change.aspect != Aspect::one_domain) change.worse = false;
+  }
+
   void compare_conditions() {
     if (!before_.conditions) return;
     for (const auto& condition : *after_.conditions)
       if (!before_.conditions->contains(condition))
         changes_.push_back({Aspect::condition, condition.first, "", "", {}, condition.second, true});
+    std::set<std::string> stopped;  // their conditions are gone, and still matter
+    for (const PartSummary& part : after_.parts)
+      if (part.runs == false) stopped.insert(part.id);
     for (const auto& condition : *before_.conditions)
-      if (!after_.conditions->contains(condition))
+      if (!after_.conditions->contains(condition) && !stopped.contains(condition.first))
         changes_.push_back({Aspect::condition, condition.first, "", "", condition.second, {}});
   }
 

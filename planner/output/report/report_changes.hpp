@@ -14,7 +14,8 @@ enum class Aspect : std::uint8_t {
   runs,          // the states without a loss: "works" and "stops"
   one_domain,    // all nodes are now in one domain of the level; states
   state,         // `before` is null for a new part
-  data_lost,     // names of DataLost
+  data_lost,     // names of DataLost; null on a side where the part has no data
+  volume,        // "volume" or "task": where the part keeps its data
   managers,      // how many losses they survive
   availability,  // minutes a year
   condition,     // its text, on the side that has it
@@ -32,7 +33,7 @@ struct ReportChange {
   bool worse = false;
   bool exact = true;     // false: the earlier report shows only that the state was no worse, or no better
   int gravity = 0;       // the higher, the worse it is now
-  std::string why = {};  // of a part that does not run, a clause
+  std::string why = {};  // a clause on a part that does not run, or that is gone
 };
 
 struct ReportChanges {

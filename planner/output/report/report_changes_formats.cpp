@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <nlohmann/json.hpp>
 #include <tuple>
 
@@ -65,16 +66,32 @@ std::string availability_words(const ReportChange& change) {
   if (!is_given(change.before)) return fmt::format("The availability is now known: {}.", figure(change.after));
   if (!is_given(change.after))
     return fmt::format("The spec no longer has failure rates. The availability was {}.", figure(change.before));
+  if (figure(change.before) == figure(change.after))
+    return fmt::format("The downtime {} by {} a year.", change.worse ? "grows" : "shrinks",
+                       text::downtime(std::abs(std::get<double>(change.after) - std::get<double>(change.before))));
   return fmt::format("The availability goes from {} to {}.", figure(change.before), figure(change.after));
 }
 
+std::string data_change_words(const ReportChange& change, const std::string& losses) {
+  if (!is_given(change.after))
+    return fmt::format("The report no longer counts any data of {}. Check that it has none to keep.",
+                       subject_of(change));
+  const std::string_view now = tenses_of(kDataTenses, change.after).now;
+  if (!is_given(change.before)) return fmt::format("If {} never returns, {} {}.", losses, subject_of(change), now);
+  return fmt::format("If {} never returns, {} now {}. Before, it {}.", losses, subject_of(change), now,
+                     tenses_of(kDataTenses, change.before).earlier);
+}
+
 std::string part_change_words(const ReportChange& change) {
-  if (!is_given(change.after)) return fmt::format("The report no longer has {}.", subject_of(change));
+  if (!is_given(change.after))
+    return fmt::format("The report no longer has {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ",
+                       change.why);
   const bool required = change.after == ChangedValue("required");
   if (is_given(change.before))
     return fmt::format("The application {} {}.", required ? "now needs" : "no longer needs", subject_of(change));
-  return required ? fmt::format("The application now needs {}, which survives each loss.", subject_of(change))
-                  : fmt::format("The report now has {}, which the application does not need.", subject_of(change));
+  return required
+             ? fmt::format("The application now needs {}, which works or recovers after each loss.", subject_of(change))
+             : fmt::format("The report now has {}, which the application does not need.", subject_of(change));
 }
 
 /// `losses`: "one node or one zone".
@@ -88,17 +105,20 @@ std::string change_words(const ReportChange& change, const std::string& losses) 
       return change.worse ? fmt::format("All nodes are now in {}, whose loss stops everything.", losses)
                           : fmt::format("The nodes are no longer all in {}.", losses);
     case Aspect::state: return state_words(change, losses);
-    case Aspect::data_lost:
-      return fmt::format("If {} never returns, {} now {}. Before, it {}.", losses, subject_of(change),
-                         tenses_of(kDataTenses, change.after).now, tenses_of(kDataTenses, change.before).earlier);
+    case Aspect::data_lost: return data_change_words(change, losses);
+    case Aspect::volume:
+      return change.after == ChangedValue("task")
+                 ? fmt::format("Without a volume for the data of {}, each new task starts empty.", subject_of(change))
+                 : fmt::format("The data of {} is now in a volume.", subject_of(change));
     case Aspect::managers:
       return fmt::format("The managers now survive the loss of {}. Before, they survived {}.",
                          text::counted(static_cast<int>(std::get<double>(change.after)), change.loss),
                          std::get<double>(change.before));
     case Aspect::availability: return availability_words(change);
     case Aspect::condition:
-      return change.worse ? fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after))
-                          : fmt::format("It no longer matters whether {}.", std::get<std::string>(change.before));
+      return is_given(change.after)
+                 ? fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after))
+                 : fmt::format("It no longer matters whether {}.", std::get<std::string>(change.before));
     case Aspect::part: return part_change_words(change);
   }
   return "";
@@ -129,7 +149,7 @@ Story changes_story(const ReportChanges& found, const std::string& file, int col
   Story story{found.name, "", file, {section_of("Worse", found.changes, true)}, columns, false};
   const int worse = static_cast<int>(story.sections.front().blocks.size());
   story.name += worse == 0 ? ": nothing got worse" : fmt::format(": {} got worse", text::counted(worse, "thing"));
-  story.sections.push_back(section_of("Better, or no worse", found.changes, false));
+  story.sections.push_back(section_of("Other changes", found.changes, false));
   if (!found.complete)
     story.sections.push_back({"",
                               {plain("The earlier report is from release 0.4.0. It lacks the lost data and the "
@@ -139,7 +159,7 @@ Story changes_story(const ReportChanges& found, const std::string& file, int col
 }
 
 Json json_changes(const ReportChanges& found) {
-  constexpr std::array<const char*, 8> kAspects{"runs",     "one_domain",   "state",     "data_lost",
+  constexpr std::array<const char*, 9> kAspects{"runs",     "one_domain",   "state",     "data_lost", "volume",
                                                 "managers", "availability", "condition", "part"};
   const auto or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
   const auto json_of = [](const ReportChange& change, const ChangedValue& value) {

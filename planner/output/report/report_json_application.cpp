@@ -36,6 +36,7 @@ Json json_part(const model::Topology& topology, const application::Application& 
   json["optional"] = part.optional != model::Optional::no;
   json["uses"] = json_ids(all, uses);
   json["restarts_empty"] = part.restarts_empty;
+  if (part.data.unmounted || part.keeps_data_in_memory()) json["data_without_volume"] = true;
   if (!part.note.empty()) json["note"] = part.note;
   return json;
 }
@@ -75,6 +76,16 @@ Json json_backups(const model::Cluster& cluster) {
           {"services", std::move(services)}};
 }
 
+/// These are not parts, so a comparison could not tell them from deleted services.
+std::vector<std::string> scaled_to_zero(const model::Cluster& cluster) {
+  std::vector<std::string> names;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (const model::Service& service = cluster.services[i];
+        cluster.roles[i].optional == model::Optional::job && !service.is_global() && service.count() == 0)
+      names.push_back(service.name);
+  return names;
+}
+
 Json json_fixes(const rules::Facts& facts) {
   Json all = Json::array();
   for (const auto& [id, fix] : facts.fixes) {
@@ -110,6 +121,7 @@ Json json_application(const rules::Facts& facts) {
           {{"id", part.id}, {"kind", std::string(application::name_of(part.kind))}, {"why", part.not_checked}});
       if (part.required) add_states(facts, part, not_checked.back());
       if (part.gap == application::Gap::idle) not_checked.back()["runs"] = false;
+      if (part.stands_for_all && !part.is_hosts()) not_checked.back()["unread"] = true;
       continue;
     }
     parts.push_back(json_part(facts.cluster.topology, all, part));
@@ -151,6 +163,8 @@ Json json_application(const rules::Facts& facts) {
                {"unless_shared", facts.unless_shared.paths},
                {"fixes", json_fixes(facts)},
                {"backups", json_backups(facts.cluster)}};
+  if (std::vector<std::string> jobs = scaled_to_zero(facts.cluster); !jobs.empty())
+    json["jobs_without_replicas"] = jobs;
   if (facts.availability) json["availability"] = json_availability(facts);
   return json;
 }

@@ -41,6 +41,7 @@ class SummaryReader {
       summary_.managers_survive[level] = count.get<int>();
     if (application_.contains("availability"))
       summary_.minutes_per_year = application_.at("availability").at("minutes_per_year").get<double>();
+    summary_.jobs_without_replicas = application_.value("jobs_without_replicas", std::set<std::string>());
     if (application_.contains("only_if")) read_conditions();
     return std::move(summary_);
   }
@@ -91,11 +92,22 @@ class SummaryReader {
     return std::ranges::all_of(summary_.verdict, [](const auto& each) { return each.second > State::recovers; });
   }
 
+  /// A quorum stands before its members.
+  void mark_quorum(const std::string& id) {
+    for (PartSummary& part : summary_.parts) {
+      if (part.kind == "service") return;
+      if (part.kind == "quorum" && part.id == id) part.data_without_volume = true;
+    }
+  }
+
   void add_part(const Json& json, bool checked) {
     PartSummary part;
     part.id = json.at("id").get<std::string>();
     part.kind = json.at("kind").get<std::string>();
     part.required = is_required(json, checked);
+    part.data_without_volume = json.value("data_without_volume", false);
+    if (part.data_without_volume && json.contains("member_of")) mark_quorum(json.at("member_of").get<std::string>());
+    if (json.value("unread", false)) summary_.services_unread = true;
     if (!part.required && (!checked || json.contains("member_of"))) return;
     part.runs = checked || summary_.complete ? std::optional(json.value("runs", true)) : std::nullopt;
     part.why_not = json.value("why", "");

@@ -24,6 +24,7 @@ struct PartSummary {
   std::optional<bool> runs = true;  // nullopt: the report does not say
   std::string why_not;              // if it does not run
   std::vector<std::string> uses;
+  bool data_without_volume = false;                        // also of one member
   std::map<std::string, StateRange> states;                // by level
   std::map<std::string, application::DataLost> data_lost;  // by level; empty: it has no data
 };
@@ -36,6 +37,8 @@ struct ReportSummary {
   std::map<std::string, application::State> verdict;
   std::vector<PartSummary> parts;               // without the members of quorums, and without those that are absent
   std::map<std::string, int> managers_survive;  // by level
+  std::set<std::string> jobs_without_replicas;
+  bool services_unread = false;
   std::optional<double> minutes_per_year;
   std::optional<std::set<std::pair<std::string, std::string>>> conditions;  // the part or "", and the text
 };
