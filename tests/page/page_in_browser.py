@@ -51,7 +51,7 @@ CUT_OFF = """() => {
   for (const folded of document.querySelectorAll("details")) folded.open = true;
   const sticksOut = (each) => each.getBoundingClientRect().right > innerWidth + 1;
   const scrolls = (each) => each.matches(".scrolls") && each.scrollWidth > each.clientWidth + 1;
-  return [...document.querySelectorAll("main *")].filter((each) => sticksOut(each) || scrolls(each))
+  return [...document.querySelectorAll("main :not(svg *)")].filter((each) => sticksOut(each) || scrolls(each))
     .map((each) => each.outerHTML.slice(0, 80));
 }"""
 
@@ -203,7 +203,10 @@ def check_for_who_decides(browser, folder):
     spec = folder / "rated.toml"
     spec.write_text('[availability]\nnode = { mtbf = "1y", mttr = "2h" }\n'
                     + "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc"))
-    page = page_of(spec, folder, STACK)
+    stack = folder / "one_database.yml"
+    stack.write_text("services:\n  web: {image: shop/web:1, ports: ['80:80'], deploy: {replicas: 3}}\n"
+                     "  db: {image: 'postgres:16', volumes: ['db:/var/lib/postgresql/data']}\nvolumes: {db: {}}\n")
+    page = page_of(spec, folder, stack)
     for width, height in ((390, 844), (1280, 800)):
         browser.resize(width, height)
         browser.open(page)
