@@ -21,7 +21,8 @@ room(planner/input/live USES layout tables HOT json_values)
 room(planner/input/intake USES live HOT around_content encoding large_dump)
 room(planner/input/stackfile USES docker catalogue HOT key_shapes)
 room(planner/input/compose USES stackfile)
-room(planner/input/systems USES stackfile)
+file(GLOB SYSTEM_FILES CONFIGURE_DEPENDS planner/input/systems/known/*.cpp)
+room(planner/input/systems USES stackfile SOURCES ${SYSTEM_FILES})
 
 # What is true of a Cluster: the facts.
 room(planner/analysis/quorum USES model HOT counting overlap)

@@ -11,7 +11,7 @@ PartFindings::PartFindings(const Facts& facts) : facts_(facts) {
   for (const model::Service& service : facts.cluster.services) services_.emplace(service.name, &service);
 }
 
-text::Finding PartFindings::of(const application::Hit& hit, const application::Losable& worst,
+text::Finding PartFindings::of(const application::PartOutcome& hit, const application::Losable& worst,
                                std::string_view lost) const {
   const application::Part& part = *hit.part;
   const model::Cluster& cluster = facts_.cluster;
@@ -39,9 +39,9 @@ text::Finding PartFindings::of(const application::Hit& hit, const application::L
   } else if (part.kind == application::Kind::storage && cluster.storage) {
     finding.where = cluster.storage->where;
   } else if (part.kind == application::Kind::entry && part.checked()) {
-    const application::Spot& spot =
-        facts_.application.spots[part.groups.empty() ? worst.spot : part.groups[0].fixed[0]];
-    finding.where = spot.pool ? cluster.topology.pools[*spot.pool].where : cluster.topology.places[spot.place].where;
+    const application::MemberHost& host =
+        facts_.application.hosts[part.members.groups.empty() ? worst.host : part.members.groups[0].fixed[0]];
+    finding.where = host.pool ? cluster.topology.pools[*host.pool].where : cluster.topology.places[host.place].where;
   }
   return finding;
 }

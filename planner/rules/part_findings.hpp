@@ -13,7 +13,7 @@ class PartFindings {
   explicit PartFindings(const Facts& facts);
 
   /// A finding on the part's own line, with its fix. `lost` names the loss in the message; empty if there is none.
-  text::Finding of(const application::Hit& hit, const application::Losable& worst, std::string_view lost) const;
+  text::Finding of(const application::PartOutcome& hit, const application::Losable& worst, std::string_view lost) const;
 
  private:
   const Facts& facts_;

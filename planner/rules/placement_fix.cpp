@@ -37,11 +37,11 @@ std::string part_fix_words(const Facts& facts, const application::Part& part) {
   return fix == nullptr ? "" : fix->advice(facts.cluster);
 }
 
-std::string hit_fix_words(const Facts& facts, const application::Hit& hit) {
+std::string hit_fix_words(const Facts& facts, const application::PartOutcome& hit) {
   const application::Part& part = *hit.part;
   if (part.kind == application::Kind::swarm) return managers_fix(facts);
   if (!hit.outcome.stops()) return application::words_to_settle(facts.cluster, part, hit.outcome.cause);
-  if (part.hindered()) return part.hazard->fix;
+  if (part.hindered()) return part.basis.hazard->fix;
   if (!part.checked()) return fmt::format("give {} a node that may run it", part.id);
   if (hit.outcome.cause == application::Cause::no_managers && fix_of(facts, part) == nullptr)
     return fmt::format("place the managers so that they survive that loss; Swarm then restarts {}", part.id);

@@ -16,6 +16,6 @@ const fixes::Fix* fix_of(const Facts& facts, const application::Part& part);
 std::string part_fix_words(const Facts& facts, const application::Part& part);
 
 /// How a part survives the loss that stops it, or what would settle whether it does.
-std::string hit_fix_words(const Facts& facts, const application::Hit& hit);
+std::string hit_fix_words(const Facts& facts, const application::PartOutcome& hit);
 
 }  // namespace planner::rules

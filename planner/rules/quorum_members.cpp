@@ -27,7 +27,7 @@ std::vector<ServerInFile> servers_of(std::span<const systems::NamedService> serv
   std::vector<ServerInFile> servers;
   for (const systems::NamedService& named : services)
     if (std::optional<systems::Server> server = systems::server_of(*named.service))
-      servers.push_back({*server->system, {&named, std::move(server->seat)}});
+      servers.push_back({*server->system, {&named, std::move(server->config)}});
   if (servers.empty()) return servers;
   std::set<std::string> members;
   for (const model::DataQuorum& quorum : systems::recognise_quorums(services))
@@ -76,11 +76,11 @@ std::string_view without_quorum_words(const model::DataQuorum& quorum) {
 
 bool may_be_member(const model::Service& service, const model::Cluster& layout) {
   for (const model::DataQuorum& quorum : layout.quorums)
-    if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.has_own_seats();
+    if (!quorum.suspected && std::ranges::count(quorum.services, service.name) > 0) return quorum.counts_members();
   if (!service.label(model::kQuorumLabel).empty()) return true;
   const std::optional<systems::Server> server = systems::server_of(service);
-  return server && !server->seat.by_file && (!server->seat.sign.empty() || server->seat.plain) &&
-         server->seat.listed != 1;
+  return server && !server->config.by_file && (!server->config.sign.empty() || server->config.plain) &&
+         server->config.listed != 1;
 }
 
 std::optional<std::string> pin_apart(const model::Service& service, const model::Cluster& layout) {

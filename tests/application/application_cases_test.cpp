@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/commands/pipeline/simulate.hpp"
 #include "tests/application/random_application.hpp"
@@ -109,11 +109,11 @@ TEST_CASE("a spread does not keep members apart") {
   const Judged loose(kZones + kQuorum + "replicas = 3\n");
   const application::Part& part = loose.part("etcd");
   CHECK(loose.after("etcd", "eu.b").by_choice());
-  REQUIRE(part.fatal_nodes.size() == 5);
+  REQUIRE(part.fatal.nodes.size() == 5);
   const Judged apart(kZones + kQuorum + "replicas = 3\nmax_per_node = 1\n");
-  CHECK(apart.part("etcd").fatal_nodes.empty());
+  CHECK(apart.part("etcd").fatal.nodes.empty());
   CHECK(apart.after("etcd", "eu.b").state == State::works);
-  CHECK(Judged(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.size() == 1);  // the region
+  CHECK(Judged(kZones + kQuorum + "per_zone = 1\n").part("etcd").fatal.domains.size() == 1);  // the region
 }
 
 TEST_CASE("services with the same host port are never on one node") {
@@ -123,8 +123,8 @@ TEST_CASE("services with the same host port are never on one node") {
     text += table;
     with_port += table + "ports = [{ target = 2380, published = 2380, mode = \"host\" }]\n";
   }
-  CHECK(Judged(text).part("q").fatal_nodes.size() == 5);
-  CHECK(Judged(with_port).part("q").fatal_nodes.empty());
+  CHECK(Judged(text).part("q").fatal.nodes.size() == 5);
+  CHECK(Judged(with_port).part("q").fatal.nodes.empty());
 }
 
 TEST_CASE("a service recovers elsewhere unless it is pinned, leaves its data, or the managers stop") {
@@ -172,8 +172,8 @@ TEST_CASE("in a dump members are where they are, and what is down is down") {
   CHECK(together.after("db", "m1").stops());
   CHECK(together.after("db", "m2").state == State::works);
   const Judged damaged(galera_dump({"m1", "m2", "w"}, "w"));
-  CHECK(damaged.part("db").up == 2);
-  CHECK(damaged.part("db").fatal_nodes.size() == 2);
+  CHECK(damaged.part("db").members.up == 2);
+  CHECK(damaged.part("db").fatal.nodes.size() == 2);
   const Judged unplaced(galera_dump({"m1", "m2", "w"}));
   CHECK(unplaced.after("db", "a").state == State::unknown);
   CHECK(unplaced.after("db", "m1").state == State::works);
@@ -192,7 +192,8 @@ TEST_CASE("what is not known is never said to survive") {
   CHECK(in_region.after("database", "eu-a-worker-1").state == State::works);
   CHECK_FALSE(
       Judged(kZones + "[database]\nengine = \"postgresql\"\nregions = [\"far-1\"]\n").part("database").checked());
-  CHECK(Judged(kZones + "[database]\nregions = [\"eu\"]\n").part("database").not_checked == "[database] has no engine");
+  CHECK(Judged(kZones + "[database]\nregions = [\"eu\"]\n").part("database").basis.not_checked ==
+        "[database] has no engine");
 }
 
 TEST_CASE("a decentralized plan has parts too") {

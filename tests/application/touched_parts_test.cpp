@@ -43,8 +43,8 @@ TEST_CASE("a part that a loss does not touch has the outcome that it has without
     for (int round = 0; round < 10; ++round) {
       std::vector<application::Losable> lost;
       for (const model::NodeIndex node : topology.nodes.indices())
-        if (random() % 4 == 0) lost.push_back({std::nullopt, application::spot_of(node)});
-      const application::Loss loss = application::loss_of(all, lost);
+        if (random() % 4 == 0) lost.push_back({std::nullopt, application::host_of(node)});
+      const application::HostLoss loss = application::loss_of(all, lost);
       const std::vector<std::size_t> touched = parts.by(loss);
       for (std::size_t i = 0; i < all.parts.size(); ++i) {
         if (std::ranges::binary_search(touched, i)) continue;
@@ -62,9 +62,9 @@ TEST_CASE("the worst loss of any one node is the worst of the losses of each nod
   for_random_applications([&](const application::Application& all, const model::Topology& topology) {
     for (const application::Part& part : all.parts) {
       application::State worst = application::State::works;
-      for (const application::SpotIndex spot : all.spots.indices())
-        if (all.spots[spot].machine)
-          worst = std::max(worst, outcome_of(all, part, loss_of(all, application::Losable{std::nullopt, spot})).state);
+      for (const application::HostIndex host : all.hosts.indices())
+        if (all.hosts[host].machine)
+          worst = std::max(worst, outcome_of(all, part, loss_of(all, application::Losable{std::nullopt, host})).state);
       weak += worst > application::State::recovers ? 1 : 0;
       CHECK_MESSAGE(outcome_of_any(all, topology, part, {{"node", 1}}).worst.promised() ==
                         (worst <= application::State::recovers),

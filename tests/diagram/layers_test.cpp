@@ -18,7 +18,7 @@ diagram::PartGraph random_graph(std::mt19937& chance) {
   for (diagram::PartBox& box : graph.boxes) box.apart = chance() % 5 == 0;
   for (auto arrows = chance() % 80; arrows > 0; --arrows)
     if (const std::size_t from = chance() % graph.boxes.size(), to = chance() % graph.boxes.size(); from != to)
-      graph.arrows.push_back({from, to, static_cast<diagram::Need>(chance() % 3)});
+      graph.arrows.push_back({from, to, static_cast<diagram::Dependency>(chance() % 3)});
   return graph;
 }
 

@@ -246,6 +246,12 @@ TEST_CASE("a service that only a table shows is not said to survive") {
   CHECK_FALSE(has(report, "the managers and db"));
 }
 
+TEST_CASE("a service of a table whose only task is pending is not said to have 0 replicas") {
+  const cli::test::TemporaryFolder folder;
+  const std::string paste = folder.write("paste.txt", printed("28.5", "services.txt") + printed("28.5", "node-ls.txt"));
+  CHECK(has(run({"report", paste}).out, "gpu CANNOT WORK: none of its tasks has a node."));
+}
+
 TEST_CASE("the parts of a paste may be several files") {
   const cli::test::TemporaryFolder folder;
   const std::string info = folder.write("info.txt", printed("28.5", "info.txt"));

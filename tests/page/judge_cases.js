@@ -1,12 +1,12 @@
 // What the page computes and words after each failure, for page_under_node.py. It runs after the page's script.
-/* global spotsOf, judgeFailure, rowsOf, headlineOf, boxOf */
+/* global hostsOf, judgeFailure, rowsOf, headlineOf, boxOf */
 /* exported judgeCases */
 
 /** @type {(facts: Facts, failures: Target[][], boxes: number[][]) => object[]} */
 function judgeCases(facts, failures, boxes) {
-  const spots = spotsOf(facts);
+  const hosts = hostsOf(facts);
   return failures.map((failed) => {
-    const judged = judgeFailure(facts, spots, failed);
+    const judged = judgeFailure(facts, hosts, failed);
     const rows = rowsOf(facts, judged);
     return {
       rows,

@@ -52,15 +52,15 @@ def targets_of(page):
     """By reference, what the button with that reference fails."""
     targets = {}
     for kind, number, ref in re.findall(r'data-(place|domain)="(\d+)"><button class="place" data-ref="(.*?)"', page):
-        targets[ref] = {"places": [], "domains": [], "spots": [], f"{kind}s": [int(number)]}
-    for ref, number in re.findall(r'<button data-ref="([^"]*)" data-spot="(\d+)"', page):
-        targets[ref] = {"places": [], "domains": [], "spots": [int(number)]}
+        targets[ref] = {"places": [], "domains": [], "hosts": [], f"{kind}s": [int(number)]}
+    for ref, number in re.findall(r'<button data-ref="([^"]*)" data-host="(\d+)"', page):
+        targets[ref] = {"places": [], "domains": [], "hosts": [int(number)]}
     return targets
 
 
 def failures_of(chance, targets, times):
     """No failure, single ones and joint ones. Most take a place or a domain, because these partition the network."""
-    nodes = [ref for ref, target in targets.items() if target["spots"]]
+    nodes = [ref for ref, target in targets.items() if target["hosts"]]
     places = [ref for ref in targets if ref not in nodes]
     single = chance.sample(places, k=min(len(places), times * SINGLE * 2 // 3))
     single += chance.sample(nodes, k=min(len(nodes), times * SINGLE - len(single)))

@@ -1,5 +1,5 @@
 // Question: does a part survive the loss of any k domains of a level, or of several levels together?
-// Idea: members on known spots are voters like the managers, and quorum::worst_loss finds their worst loss. Where Swarm
+// Idea: members on known hosts are voters like the managers, and quorum::worst_loss finds their worst loss. Where Swarm
 // chooses the nodes, a loss takes at most the sum of what its domains take alone. The heaviest domains usually reach
 // this bound, or the bound shows that the part survives. Otherwise the choices are tried, heaviest first. So
 // are they if more than the members counts: links, the server of a volume, or nodes whose place is not known.
@@ -7,7 +7,7 @@
 // Example: five members, at most one on each node, in zones of two, two and three nodes. Any two zones take at most
 // 3 + 2, and the heaviest two do.
 //
-// Cost: one visit of the spots of the part, then at most a fixed number of choices. Source: own.
+// Cost: one visit of the hosts of the part, then at most a fixed number of choices. Source: own.
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -19,8 +19,8 @@
 #include <utility>
 
 #include "planner/analysis/application/loss_choices.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/quorum/worst_loss.hpp"
 
 namespace planner::application {
@@ -35,14 +35,14 @@ int sum_of_largest(std::vector<int> numbers, int count) {
 }
 
 /// The first domains of a choice as sets of voters, one for each of `ids`. The result refers to these strings.
-quorum::LevelDomains as_voters(const Application& application, const Choice& choice, std::span<const SpotIndex> voters,
+quorum::LevelDomains as_voters(const Application& application, const Choice& choice, std::span<const HostIndex> voters,
                                std::span<const std::string> ids) {
   quorum::LevelDomains level{"", static_cast<int>(choice.among.size()), {}, true};
   std::vector<bool> taken(voters.size(), false);
   for (std::size_t i = 0; i < ids.size(); ++i) {
     quorum::Domain domain{ids[i], {}};
-    for (const SpotRun& run : choice.among[i].domain ? application.in_domain[*choice.among[i].domain]
-                                                     : SpotRuns{{choice.among[i].spot, choice.among[i].spot + 1}})
+    for (const HostRun& run : choice.among[i].domain ? application.in_domain[*choice.among[i].domain]
+                                                     : HostRuns{{choice.among[i].host, choice.among[i].host + 1}})
       for (auto voter = std::lower_bound(voters.begin(), voters.end(), run.first);
            voter != voters.end() && *voter < run.end; ++voter) {
         domain.managers.push_back(static_cast<int>(voter - voters.begin()));
@@ -57,7 +57,7 @@ quorum::LevelDomains as_voters(const Application& application, const Choice& cho
 class AnyJudge {
  public:
   AnyJudge(const Application& application, const model::Topology& topology, const Part& part, const AnyLoss& any,
-           const Loss& before)
+           const HostLoss& before)
       : application_(application),
         topology_(topology),
         part_(part),
@@ -74,7 +74,7 @@ class AnyJudge {
   bool try_all();
   bool search_voters();
   bool always_restarts() const;
-  std::int64_t most_lost(SetIndex spots) const;
+  std::int64_t most_lost(SetIndex hosts) const;
   bool always_has_room(const Group& group, int tasks) const;
   bool only_members_count(Parting parting) const;
   bool at_floor() const { return result_.least_left <= floor_; }
@@ -83,7 +83,7 @@ class AnyJudge {
   const model::Topology& topology_;
   const Part& part_;
   const AnyLoss& any_;
-  const Loss& before_;
+  const HostLoss& before_;
   std::vector<Choice> choices_;
   AnyOutcome result_;
   int floor_ = 0;  // no choice leaves fewer members
@@ -121,9 +121,9 @@ void AnyJudge::try_ends() {
 /// A restart takes longer if the one machine that is lost may be the leader.
 void AnyJudge::try_leader() {
   const Part* swarm = find_part(application_, Kind::swarm);
-  if (swarm == nullptr || swarm->groups.empty() || choices_.size() != 1 || choices_.front().count != 1) return;
+  if (swarm == nullptr || swarm->members.groups.empty() || choices_.size() != 1 || choices_.front().count != 1) return;
   const auto manager = std::ranges::find_if(choices_.front().among, [&](const Losable& one) {
-    return !one.domain && std::ranges::binary_search(swarm->groups.front().fixed, one.spot);
+    return !one.domain && std::ranges::binary_search(swarm->members.groups.front().fixed, one.host);
   });
   if (manager != choices_.front().among.end()) try_out({*manager});
 }
@@ -142,10 +142,10 @@ bool AnyJudge::try_all() {
   });
 }
 
-/// For a part whose members are on known spots and stay there. Returns true if it has found the worst loss.
+/// For a part whose members are on known hosts and stay there. Returns true if it has found the worst loss.
 bool AnyJudge::search_voters() {
-  std::vector<SpotIndex> voters = member_spots(application_, part_);
-  std::erase_if(voters, [&](SpotIndex spot) { return contains(before_.without_tasks, spot); });
+  std::vector<HostIndex> voters = member_hosts(application_, part_);
+  std::erase_if(voters, [&](HostIndex host) { return contains(before_.without_tasks, host); });
   std::vector<std::vector<std::string>> ids(choices_.size());
   std::vector<quorum::LevelDomains> levels(choices_.size());
   std::vector<quorum::AnyOf> any;
@@ -172,14 +172,14 @@ bool AnyJudge::search_voters() {
     const int count = static_cast<int>(voters.size());
     result_.most_left =
         std::max(most_left, before - quorum::mildest_loss(levels.front(), any.front().count, count).lost);
-    some_survive_ = result_.most_left >= part_.needs;
+    some_survive_ = result_.most_left >= part_.members.needs;
   }
   return at_floor();
 }
 
-/// An upper bound of the spots of a set that a choice takes.
-std::int64_t AnyJudge::most_lost(SetIndex spots) const {
-  const std::vector<SpotIndex>& all = application_.sets[spots];
+/// An upper bound of the hosts of a set that a choice takes.
+std::int64_t AnyJudge::most_lost(SetIndex hosts) const {
+  const std::vector<HostIndex>& all = application_.sets[hosts];
   std::int64_t most = count_in(all, before_.without_tasks);
   for (const Choice& choice : choices_) {
     std::vector<int> counts;
@@ -191,21 +191,21 @@ std::int64_t AnyJudge::most_lost(SetIndex spots) const {
 }
 
 bool AnyJudge::always_has_room(const Group& group, int tasks) const {
-  const auto left = [&](SetIndex spots) { return std::ssize(application_.sets[spots]) - most_lost(spots); };
+  const auto left = [&](SetIndex hosts) { return std::ssize(application_.sets[hosts]) - most_lost(hosts); };
   return !group.room || std::max(left(group.room->open) - group.room->full, left(group.room->safe)) >= tasks;
 }
 
 /// True if, after every choice, enough members are certain to restart.
 bool AnyJudge::always_restarts() const {
   int safe = 0;
-  for (const Group& group : part_.groups) {
-    if (safe >= part_.needs || !group.restarts_on || !always_has_room(group, 1)) continue;
+  for (const Group& group : part_.members.groups) {
+    if (safe >= part_.members.needs || !group.restarts_on || !always_has_room(group, 1)) continue;
     const std::int64_t lost = most_lost(*group.restarts_on);
     if (lost < std::ssize(application_.sets[*group.restarts_on]) && (group.attempts == 0 || lost <= group.attempts))
       safe += group.count;
   }
   const Part* swarm = find_part(application_, Kind::swarm);
-  if (safe < part_.needs || swarm == nullptr) return false;
+  if (safe < part_.members.needs || swarm == nullptr) return false;
   return application_.assumes_quorum ||
          outcome_of_any(application_, topology_, *swarm, any_, before_).stops == Often::never;
 }
@@ -213,10 +213,10 @@ bool AnyJudge::always_restarts() const {
 /// True if the weights of the choices bound what they do.
 bool AnyJudge::only_members_count(Parting parting) const {
   const bool places = !before_.places.empty() || !std::ranges::all_of(choices_, &Choice::machines);
-  return parting != Parting::sometimes && !part_.unsure && !(places && !application_.maybe_in.empty()) &&
-         std::ranges::all_of(part_.groups, [&](const Group& group) {
-           return group.servers.empty() &&
-                  (!group.room || !group.room->at_deploy || always_has_room(group, std::min(group.count, part_.needs)));
+  return parting != Parting::sometimes && !part_.doubts.unsure && !(places && !application_.maybe_in.empty()) &&
+         std::ranges::all_of(part_.members.groups, [&](const Group& group) {
+           return group.servers.empty() && (!group.room || !group.room->at_deploy ||
+                                            always_has_room(group, std::min(group.count, part_.members.needs)));
          });
 }
 
@@ -226,16 +226,17 @@ AnyOutcome AnyJudge::judge() {
   const bool bounded = only_members_count(parting);
   if (!bounded) floor_ = -1;
   const bool moves =
-      std::ranges::any_of(part_.groups, [](const Group& group) { return group.restarts_on.has_value(); });
-  const bool never = bounded && (floor_ >= part_.needs || (moves && !result_.worst.stops() && always_restarts()));
-  const bool settled = floor_ >= part_.needs || result_.worst.state != State::works;
+      std::ranges::any_of(part_.members.groups, [](const Group& group) { return group.restarts_on.has_value(); });
+  const bool never =
+      bounded && (floor_ >= part_.members.needs || (moves && !result_.worst.stops() && always_restarts()));
+  const bool settled = floor_ >= part_.members.needs || result_.worst.state != State::works;
   if ((part_.kind == Kind::service && never && settled) || parting == Parting::too_many_to_try)
     result_.exact = at_floor() && parting == Parting::never;
   else if (bounded && !moves && is_determined(application_, part_))
     result_.exact = search_voters();
   else if (!never || !at_floor())
     result_.exact = try_all();
-  const bool proved = parting != Parting::too_many_to_try && ((never && settled) || floor_ >= part_.needs);
+  const bool proved = parting != Parting::too_many_to_try && ((never && settled) || floor_ >= part_.members.needs);
   if (result_.worst.state == State::recovers) try_leader();
   if (result_.worst.stops()) {
     result_.stops = some_survive_ ? Often::sometimes : Often::always;
@@ -256,29 +257,30 @@ std::string shape_of(const Part& part) {
     const std::array<double, sizeof...(numbers)> values{static_cast<double>(numbers)...};
     shape.append(reinterpret_cast<const char*>(values.data()), sizeof values);
   };
-  add(part.kind, part.tie, part.gap, part.data.reach, part.members, part.up, part.needs, part.unseen);
-  add(part.needs_at_best, part.failover);
-  for (const std::optional<Doubt>* doubt : {&part.if_lost, &part.if_restarted, &part.always})
+  add(part.kind, part.service.restart_blocker, part.basis.coverage, part.service.data.reach, part.members.total,
+      part.members.up, part.members.needs, part.members.unseen);
+  add(part.members.needs_at_best, part.members.failover);
+  for (const std::optional<Doubt>* doubt : {&part.doubts.if_lost, &part.doubts.if_restarted, &part.doubts.always})
     add(*doubt ? (*doubt)->cause : Cause::none);
-  add(number(part.unsure));
-  for (const Group& group : part.groups) {
+  add(number(part.doubts.unsure));
+  for (const Group& group : part.members.groups) {
     add(group.count, number(group.restarts_on), group.services.empty(), group.attempts, group.holds_volume);
     add(group.waits.delay_s, group.waits.stop_s, group.waits.check_s);
     add(group.fixed.size(), group.servers.size(), group.branches.size(), group.room.has_value());
     if (const std::optional<Room>& room = group.room)
       add(room->open.value(), room->safe.value(), room->full, room->at_deploy);
-    for (const std::vector<SpotIndex>* spots : {&group.fixed, &group.servers})
-      for (const SpotIndex spot : *spots) add(spot.value());
-    for (const Branch& branch : group.branches) add(branch.spots.value(), branch.per_spot, branch.least, branch.most);
+    for (const std::vector<HostIndex>* hosts : {&group.fixed, &group.servers})
+      for (const HostIndex host : *hosts) add(host.value());
+    for (const Branch& branch : group.branches) add(branch.hosts.value(), branch.per_host, branch.least, branch.most);
   }
   return shape;
 }
 
 /// The entry stops with its load balancers, and with each part that it includes.
 AnyOutcome outcome_of_entry(const Application& application, const model::Topology& topology, Part entry,
-                            const AnyLoss& any, const Loss& before) {
-  const std::vector<std::size_t> includes = std::exchange(entry.includes, {});
-  AnyOutcome all = entry.members == 0 ? AnyOutcome() : outcome_of_any(application, topology, entry, any, before);
+                            const AnyLoss& any, const HostLoss& before) {
+  const std::vector<std::size_t> includes = std::exchange(entry.dependencies.includes, {});
+  AnyOutcome all = entry.members.total == 0 ? AnyOutcome() : outcome_of_any(application, topology, entry, any, before);
   std::unordered_set<std::string> asked;
   for (const std::size_t each : includes) {
     const Part& part = application.parts[each];
@@ -294,8 +296,9 @@ AnyOutcome outcome_of_entry(const Application& application, const model::Topolog
 }  // namespace
 
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
-                          const AnyLoss& any, const Loss& before) {
-  if (part.checked() && !part.includes.empty()) return outcome_of_entry(application, topology, part, any, before);
+                          const AnyLoss& any, const HostLoss& before) {
+  if (part.checked() && !part.dependencies.includes.empty())
+    return outcome_of_entry(application, topology, part, any, before);
   if (part.checked()) return AnyJudge(application, topology, part, any, before).judge();
   const Outcome outcome = outcome_of(application, part, before);
   return {outcome.stops() ? Often::always : Often::sometimes, outcome, {}, 0, 0, false};

@@ -11,12 +11,12 @@ namespace {
 
 /// If the server of the storage is a node of the layout, the judge counts its loss.
 std::vector<model::Condition> conditions_of(const Part& part) {
-  std::vector<model::Condition> conditions = part.conditions;
-  const bool judged = std::ranges::any_of(part.groups, [&](const Group& group) {
-    return !group.servers.empty() && group.servers.size() >= part.data.storage.size();
+  std::vector<model::Condition> conditions = part.basis.conditions;
+  const bool judged = std::ranges::any_of(part.members.groups, [&](const Group& group) {
+    return !group.servers.empty() && group.servers.size() >= part.service.data.storage.size();
   });
-  if (!part.data.storage.empty() && !judged)
-    conditions.push_back({"the storage behind {} outlives the loss", part.data.storage});
+  if (!part.service.data.storage.empty() && !judged)
+    conditions.push_back({"the storage behind {} outlives the loss", part.service.data.storage});
   return conditions;
 }
 

@@ -110,20 +110,20 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
   for (const Demand& demand : demands) ++demands_[demand];
   std::map<SetIndex, std::vector<Taker>> by_set;
   for (std::size_t number = 0; const auto& [demand, services] : demands_)
-    by_set[demand.spots].push_back({&demand, services, number++});
-  IndexedVector<SpotIndex, std::vector<SetIndex>> sets_of(by_set.empty() ? 0 : application.spots.size());
+    by_set[demand.hosts].push_back({&demand, services, number++});
+  IndexedVector<HostIndex, std::vector<SetIndex>> sets_of(by_set.empty() ? 0 : application.hosts.size());
   for (const auto& [set, own] : by_set)
-    for (const SpotIndex spot : application.sets[set]) sets_of[spot].push_back(set);
+    for (const HostIndex host : application.sets[set]) sets_of[host].push_back(set);
   using Size = std::tuple<std::optional<double>, std::optional<std::int64_t>, decltype(model::Pool::generic)>;
   std::map<std::pair<Size, std::vector<SetIndex>>, std::size_t> kinds;
-  for (const SpotIndex spot : sets_of.indices()) {
-    if (sets_of[spot].empty()) continue;
-    const model::Pool& pool = topology.pools[*application.spots[spot].pool];
+  for (const HostIndex host : sets_of.indices()) {
+    if (sets_of[host].empty()) continue;
+    const model::Pool& pool = topology.pools[*application.hosts[host].pool];
     const auto [found, fresh] =
-        kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[spot]}, alike_.size());
+        kinds.try_emplace({{pool.cpus, pool.memory, pool.generic}, sets_of[host]}, alike_.size());
     if (fresh) {
       Alike& alike = alike_.emplace_back(Alike{&pool});
-      for (const SetIndex set : sets_of[spot]) {
+      for (const SetIndex set : sets_of[host]) {
         alike_in_[set].push_back(found->second);
         for (const Taker& each : by_set[set])
           for (const auto& [name, need] : each.demand->needs)
@@ -132,7 +132,7 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
       alike.fits_all = fits(alike, &Demand::limit);
       all_even_ = all_even_ && fits(alike, &Demand::even);
     }
-    alike_[found->second].spots.push_back(spot);
+    alike_[found->second].hosts.push_back(host);
   }
 }
 
@@ -168,15 +168,15 @@ Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, 
 SetIndex Crowding::set_of(const std::vector<std::size_t>& kinds) {
   const auto [found, fresh] = sets_.try_emplace(kinds, application_.sets.next());
   if (!fresh) return found->second;
-  std::vector<SpotIndex> spots;
-  for (const std::size_t kind : kinds) spots.insert(spots.end(), alike_[kind].spots.begin(), alike_[kind].spots.end());
-  std::ranges::sort(spots);
-  return application_.sets.push_back(std::move(spots));
+  std::vector<HostIndex> hosts;
+  for (const std::size_t kind : kinds) hosts.insert(hosts.end(), alike_[kind].hosts.begin(), alike_[kind].hosts.end());
+  std::ranges::sort(hosts);
+  return application_.sets.push_back(std::move(hosts));
 }
 
 std::optional<Room> Crowding::room_of(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
-  const std::vector<std::size_t>& kinds = alike_in_[demand.spots];
+  const std::vector<std::size_t>& kinds = alike_in_[demand.hosts];
   if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
     return found->second;
   const Demand& own = demands_.find(demand)->first;
@@ -191,10 +191,10 @@ std::optional<Room> Crowding::room_of(const Demand& demand) {
     open.push_back(kind);
     if (pressure.safe) safe.push_back(kind);
     anywhere.raise_to(here);
-    kind_by_kind += std::min(here.nodes(), static_cast<double>(alike.spots.size()));
+    kind_by_kind += std::min(here.nodes(), static_cast<double>(alike.hosts.size()));
   }
   const auto as_set = [&](const std::vector<std::size_t>& some) {
-    return some.size() == kinds.size() ? demand.spots : set_of(some);
+    return some.size() == kinds.size() ? demand.hosts : set_of(some);
   };
   const int full = static_cast<int>(std::min(kind_by_kind, anywhere.nodes()));
   return found->second = Room{as_set(open), as_set(safe), full, !all_even_};

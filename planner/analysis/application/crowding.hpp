@@ -26,7 +26,7 @@ int room_for(const Needs& needs, const model::Pool& pool, int most);
 
 /// The tasks of a service that needs something.
 struct Demand {
-  SetIndex spots{};  // that may run it
+  SetIndex hosts{};  // that may run it
   Needs needs;
   bool global = false;
   int tasks = 0;
@@ -52,10 +52,10 @@ class Crowding {
     std::size_t number = 0;  // of the demand
     std::int64_t need = 0;
   };
-  /// Spots of one size that the same services may use.
+  /// Hosts of one size that the same services may use.
   struct Alike {
     const model::Pool* pool = nullptr;
-    std::vector<SpotIndex> spots = {};
+    std::vector<HostIndex> hosts = {};
     std::map<std::string_view, std::vector<Taker>> takers = {};  // by resource
     bool fits_all = false;                                       // wherever Swarm puts the tasks
   };

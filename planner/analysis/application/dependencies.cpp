@@ -33,7 +33,7 @@ void sort_without(std::vector<std::size_t>& parts, std::size_t own) {
 graph::Graph graph_of_uses(const Application& application, bool reversed) {
   graph::Graph uses{static_cast<int>(application.parts.size()), {}};
   for (int user = 0; user < uses.vertices; ++user)
-    for (const std::size_t used : application.parts[at(user)].uses) {
+    for (const std::size_t used : application.parts[at(user)].dependencies.uses) {
       if (application.parts[used].optional == Optional::declared) continue;
       uses.edges.emplace_back(user, static_cast<int>(used));
       if (reversed) std::swap(uses.edges.back().first, uses.edges.back().second);
@@ -45,7 +45,7 @@ graph::Graph graph_of_uses(const Application& application, bool reversed) {
 Importance importance_of(const Part& part, const Part& service, const model::ServiceRole& role) {
   if (service.importance == Importance::database || (part.votes() && !role.cache)) return Importance::database;
   if (role.store || role.server) return role.cache ? Importance::cache : Importance::store;
-  return service.data.may_stay_behind() ? Importance::files : Importance::other;
+  return service.service.data.may_stay_behind() ? Importance::files : Importance::other;
 }
 
 class PartLinker {
@@ -108,20 +108,21 @@ void PartLinker::add_edges() {
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (roles_[i] == nullptr) continue;
     for (const std::size_t part : {i, standing_for(i)}) {
-      add_named(roles_[i]->uses, parts_[part].uses);
-      add_named(roles_[i]->routes, parts_[part].routes);
+      add_named(roles_[i]->uses, parts_[part].dependencies.uses);
+      add_named(roles_[i]->routes, parts_[part].dependencies.routes);
       for (const std::string& name : roles_[i]->bound_to)
         if (const auto member = services_.find(name); member != services_.end())
-          parts_[part].uses.push_back(member->second);
-      parts_[part].store = parts_[part].store || roles_[i]->store;
+          parts_[part].dependencies.uses.push_back(member->second);
+      parts_[part].service.store = parts_[part].service.store || roles_[i]->store;
       parts_[part].importance = importance_of(parts_[part], parts_[i], *roles_[i]);
-      if (!roles_[i]->doubt.empty()) parts_[part].always = {Cause::settings, roles_[i]->doubt};
+      if (!roles_[i]->doubt.empty()) parts_[part].doubts.always = {Cause::settings, roles_[i]->doubt};
     }
   }
-  for (const auto& [quorum, part] : of_quorum_) add_named(cluster_.quorums[quorum].uses, parts_[part].uses);
+  for (const auto& [quorum, part] : of_quorum_)
+    add_named(cluster_.quorums[quorum].uses, parts_[part].dependencies.uses);
   for (std::size_t i = 0; i < parts_.size(); ++i) {
-    sort_without(parts_[i].uses, standing_for(i));
-    sort_without(parts_[i].routes, standing_for(i));
+    sort_without(parts_[i].dependencies.uses, standing_for(i));
+    sort_without(parts_[i].dependencies.routes, standing_for(i));
   }
 }
 
@@ -132,9 +133,9 @@ void PartLinker::add_registries() {
     const std::optional<stackfile::OwnRegistry> registry = registries.of(service);
     if (!registry || registry->service == nullptr || registry->guessed) continue;
     if (const auto part = services_.find(registry->service->name); part != services_.end())
-      add_named({service.name}, parts_[part->second].supplies);
+      add_named({service.name}, parts_[part->second].dependencies.supplies);
   }
-  for (std::size_t i = 0; i < parts_.size(); ++i) sort_without(parts_[i].supplies, i);
+  for (std::size_t i = 0; i < parts_.size(); ++i) sort_without(parts_[i].dependencies.supplies, i);
 }
 
 /// A quorum is optional if all its members are.
@@ -176,7 +177,8 @@ void PartLinker::choose_optional() {
 /// Such a port is open only on the nodes that run a task.
 bool PartLinker::moves_with_host_port(std::size_t part) const {
   const model::Service& service = service_of(part);
-  return !service.is_global() && !parts_[part].held && std::ranges::any_of(service.ports, &model::PortMapping::is_host);
+  return !service.is_global() && !parts_[part].service.held &&
+         std::ranges::any_of(service.ports, &model::PortMapping::is_host);
 }
 
 /// Stores and registries often publish a port for their administrators, so they count only if nothing else has one.
@@ -190,27 +192,27 @@ void PartLinker::add_entry() {
           .push_back(standing_for(i));
   const std::size_t index = others_.at("entry");
   Part& entry = parts_[index];
-  entry.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
-  sort_without(entry.includes, index);
-  entry.uses = entry.includes;
+  entry.dependencies.includes = !proxies.empty() ? proxies : !servers.empty() ? servers : stores;
+  sort_without(entry.dependencies.includes, index);
+  entry.dependencies.uses = entry.dependencies.includes;
   std::map<std::size_t, std::vector<std::size_t>> published;  // members, by their quorum
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (roles_[i] != nullptr && roles_[i]->published && parts_[i].is_member()) published[standing_for(i)].push_back(i);
   for (const auto& [quorum, members] : published)
-    if (const Part& only = parts_[members.front()]; members.size() == 1 && only.members == 1 &&
-                                                    parts_[quorum].members > 1 &&
-                                                    std::ranges::binary_search(entry.includes, quorum))
-      parts_[quorum].conditions.push_back({"no client needs the port that only {} publishes", {only.id}});
-  if (entry.includes.empty() || entry.gap != Gap::absent) return;
-  for (const std::size_t each : entry.includes)
+    if (const Part& only = parts_[members.front()]; members.size() == 1 && only.members.total == 1 &&
+                                                    parts_[quorum].members.total > 1 &&
+                                                    std::ranges::binary_search(entry.dependencies.includes, quorum))
+      parts_[quorum].basis.conditions.push_back({"no client needs the port that only {} publishes", {only.id}});
+  if (entry.dependencies.includes.empty() || entry.basis.coverage != Coverage::absent) return;
+  for (const std::size_t each : entry.dependencies.includes)
     if (Part& part = parts_[each]; roles_[each] != nullptr && moves_with_host_port(each))
-      part.conditions.push_back(
+      part.basis.conditions.push_back(
           {fmt::format("clients follow {} to its new node: it publishes a port in host mode", part.id)});
-  entry.gap = Gap::none;
-  entry.not_checked.clear();
+  entry.basis.coverage = Coverage::checked;
+  entry.basis.not_checked.clear();
   entry.required = true;
-  entry.needs = 0;
-  entry.note = "something sends clients to a node that is left";
+  entry.members.needs = 0;
+  entry.basis.note = "something sends clients to a node that is left";
 }
 
 }  // namespace
@@ -250,7 +252,8 @@ std::vector<std::vector<const Part*>> Users::blocked_by(std::span<const Outcome>
 std::vector<int> count_users(const Application& application) {
   std::vector<int> users(application.parts.size(), 0);
   for (const Part& part : application.parts)
-    for (const std::size_t used : part.uses) users[used] += part.required && part.kind != Kind::entry ? 1 : 0;
+    for (const std::size_t used : part.dependencies.uses)
+      users[used] += part.required && part.kind != Kind::entry ? 1 : 0;
   return users;
 }
 

@@ -9,7 +9,7 @@
 
 namespace planner::application {
 
-/// Fills in Part::uses, routes, includes and optional, and corrects Part::required.
+/// Fills in Part::dependencies and Part::optional, and corrects Part::required.
 void link_parts(const model::Cluster& cluster, Application& application);
 
 /// The parts that cannot work without a part.

@@ -10,10 +10,10 @@
 #include <unordered_map>
 
 #include "planner/analysis/application/dependencies.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
 #include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_hazards.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/application/store_parts.hpp"
 #include "planner/analysis/application/task_groups.hpp"
 #include "planner/analysis/capacity/overlay_networks.hpp"
@@ -45,15 +45,16 @@ class PartFinder {
 
  private:
   bool on_hosts() const { return cluster_.control == model::Control::decentralized; }
-  bool stays_with_data(SetIndex spots, stackfile::Reach reach) const;
+  bool stays_with_data(SetIndex hosts, stackfile::Reach reach) const;
   model::Sealed sealed(const model::Service& service) const {
     const auto found = sealed_.find(service.declared_name());
     return found == sealed_.end() ? model::Sealed::no : found->second;
   }
-  Tie tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const;
+  RestartBlocker restart_blocker_of(const model::Service& service, const stackfile::KeptData& data,
+                                    const Tasks& tasks) const;
   stackfile::KeptData data_of(const model::Service& service, const Part& part);
   const std::vector<model::Hazard>& hazards_of(const std::string& service) const;
-  std::vector<SpotIndex> servers_of(const stackfile::KeptData& data);
+  std::vector<HostIndex> servers_of(const stackfile::KeptData& data);
   void add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks, Part& part) const;
 
   void add_tasks(const model::Service& service, Tasks tasks, bool votes, Part& part);
@@ -85,23 +86,24 @@ class PartFinder {
 /// True if every node that may run the service reaches its data.
 bool PartFinder::stays_with_data(SetIndex set, stackfile::Reach reach) const {
   if (reach <= stackfile::Reach::unknown) return true;
-  const std::vector<SpotIndex>& spots = application_.sets[set];
+  const std::vector<HostIndex>& hosts = application_.sets[set];
   const model::Level level = reach == stackfile::Reach::zone ? model::Level::zone : model::Level::region;
-  const auto place = [&](SpotIndex spot) {
-    return model::ancestor(cluster_.topology, application_.spots[spot].place, level);
+  const auto place = [&](HostIndex host) {
+    return model::ancestor(cluster_.topology, application_.hosts[host].place, level);
   };
-  return reach != stackfile::Reach::node && !spots.empty() && place(spots.front()) &&
-         std::ranges::all_of(spots, [&](SpotIndex spot) { return place(spot) == place(spots.front()); });
+  return reach != stackfile::Reach::node && !hosts.empty() && place(hosts.front()) &&
+         std::ranges::all_of(hosts, [&](HostIndex host) { return place(host) == place(hosts.front()); });
 }
 
-Tie PartFinder::tie_of(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks) const {
-  if (on_hosts()) return Tie::no_swarm;
-  if (service.is_global()) return Tie::global;
-  if (!stays_with_data(tasks.eligible, data.reach)) return Tie::data;
-  if (sealed(service) == model::Sealed::yes) return Tie::sealed;
-  if (!tasks.unseen_labels.empty()) return Tie::label;
-  if (service.restart_condition() == "none") return Tie::no_restart;
-  return tasks.used_up ? Tie::used_up : Tie::none;
+RestartBlocker PartFinder::restart_blocker_of(const model::Service& service, const stackfile::KeptData& data,
+                                              const Tasks& tasks) const {
+  if (on_hosts()) return RestartBlocker::no_swarm;
+  if (service.is_global()) return RestartBlocker::global;
+  if (!stays_with_data(tasks.eligible, data.reach)) return RestartBlocker::data;
+  if (sealed(service) == model::Sealed::yes) return RestartBlocker::sealed;
+  if (!tasks.unseen_labels.empty()) return RestartBlocker::label;
+  if (service.restart_condition() == "none") return RestartBlocker::no_restart;
+  return tasks.used_up ? RestartBlocker::used_up : RestartBlocker::none;
 }
 
 stackfile::KeptData PartFinder::data_of(const model::Service& service, const Part& part) {
@@ -116,12 +118,12 @@ const std::vector<model::Hazard>& PartFinder::hazards_of(const std::string& serv
   return found == hazards_.end() ? kNone : found->second;
 }
 
-std::vector<SpotIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
-  std::vector<SpotIndex> spots;
+std::vector<HostIndex> PartFinder::servers_of(const stackfile::KeptData& data) {
+  std::vector<HostIndex> hosts;
   for (const std::string& server : data.servers)
-    if (const std::optional<model::NodeIndex> node = servers_.node_named(server)) spots.push_back(spot_of(*node));
-  std::ranges::sort(spots);
-  return spots;
+    if (const std::optional<model::NodeIndex> node = servers_.node_named(server)) hosts.push_back(host_of(*node));
+  std::ranges::sort(hosts);
+  return hosts;
 }
 
 void PartFinder::add_doubts(const model::Service& service, const stackfile::KeptData& data, const Tasks& tasks,
@@ -129,21 +131,22 @@ void PartFinder::add_doubts(const model::Service& service, const stackfile::Kept
   const std::string undecided =
       fmt::format("it is not known which nodes meet the constraint {} of {}", tasks.unknown, service.declared_name());
   if (const auto risk = addresses_.find(&service); risk != addresses_.end()) {
-    part.if_restarted = {Cause::addresses,
-                         fmt::format("the network {} may have no address left for a new task", risk->second.network)};
-    if (risk->second.now && !tasks.seen) part.always = part.if_restarted;
+    part.doubts.if_restarted = {
+        Cause::addresses, fmt::format("the network {} may have no address left for a new task", risk->second.network)};
+    if (risk->second.now && !tasks.seen) part.doubts.always = part.doubts.if_restarted;
   }
   if (sealed(service) == model::Sealed::maybe)
-    part.if_restarted = {Cause::settings, "a new task stays sealed unless its configuration file has a seal block"};
-  if (!data.doubt.empty()) part.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
+    part.doubts.if_restarted = {Cause::settings,
+                                "a new task stays sealed unless its configuration file has a seal block"};
+  if (!data.doubt.empty()) part.doubts.if_restarted = {service.listed ? Cause::placement : Cause::storage, data.doubt};
   if (service.placement_unknown && !service.listed)
-    part.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
-  if (service.listed && part.kind == Kind::service) part.if_lost = part.if_restarted;
-  if (!tasks.unknown.empty()) part.if_restarted = {Cause::placement, undecided};
+    part.doubts.if_restarted = {Cause::placement, "the input does not show which nodes may run the tasks"};
+  if (service.listed && part.kind == Kind::service) part.doubts.if_lost = part.doubts.if_restarted;
+  if (!tasks.unknown.empty()) part.doubts.if_restarted = {Cause::placement, undecided};
   const bool placed = tasks.seen && application_.parts.front().checked();  // and the managers are known
   if (placed || (tasks.unknown.empty() && !service.placement_unknown)) return;
-  part.gap = Gap::unknown;
-  part.not_checked = part.if_restarted->why;
+  part.basis.coverage = Coverage::unknown;
+  part.basis.not_checked = part.doubts.if_restarted->why;
 }
 
 /// On another node a member is the same voter only with its own name and its data: one replica, on shared storage.
@@ -153,9 +156,9 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   const bool forgets = hazard != nullptr && hazard->harm == model::Harm::comeback;
   if (forgets && !data.may_stay_behind())
     data = {.reach = stackfile::Reach::node, .what = hazard->why, .held = data.held};
-  const Tie tie = tie_of(service, data, tasks);
+  const RestartBlocker blocker = restart_blocker_of(service, data, tasks);
   const bool keeps_its_vote = service.count() == 1 && data.reach != stackfile::Reach::none && !service.listed;
-  if (tie == Tie::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
+  if (blocker == RestartBlocker::none && (!votes || keeps_its_vote)) tasks.group.restarts_on = tasks.eligible;
   tasks.group.servers = servers_of(data);
   if (data.reach != stackfile::Reach::none) tasks.group.reach = data.reach;
   add_held_volume(data.held, tasks);
@@ -164,26 +167,28 @@ void PartFinder::add_tasks(const model::Service& service, Tasks tasks, bool vote
   may_grow_ = may_grow_ || tasks.may_grow;
   seen_ = tasks.seen;
   if (part.kind == Kind::service) {
-    part.tie = tie;
-    part.restarts_empty = part.restarts_empty || forgets;
+    part.service.restart_blocker = blocker;
+    part.service.restarts_empty = part.service.restarts_empty || forgets;
     add_data(cluster_, application_, service, std::move(data), tasks, part);
   }
-  part.members = model::bounded(std::int64_t{part.members} + tasks.wanted);
-  part.up = model::bounded(std::int64_t{part.up} + tasks.group.count);
-  if (tasks.group.count > 0) part.groups.push_back(std::move(tasks.group));
+  part.members.total = model::bounded(std::int64_t{part.members.total} + tasks.wanted);
+  part.members.up = model::bounded(std::int64_t{part.members.up} + tasks.group.count);
+  if (tasks.group.count > 0) part.members.groups.push_back(std::move(tasks.group));
 }
 
 void PartFinder::finish(Part part, std::string_view members) {
-  if (part.up == 0 && part.checked()) {
+  if (part.members.up == 0 && part.checked()) {
     const bool later = may_grow_ && !seen_;
-    part.gap = later ? Gap::unknown : part.members == 0 && !part.required ? Gap::absent : Gap::idle;
-    part.not_checked = later                        ? "it may run only on an autoscaled pool that may have no machine"
-                       : seen_ && part.members > 0  ? fmt::format("none of its {} is running", members)
-                       : part.kind == Kind::service ? "no node may run it"
-                                                    : "no node may run its members";
-    if (part.hindered()) part.not_checked = part.hazard->why;
+    part.basis.coverage = later                                       ? Coverage::unknown
+                          : part.members.total == 0 && !part.required ? Coverage::absent
+                                                                      : Coverage::idle;
+    part.basis.not_checked = later ? "it may run only on an autoscaled pool that may have no machine"
+                             : seen_ && part.members.total > 0 ? fmt::format("none of its {} is running", members)
+                             : part.kind == Kind::service      ? "no node may run it"
+                                                               : "no node may run its members";
+    if (part.hindered()) part.basis.not_checked = part.basis.hazard->why;
   }
-  if (!part.checked()) part.groups.clear();
+  if (!part.checked()) part.members.groups.clear();
   may_grow_ = seen_ = false;
   application_.parts.push_back(std::move(part));
 }
@@ -200,28 +205,28 @@ bool is_apart(const std::set<std::string>& labels, std::vector<std::set<std::str
 /// Services that take the same port on the same nodes never share one, so they are one group. So are services that ask
 /// for different labels which the input does not show.
 void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part) {
-  const bool votes = quorum.has_own_seats();
+  const bool votes = quorum.counts_members();
   std::vector<std::set<std::string>> labels;
-  std::map<std::tuple<SetIndex, std::string, std::vector<SpotIndex>>, std::size_t> by_port;
+  std::map<std::tuple<SetIndex, std::string, std::vector<HostIndex>>, std::size_t> by_port;
   for (const std::string& name : quorum.services)
     for (const std::size_t number : deployed_[name]) {
       const model::Service& service = stack_.services[number];
       Tasks tasks = tasks_.of(number, votes);
       std::string port = host_port_of(service);
       if (port.empty() && is_apart(tasks.unseen_labels, labels) &&
-          part.up + tasks.group.count <= std::ssize(application_.sets[tasks.eligible]))
+          part.members.up + tasks.group.count <= std::ssize(application_.sets[tasks.eligible]))
         port = "label";
       if ((votes || port == "label") && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
         const std::tuple alike(tasks.eligible, port, servers_of(places_.of(service)));
-        if (const auto [found, fresh] = by_port.emplace(alike, part.groups.size()); !fresh) {
-          Group& group = part.groups[found->second];
+        if (const auto [found, fresh] = by_port.emplace(alike, part.members.groups.size()); !fresh) {
+          Group& group = part.members.groups[found->second];
           const int more =
               std::min(tasks.group.count, static_cast<int>(application_.sets[tasks.eligible].size()) - group.count);
           group.services.push_back(name);
           group.branches.front().most = group.count += more;
           group.restarts_on.reset();
           group.room.reset();  // what it counts as other tasks are members of this group
-          part.up += more;
+          part.members.up += more;
           tasks.group.count = 0;
         }
       }
@@ -231,20 +236,20 @@ void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part
 
 /// A member that is somewhere in a region may be in any of its zones.
 void PartFinder::add_outside_members(const model::DataQuorum& quorum, Part& part) {
-  std::vector<SpotIndex> fixed;
+  std::vector<HostIndex> fixed;
   for (const model::OutsideMember& member : quorum.members) {
-    std::vector<SpotIndex> spots;
-    if (member.node) spots.push_back(spot_of(*member.node));
+    std::vector<HostIndex> hosts;
+    if (member.node) hosts.push_back(host_of(*member.node));
     if (member.place)
       for (const model::PlaceIndex zone : zones_in(cluster_.topology, *member.place))
-        spots.push_back(add_spot(zone, true, application_));
-    if (spots.size() == 1) {
-      fixed.push_back(spots.front());
+        hosts.push_back(add_host(zone, true, application_));
+    if (hosts.size() == 1) {
+      fixed.push_back(hosts.front());
       continue;
     }
-    ++part.members;
-    ++part.up;
-    part.groups.push_back({{}, 1, {}, {{application_.sets.push_back(std::move(spots)), 1, 0, 1}}});
+    ++part.members.total;
+    ++part.members.up;
+    part.members.groups.push_back({{}, 1, {}, {{application_.sets.push_back(std::move(hosts)), 1, 0, 1}}});
   }
   add_fixed(application_, std::move(fixed), part);
 }
@@ -263,24 +268,27 @@ void PartFinder::add_quorum(std::size_t index) {
   }
   Part part = new_part(quorum.id, Kind::quorum);
   part.quorum = index;
-  part.assumed = quorum.assumed;
-  part.needs_all = quorum.needs_all;
-  if (quorum.suspected) part.suspected = index;
-  if (quorum.suspected) part.if_lost = doubt_of(quorum);
-  if (!quorum.doubt.empty()) part.if_lost = {Cause::settings, quorum.doubt};
+  part.basis.assumed = quorum.assumed;
+  part.members.needs_all = quorum.needs_all;
+  if (quorum.suspected) part.doubts.suspected = index;
+  if (quorum.suspected) part.doubts.if_lost = doubt_of(quorum);
+  if (!quorum.doubt.empty()) part.doubts.if_lost = {Cause::settings, quorum.doubt};
   add_voting_services(quorum, part);
   add_outside_members(quorum, part);
-  part.unseen = part.up > 0 ? quorum.unseen : 0;
-  part.members = model::bounded(std::int64_t{part.members} + part.unseen);
-  part.up = model::bounded(std::int64_t{part.up} + part.unseen);
-  if (part.unseen > 0) part.note = fmt::format("the place of {} is not known", text::counted(part.unseen, "member"));
-  if (part.unseen > 0)
-    part.conditions.push_back({fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
-                                           text::counted(part.unseen, "member"), part.unseen == 1 ? "is" : "are"),
-                               {part.id}});
-  if (quorum.rests_on_it) part.conditions.push_back({quorum.assumption + ", in {}", {part.id}});
-  part.needs = quorum.needed_of(part.members);
-  if (quorum.may_be_spared) part.needs_at_best = std::min(part.needs, quorum.needs.value_or(part.members / 2 + 1));
+  part.members.unseen = part.members.up > 0 ? quorum.unseen : 0;
+  part.members.total = model::bounded(std::int64_t{part.members.total} + part.members.unseen);
+  part.members.up = model::bounded(std::int64_t{part.members.up} + part.members.unseen);
+  if (part.members.unseen > 0)
+    part.basis.note = fmt::format("the place of {} is not known", text::counted(part.members.unseen, "member"));
+  if (part.members.unseen > 0)
+    part.basis.conditions.push_back(
+        {fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
+                     text::counted(part.members.unseen, "member"), part.members.unseen == 1 ? "is" : "are"),
+         {part.id}});
+  if (quorum.rests_on_it) part.basis.conditions.push_back({quorum.assumption + ", in {}", {part.id}});
+  part.members.needs = quorum.needed_of(part.members.total);
+  if (quorum.may_be_spared)
+    part.members.needs_at_best = std::min(part.members.needs, quorum.needs.value_or(part.members.total / 2 + 1));
   for (const std::string& name : quorum.services) quorum_of_.emplace(name, index);
   finish(std::move(part), "members");
 }
@@ -292,13 +300,17 @@ void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   if (optional != model::Optional::no && !used_.contains(declared.name)) return;
   const std::string_view declaration =
       cluster_.live || cluster_.as_written ? "the label swarmplan.optional=true" : "`optional = true`";
-  Part part = unchecked(new_part(declared.name, Kind::service), Gap::idle, "it has 0 replicas");
-  part.hazard = {
+  // A table of tasks counts as replicas only those that have a node.
+  const std::string fix =
+      declared.listed ? "give it a node that meets its constraints and reservations" : "give it replicas";
+  Part part = unchecked(new_part(declared.name, Kind::service), Coverage::idle,
+                        declared.listed ? "none of its tasks has a node" : "it has 0 replicas");
+  part.basis.hazard = {
       .service = declared.name,
       .harm = model::Harm::start,
       .kind = text::Bearing::Kind::certain,
-      .why = part.not_checked,
-      .fix = fmt::format("give it replicas, or say with {} that the application works without it", declaration)};
+      .why = part.basis.not_checked,
+      .fix = fmt::format("{}, or say with {} that the application works without it", fix, declaration)};
   application_.parts.push_back(std::move(part));
 }
 
@@ -307,24 +319,24 @@ void PartFinder::add_service(const model::Service& declared) {
   if (!on_hosts() && !declared.is_global() && declared.count() == 0) return add_scaled_to_zero(declared);
   Part part = new_part(declared.name, Kind::service);
   if (const auto found = quorum_of_.find(declared.name); found != quorum_of_.end()) part.quorum = found->second;
-  const bool votes = part.is_member() && cluster_.quorums[*part.quorum].has_own_seats();
+  const bool votes = part.is_member() && cluster_.quorums[*part.quorum].counts_members();
   for (const std::size_t number : deployed_[declared.name])
     add_tasks(stack_.services[number], tasks_.of(number, votes), false, part);
-  if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members > 1) {
-    part.suspected = found->second;
-    part.if_lost = doubt_of(cluster_.quorums[found->second]);
+  if (const auto found = suspected_.find(declared.name); found != suspected_.end() && part.members.total > 1) {
+    part.doubts.suspected = found->second;
+    part.doubts.if_lost = doubt_of(cluster_.quorums[found->second]);
   }
-  part.required = !part.is_member() && (!on_hosts() || part.suspected);
+  part.required = !part.is_member() && (!on_hosts() || part.doubts.suspected);
   // Nothing is promised of a service that is seen not to run.
-  if (part.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
+  if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
   add_attempts_in_window(declared, part);
-  if (!part.held && !declared.is_global() && has_open_waits(declared))
-    part.conditions.push_back(
+  if (!part.service.held && !declared.is_global() && has_open_waits(declared))
+    part.basis.conditions.push_back(
         {"the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
          {part.id}});
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };
-  if (part.members == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
+  if (part.members.total == 0 && std::ranges::any_of(declared.constraints, names_platform)) part.required = false;
   finish(std::move(part), "tasks");
 }
 

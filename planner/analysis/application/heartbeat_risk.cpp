@@ -8,20 +8,20 @@
 #include <numeric>
 #include <vector>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 
 namespace planner::application {
 namespace {
 
 /// The nodes that are up and depend on a manager elsewhere.
-std::vector<SpotIndex> workers_of(const model::Topology& topology, const Application& application) {
-  std::vector<SpotIndex> workers;
-  for (const SpotIndex index : application.spots.indices()) {
-    const Spot& spot = application.spots[index];
-    if (!spot.pool || spot.down || topology.places[spot.place].edge) continue;
-    if (topology.pools[*spot.pool].role != model::Role::manager) workers.push_back(index);
+std::vector<HostIndex> workers_of(const model::Topology& topology, const Application& application) {
+  std::vector<HostIndex> workers;
+  for (const HostIndex index : application.hosts.indices()) {
+    const MemberHost& host = application.hosts[index];
+    if (!host.pool || host.down || topology.places[host.place].edge) continue;
+    if (topology.pools[*host.pool].role != model::Role::manager) workers.push_back(index);
   }
   return workers;
 }
@@ -39,7 +39,7 @@ int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_vie
   for (const auto& [level, count] : goal.losses) {
     const auto found = by_level.find(level);
     if (found == by_level.end()) {
-      lost += std::min(count, swarm.up);  // nodes
+      lost += std::min(count, swarm.members.up);  // nodes
       continue;
     }
     std::vector<int> managers = found->second;
@@ -47,7 +47,7 @@ int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_vie
     managers.resize(std::min(managers.size(), at(count)));
     lost += std::accumulate(managers.begin(), managers.end(), 0);
   }
-  return std::min(lost, swarm.up - swarm.needs);
+  return std::min(lost, swarm.members.up - swarm.members.needs);
 }
 
 }  // namespace
@@ -55,16 +55,17 @@ int most_lost_in(const model::SurvivalGoal& goal, const std::map<std::string_vie
 std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, const Application& application) {
   const Part* swarm = managers_in(cluster, application);
   if (swarm == nullptr) return std::nullopt;
-  const std::vector<SpotIndex> managers = member_spots(application, *swarm);
-  const std::vector<SpotIndex> workers = workers_of(cluster.topology, application);
+  const std::vector<HostIndex> managers = member_hosts(application, *swarm);
+  const std::vector<HostIndex> workers = workers_of(cluster.topology, application);
   if (workers.empty()) return std::nullopt;
   HeartbeatRisk worst;
   std::map<std::string_view, std::vector<int>> by_level;  // the managers of each domain
   for (const model::DomainIndex domain : cluster.topology.domains.indices()) {
-    const SpotRuns& inside = application.in_domain[domain];
+    const HostRuns& inside = application.in_domain[domain];
     const int lost = count_in(managers, inside);
     by_level[cluster.topology.domains[domain].level].push_back(lost);
-    const bool survived = swarm->up - lost >= swarm->needs && !std::ranges::binary_search(swarm->fatal, domain);
+    const bool survived =
+        swarm->members.up - lost >= swarm->members.needs && !std::ranges::binary_search(swarm->fatal.domains, domain);
     if (lost > worst.managers && survived && count_in(workers, inside) < std::ssize(workers))
       worst = {lost, docker::heartbeat_for(lost), domain, cluster.topology.domains[domain].where};
   }
@@ -79,13 +80,13 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
 }
 
 std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
-                                               const Loss& loss) {
+                                               const HostLoss& loss) {
   const Part* swarm = managers_in(cluster, application);
   if (swarm == nullptr) return std::nullopt;
   const Outcome outcome = outcome_of(application, *swarm, loss);
-  const int lost = swarm->up - outcome.left;
+  const int lost = swarm->members.up - outcome.left;
   if (outcome.stops() || !docker::is_too_short(docker::heartbeat_of(cluster), lost)) return std::nullopt;
-  const std::vector<SpotIndex> workers = workers_of(cluster.topology, application);
+  const std::vector<HostIndex> workers = workers_of(cluster.topology, application);
   if (count_in(workers, loss.down) == std::ssize(workers)) return std::nullopt;
   return HeartbeatRisk{lost, docker::heartbeat_for(lost)};
 }

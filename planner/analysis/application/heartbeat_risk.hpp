@@ -22,7 +22,7 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
 
 /// The same for one loss.
 std::optional<HeartbeatRisk> heartbeat_risk_of(const model::Cluster& cluster, const Application& application,
-                                               const Loss& loss);
+                                               const HostLoss& loss);
 
 model::Condition condition_of(const model::Cluster& cluster, const HeartbeatRisk& risk);
 

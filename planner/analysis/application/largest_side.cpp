@@ -1,6 +1,6 @@
 // Question: after a partition, can a member still reach enough others, wherever Swarm has put them?
 // Model: as for the managers, a member can lead if it reaches enough members; these need not reach each other.
-// Idea: the worst placement has as many members as possible on lost spots. Only the number of the others in each class
+// Idea: the worst placement has as many members as possible on lost hosts. Only the number of the others in each class
 // of places matters, so try those numbers, and end a branch as soon as one side is as large as in the worst so far.
 //
 // Example: three members that may be anywhere, and two sides. Some side always has two, so the quorum is kept.
@@ -11,14 +11,14 @@
 
 #include <algorithm>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::application {
 namespace {
 
 constexpr int kSideSteps = 200'000;
 
-/// Members of a group that are not on lost spots.
+/// Members of a group that are not on lost hosts.
 struct Undecided {
   int count = 0;
   std::vector<int> room;  // by class
@@ -63,24 +63,24 @@ void SideSearch::place(std::size_t group, std::size_t from, int left) {
 
 }  // namespace
 
-LargestSide largest_side(const Application& application, const Part& part, const Loss& loss) {
+LargestSide largest_side(const Application& application, const Part& part, const HostLoss& loss) {
   const Partition& partition = *loss.partition;
   SideSearch search{partition, std::vector<int>(partition.reaches.size(), 0)};
   std::vector<int> at_best(search.members.size(), 0);  // by the class of the leader
-  for (const Group& group : part.groups) {
-    const auto class_of = [&](SpotIndex spot) {
-      const SpotRuns& lost = group.services.empty() ? loss.down : loss.without_tasks;
-      return contains(lost, spot) ? -1 : partition.class_of_place[application.spots[spot].place];
+  for (const Group& group : part.members.groups) {
+    const auto class_of = [&](HostIndex host) {
+      const HostRuns& lost = group.services.empty() ? loss.down : loss.without_tasks;
+      return contains(lost, host) ? -1 : partition.class_of_place[application.hosts[host].place];
     };
-    for (const SpotIndex spot : group.fixed)
-      if (const int own = class_of(spot); own >= 0) ++search.members[at(own)];
+    for (const HostIndex host : group.fixed)
+      if (const int own = class_of(host); own >= 0) ++search.members[at(own)];
     if (group.branches.empty()) continue;
     Undecided open{group.count, std::vector<int>(search.members.size(), 0)};
     for (const Branch& branch : group.branches)
-      for (const SpotIndex spot : application.sets[branch.spots]) {
-        const int own = class_of(spot);
-        if (own < 0) open.count = std::max(0, open.count - branch.per_spot);
-        if (own >= 0) open.room[at(own)] = std::min(group.count, open.room[at(own)] + branch.per_spot);
+      for (const HostIndex host : application.sets[branch.hosts]) {
+        const int own = class_of(host);
+        if (own < 0) open.count = std::max(0, open.count - branch.per_host);
+        if (own >= 0) open.room[at(own)] = std::min(group.count, open.room[at(own)] + branch.per_host);
       }
     for (std::size_t from = 0; from < at_best.size(); ++from)
       at_best[from] += std::min(group.count, search.reached(from, open.room));
@@ -88,7 +88,7 @@ LargestSide largest_side(const Application& application, const Part& part, const
   }
   const int fixed = search.largest();
   if (search.groups.empty()) return {fixed, fixed};
-  search.smallest = part.up + 1;
+  search.smallest = part.members.up + 1;
   search.place(0, 0, search.groups.front().count);
   const int worst = search.steps < 0 ? fixed : search.smallest;
   int best = worst;

@@ -10,7 +10,7 @@ struct LargestSide {
 };
 
 /// Over the placements: the most members that one member reaches, itself included. `loss` must have a partition.
-/// Leaves out members that have no spot.
-LargestSide largest_side(const Application& application, const Part& part, const Loss& loss);
+/// Leaves out members that have no host.
+LargestSide largest_side(const Application& application, const Part& part, const HostLoss& loss);
 
 }  // namespace planner::application

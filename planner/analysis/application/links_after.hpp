@@ -1,5 +1,5 @@
 #pragma once
-// Which places still reach each other after a loss, and which spots the leader of the managers no longer reaches.
+// Which places still reach each other after a loss, and which hosts the leader of the managers no longer reaches.
 #include <functional>
 #include <map>
 #include <memory>
@@ -15,17 +15,17 @@ namespace planner::application {
 struct Partition {
   IndexedVector<model::PlaceIndex, int> class_of_place;  // -1: it reaches nothing
   std::vector<std::vector<bool>> reaches;                // class by class
-  /// For each manager that may lead, the spots that it does not reach; each list once. Empty without a quorum.
-  std::vector<SpotRuns> unreached = {};
-  /// After a cut: the spots that no manager of the quorum reaches. The others may find a manager that the leader
+  /// For each manager that may lead, the hosts that it does not reach; each list once. Empty without a quorum.
+  std::vector<HostRuns> unreached = {};
+  /// After a cut: the hosts that no manager of the quorum reaches. The others may find a manager that the leader
   /// reaches.
-  std::optional<SpotRuns> apart = {};
+  std::optional<HostRuns> apart = {};
 };
 
 /// Everything that is lost at the same moment.
-struct Loss {
-  SpotRuns down;
-  SpotRuns without_tasks;                           // down or drained
+struct HostLoss {
+  HostRuns down;
+  HostRuns without_tasks;                           // down or drained
   std::vector<model::PlaceIndex> places = {};       // that are down as a whole
   std::shared_ptr<const Partition> partition = {};  // null: what is left reaches each other
 };
@@ -37,19 +37,19 @@ enum class Parting { never, sometimes, too_many_to_try };
 
 /// The links of a layout. The room that knows the routing provides `find`; the rest remembers its answers.
 struct Links {
-  std::function<std::optional<Partition>(const Application&, const Loss&)> find;
-  std::vector<SpotIndex> relays;  // nodes that pass on the packets of tunnels between other regions; sorted
+  std::function<std::optional<Partition>(const Application&, const HostLoss&)> find;
+  std::vector<HostIndex> relays;  // nodes that pass on the packets of tunnels between other regions; sorted
   bool parted = false;            // some places do not reach each other even before a loss
-  std::size_t cost = 1;           // of one answer: spots and links
-  std::map<std::pair<SpotRuns, std::vector<model::PlaceIndex>>, std::shared_ptr<const Partition>> known = {};
+  std::size_t cost = 1;           // of one answer: hosts and links
+  std::map<std::pair<HostRuns, std::vector<model::PlaceIndex>>, std::shared_ptr<const Partition>> known = {};
   std::map<AnyLoss, Parting> parting = {};
 };
 
 /// Fills in Partition::unreached, and after a `cut` Partition::apart.
-std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const Loss& loss, Partition partition,
-                                                 bool cut = false);
+std::shared_ptr<const Partition> seen_by_leaders(const Application& application, const HostLoss& loss,
+                                                 Partition partition, bool cut = false);
 
 /// The same loss with the partition that it causes.
-Loss with_links(const Application& application, Loss loss);
+HostLoss with_links(const Application& application, HostLoss loss);
 
 }  // namespace planner::application

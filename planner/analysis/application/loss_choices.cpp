@@ -8,24 +8,24 @@
 #include <set>
 #include <unordered_set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::application {
 namespace {
 
-constexpr std::size_t kPartingSteps = 400'000;  // spots and links, over all losses that are tried
+constexpr std::size_t kPartingSteps = 400'000;  // hosts and links, over all losses that are tried
 
-/// Leaves out lists of more than `largest` spots that only a restart depends on: the loss cannot take them. If it is
+/// Leaves out lists of more than `largest` hosts that only a restart depends on: the loss cannot take them. If it is
 /// `single`, one machine and nothing else, a restart follows only the loss of a member, so the room does not count.
-std::vector<const std::vector<SpotIndex>*> spots_that_matter(const Application& application, const Part& part,
+std::vector<const std::vector<HostIndex>*> hosts_that_matter(const Application& application, const Part& part,
                                                              std::size_t largest, bool single) {
-  std::vector<const std::vector<SpotIndex>*> lists = spots_of(application, part);
+  std::vector<const std::vector<HostIndex>*> lists = hosts_of(application, part);
   const auto leave_out = [&](SetIndex set) {
     const auto found = std::ranges::find(lists, &application.sets[set]);
     if (found != lists.end()) lists.erase(found);
   };
   bool restarts = false;
-  for (const Group& group : part.groups) {
+  for (const Group& group : part.members.groups) {
     restarts = restarts || group.restarts_on.has_value();
     if (group.restarts_on && (group.attempts == 0 || single) && application.sets[*group.restarts_on].size() > largest)
       leave_out(*group.restarts_on);
@@ -35,59 +35,59 @@ std::vector<const std::vector<SpotIndex>*> spots_that_matter(const Application& 
     }
   }
   const Part* swarm = find_part(application, Kind::swarm);
-  if ((restarts || application.links) && swarm != nullptr && swarm->up > 0)
-    lists.push_back(&swarm->groups.front().fixed);
+  if ((restarts || application.links) && swarm != nullptr && swarm->members.up > 0)
+    lists.push_back(&swarm->members.groups.front().fixed);
   if (application.links) lists.push_back(&application.links->relays);
   return lists;
 }
 
 std::vector<Losable> machines_for(const Application& application, const Part& part, int count, bool joint,
                                   bool single) {
-  const std::vector<std::pair<SpotIndex, int>> holders = most_on_spots(application, part);
+  const std::vector<std::pair<HostIndex, int>> holders = most_on_hosts(application, part);
   std::vector<Losable> machines;
   machines.reserve(holders.size() + 1);
-  for (const auto& [spot, members] : holders)
-    if (application.spots[spot].machine) machines.push_back({std::nullopt, spot, members});
+  for (const auto& [host, members] : holders)
+    if (application.hosts[host].machine) machines.push_back({std::nullopt, host, members});
   std::unordered_set<int> others;
-  const auto add = [&](SpotIndex spot) {
-    const bool fresh = application.spots[spot].machine && !application.spots[spot].down &&
-                       !std::ranges::binary_search(holders, spot, {}, &std::pair<SpotIndex, int>::first) &&
-                       others.insert(spot.value()).second;
-    if (fresh) machines.push_back({std::nullopt, spot, 0});
+  const auto add = [&](HostIndex host) {
+    const bool fresh = application.hosts[host].machine && !application.hosts[host].down &&
+                       !std::ranges::binary_search(holders, host, {}, &std::pair<HostIndex, int>::first) &&
+                       others.insert(host.value()).second;
+    if (fresh) machines.push_back({std::nullopt, host, 0});
     return fresh;
   };
-  std::set<const std::vector<SpotIndex>*> visited;  // those of the branches hold members, so they add nothing
-  for (const Group& group : part.groups)
-    for (const Branch& branch : group.branches) visited.insert(&application.sets[branch.spots]);
-  for (const std::vector<SpotIndex>* set :
-       spots_that_matter(application, part, joint ? application.spots.size() : at(count), single))
+  std::set<const std::vector<HostIndex>*> visited;  // those of the branches hold members, so they add nothing
+  for (const Group& group : part.members.groups)
+    for (const Branch& branch : group.branches) visited.insert(&application.sets[branch.hosts]);
+  for (const std::vector<HostIndex>* set :
+       hosts_that_matter(application, part, joint ? application.hosts.size() : at(count), single))
     if (visited.insert(set).second)
-      for (const SpotIndex spot : *set) add(spot);
-  if (machines.size() == application.spots.size()) return machines;
-  for (SpotIndex spot; count > 0 && application.spots.has(spot); ++spot)
-    if (application.spots[spot].pool && add(spot)) --count;
+      for (const HostIndex host : *set) add(host);
+  if (machines.size() == application.hosts.size()) return machines;
+  for (HostIndex host; count > 0 && application.hosts.has(host); ++host)
+    if (application.hosts[host].pool && add(host)) --count;
   return machines;
 }
 
-using Traits = std::map<SpotIndex, std::vector<int>>;
+using Traits = std::map<HostIndex, std::vector<int>>;
 
-/// Once for each time that `spots` has a machine. It goes through the shorter of the two.
-void add_trait(const std::vector<SpotIndex>& spots, int trait, Traits& traits) {
-  if (spots.size() > traits.size()) {
-    for (auto& [spot, own] : traits) {
-      const auto [first, end] = std::equal_range(spots.begin(), spots.end(), spot);
+/// Once for each time that `hosts` has a machine. It goes through the shorter of the two.
+void add_trait(const std::vector<HostIndex>& hosts, int trait, Traits& traits) {
+  if (hosts.size() > traits.size()) {
+    for (auto& [host, own] : traits) {
+      const auto [first, end] = std::equal_range(hosts.begin(), hosts.end(), host);
       own.insert(own.end(), at(end - first), trait);
     }
     return;
   }
-  for (const SpotIndex spot : spots)
-    if (const auto found = traits.find(spot); found != traits.end()) found->second.push_back(trait);
+  for (const HostIndex host : hosts)
+    if (const auto found = traits.find(host); found != traits.end()) found->second.push_back(trait);
 }
 
 }  // namespace
 
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
-                                 const AnyLoss& any, const Loss& before) {
+                                 const AnyLoss& any, const HostLoss& before) {
   std::vector<Choice> choices;
   IndexedVector<model::DomainIndex, int> most;
   const bool single = any.size() == 1 && any.front().second == 1 && before.without_tasks.empty() && !application.links;
@@ -108,20 +108,20 @@ std::vector<Choice> list_choices(const Application& application, const model::To
   return choices;
 }
 
-void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice) {
-  auto sets = spots_that_matter(application, part, application.spots.size(), false);
+void drop_alike(const Application& application, const Part& part, const HostLoss& before, bool joint, Choice& choice) {
+  auto sets = hosts_that_matter(application, part, application.hosts.size(), false);
   std::ranges::sort(sets, std::less<>());
   sets.erase(std::unique(sets.begin(), sets.end()), sets.end());
   Traits traits;
-  for (const Losable& one : choice.among) traits[one.spot] = {contains(before.without_tasks, one.spot) ? 1 : 0};
+  for (const Losable& one : choice.among) traits[one.host] = {contains(before.without_tasks, one.host) ? 1 : 0};
   for (std::size_t set = 0; set < sets.size(); ++set) add_trait(*sets[set], static_cast<int>(set), traits);
   if (application.links)  // each relay serves other regions
-    for (const SpotIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
+    for (const HostIndex relay : application.links->relays) traits[relay].push_back(-1 - relay.value());
   joint = joint || (application.links && !application.links->relays.empty());
   std::map<std::pair<std::vector<int>, std::vector<model::DomainIndex>>, int> seen;
   std::vector<Losable> kept;
   for (const Losable& one : choice.among)
-    if (++seen[{traits[one.spot], joint ? application.domains_of[one.spot] : std::vector<model::DomainIndex>()}] <=
+    if (++seen[{traits[one.host], joint ? application.domains_of[one.host] : std::vector<model::DomainIndex>()}] <=
         choice.count)
       kept.push_back(one);
   choice.among = std::move(kept);
@@ -150,7 +150,7 @@ bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
 }
 
 Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
-                   const Loss& before) {
+                   const HostLoss& before) {
   if (!application.links) return Parting::never;
   Links& links = *application.links;
   if (links.parted) return Parting::sometimes;

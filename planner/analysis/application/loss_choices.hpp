@@ -17,11 +17,11 @@ struct Choice {
 /// One for each level of `any` that the layout has. Of the machines that do not matter to the part it lists only as
 /// many as are chosen. The loss comes on top of `before`.
 std::vector<Choice> list_choices(const Application& application, const model::Topology& topology, const Part& part,
-                                 const AnyLoss& any, const Loss& before);
+                                 const AnyLoss& any, const HostLoss& before);
 
 /// Keeps only `choice.count` of the machines that are interchangeable for the part after `before`. With `joint` they
 /// must also be in the same domains.
-void drop_alike(const Application& application, const Part& part, const Loss& before, bool joint, Choice& choice);
+void drop_alike(const Application& application, const Part& part, const HostLoss& before, bool joint, Choice& choice);
 
 /// Calls `visit` for each way to choose, until it returns false. Returns false if the steps run out first; a way takes
 /// a step for each of its domains.
@@ -30,6 +30,6 @@ bool for_each_way(const std::vector<Choice>& choices, std::int64_t steps,
 
 /// Whether some such loss, on top of `before`, leaves places that do not reach each other.
 Parting parting_of(const Application& application, const model::Topology& topology, const AnyLoss& any,
-                   const Loss& before);
+                   const HostLoss& before);
 
 }  // namespace planner::application

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/catalogue/database_engines.hpp"
 
 namespace planner::application {
@@ -15,60 +15,60 @@ using stackfile::Reach;
 
 /// True if the loss takes the whole zone or region in which some task of the part may have its volume.
 bool takes_place_of_volume(const model::Topology& topology, const Application& application, const Part& part,
-                           Reach reach, const Loss& loss) {
+                           Reach reach, const HostLoss& loss) {
   if (loss.places.empty()) return false;
   const model::Level level = reach == Reach::zone ? model::Level::zone : model::Level::region;
-  return std::ranges::any_of(most_on_spots(application, part), [&](const std::pair<SpotIndex, int>& holder) {
-    const model::PlaceIndex place = application.spots[holder.first].place;
+  return std::ranges::any_of(most_on_hosts(application, part), [&](const std::pair<HostIndex, int>& holder) {
+    const model::PlaceIndex place = application.hosts[holder.first].place;
     return model::lies_in(topology, model::ancestor(topology, place, level).value_or(place), loss.places);
   });
 }
 
 /// What is gone if the loss takes `taken` of its tasks, were there no other copy.
 DataLost lost_of_volumes(const model::Topology& topology, const Application& application, const Part& part,
-                         const Loss& loss, int taken) {
+                         const HostLoss& loss, int taken) {
   const auto loses_server = [&](const Group& group) { return count_in(group.servers, loss.down) > 0; };
-  if (std::ranges::any_of(part.groups, loses_server)) return DataLost::all;
+  if (std::ranges::any_of(part.members.groups, loses_server)) return DataLost::all;
   if (taken == 0) return DataLost::none;
-  const Reach reach = std::ranges::max_element(part.groups, {}, &Group::reach)->reach;
+  const Reach reach = std::ranges::max_element(part.members.groups, {}, &Group::reach)->reach;
   if (reach == Reach::all) return DataLost::none;
   if (reach == Reach::unknown) return DataLost::unknown;
   if (reach != Reach::node && !takes_place_of_volume(topology, application, part, reach, loss))
-    return part.data.doubt.empty() ? DataLost::none : DataLost::unknown;
+    return part.service.data.doubt.empty() ? DataLost::none : DataLost::unknown;
   return DataLost::all;
 }
 
 /// Redis and its like write their files some time after they have answered.
 DataLost lost_of_service(const Part& part, const Outcome& outcome, DataLost of_volumes) {
-  if (of_volumes != DataLost::none) return part.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
-  return part.importance == Importance::cache && outcome.left < part.up ? DataLost::recent : DataLost::none;
+  if (of_volumes != DataLost::none) return part.doubts.suspected && outcome.left > 0 ? DataLost::unknown : of_volumes;
+  return part.importance == Importance::cache && outcome.left < part.members.up ? DataLost::recent : DataLost::none;
 }
 
 /// For members that keep each piece of the data on only some of them.
 DataLost lost_of_pieces(const model::DataQuorum& quorum, const Part& part, int left) {
-  if (left < part.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
+  if (left < part.members.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
   if (quorum.rests_on_it || quorum.replication == Replication::unknown) return DataLost::unknown;
   return quorum.replication == Replication::asynchronous ? DataLost::recent : DataLost::none;
 }
 
 /// The members that are left, and are not arbiters.
-int holders_left(const Application& application, const model::DataQuorum& quorum, Part part, const Loss& loss) {
+int holders_left(const Application& application, const model::DataQuorum& quorum, Part part, const HostLoss& loss) {
   const auto is_arbiter = [&](const std::string& name) { return std::ranges::count(quorum.arbiters, name) > 0; };
   const auto has_arbiter = [&](const Group& group) { return std::ranges::any_of(group.services, is_arbiter); };
-  for (const Group& group : part.groups) part.up -= has_arbiter(group) ? group.count : 0;
-  std::erase_if(part.groups, has_arbiter);
+  for (const Group& group : part.members.groups) part.members.up -= has_arbiter(group) ? group.count : 0;
+  std::erase_if(part.members.groups, has_arbiter);
   return outcome_of(application, part, loss).left;
 }
 
 DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int left) {
-  const int taken = part.up - left;
+  const int taken = part.members.up - left;
   if (taken == 0) return DataLost::none;
   if (left == 0) return DataLost::all;
-  if (part.if_lost) return DataLost::unknown;
+  if (part.doubts.if_lost) return DataLost::unknown;
   if (quorum.copies > 0) return lost_of_pieces(quorum, part, left);
   switch (quorum.replication) {
     case Replication::asynchronous: return DataLost::recent;
-    case Replication::majority: return taken <= part.members / 2 ? DataLost::none : DataLost::recent;
+    case Replication::majority: return taken <= part.members.total / 2 ? DataLost::none : DataLost::recent;
     case Replication::standbys: return taken <= quorum.synchronous_standbys ? DataLost::none : DataLost::recent;
     default: return DataLost::unknown;
   }
@@ -76,23 +76,24 @@ DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int l
 
 /// [database] and [storage] do not say whether their copies are synchronous, unless the engine votes.
 DataLost lost_outside(const model::Cluster& cluster, const Part& part, const Outcome& outcome) {
-  if (outcome.left == part.up) return outcome.promised() ? DataLost::none : DataLost::unknown;
+  if (outcome.left == part.members.up) return outcome.promised() ? DataLost::none : DataLost::unknown;
   const bool database = part.kind == Kind::database;
-  const bool has_standby = database && part.failover == model::Failover::manual && cluster.database->regions.size() > 1;
+  const bool has_standby =
+      database && part.members.failover == model::Failover::manual && cluster.database->regions.size() > 1;
   if (outcome.left == 0 && !has_standby) return DataLost::all;
   const bool votes = database && catalogue::find_database_engine(cluster.database->engine)->votes;
   return votes && outcome.promised() ? DataLost::none : DataLost::unknown;
 }
 
 /// The machines of the part that differ in what their loss takes: a server of its storage, or the fullest one.
-std::vector<Loss> worst_machines(const Application& application, const Part& part) {
-  std::vector<Loss> losses;
-  const auto add = [&](SpotIndex spot) { losses.push_back(loss_of(application, Losable{std::nullopt, spot})); };
-  for (const Group& group : part.groups)
+std::vector<HostLoss> worst_machines(const Application& application, const Part& part) {
+  std::vector<HostLoss> losses;
+  const auto add = [&](HostIndex host) { losses.push_back(loss_of(application, Losable{std::nullopt, host})); };
+  for (const Group& group : part.members.groups)
     if (!group.servers.empty()) add(group.servers.front());
-  std::vector<std::pair<SpotIndex, int>> holders = most_on_spots(application, part);
-  std::erase_if(holders, [&](const auto& holder) { return !application.spots[holder.first].machine; });
-  if (!holders.empty()) add(std::ranges::max(holders, {}, &std::pair<SpotIndex, int>::second).first);
+  std::vector<std::pair<HostIndex, int>> holders = most_on_hosts(application, part);
+  std::erase_if(holders, [&](const auto& holder) { return !application.hosts[holder.first].machine; });
+  if (!holders.empty()) add(std::ranges::max(holders, {}, &std::pair<HostIndex, int>::second).first);
   return losses;
 }
 
@@ -106,16 +107,18 @@ std::string_view name_of(DataLost lost) {
 bool has_data(const model::Cluster& cluster, const Part& part) {
   if (!part.checked() || part.is_member()) return false;
   if (part.kind == Kind::quorum) return cluster.quorums[*part.quorum].replication != Replication::no_data;
-  if (part.kind == Kind::database || part.kind == Kind::storage || part.data.reach != Reach::none) return true;
+  if (part.kind == Kind::database || part.kind == Kind::storage || part.service.data.reach != Reach::none) return true;
   return part.keeps_data_in_memory();
 }
 
-DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part, const Loss& loss) {
-  const Loss gone{loss.down, loss.down, loss.places};  // a drain or a partition destroys nothing
+DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part,
+                   const HostLoss& loss) {
+  const HostLoss gone{loss.down, loss.down, loss.places};  // a drain or a partition destroys nothing
   const Outcome outcome = outcome_of(application, part, gone);
   if (part.kind == Kind::database || part.kind == Kind::storage) return lost_outside(cluster, part, outcome);
 
-  const DataLost of_volumes = lost_of_volumes(cluster.topology, application, part, gone, part.up - outcome.left);
+  const DataLost of_volumes =
+      lost_of_volumes(cluster.topology, application, part, gone, part.members.up - outcome.left);
   if (part.kind == Kind::service) return lost_of_service(part, outcome, of_volumes);
 
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
@@ -134,11 +137,13 @@ std::vector<DataLostByLevel> find_lost_data(const model::Cluster& cluster, const
     if (!has_data(cluster, part)) continue;
     const IndexedVector<model::DomainIndex, int> members = most_in_domains(application, part);
     const auto has_server = [](const Group& group) { return !group.servers.empty(); };
-    const bool beyond_members = part.unsure || std::ranges::any_of(part.groups, has_server);
+    const bool beyond_members = part.doubts.unsure || std::ranges::any_of(part.members.groups, has_server);
     DataLostByLevel& own = all.emplace_back(DataLostByLevel{&part, {}});
     for (const auto& [level, state] : verdict.states) {
       DataLost worst = DataLost::none;
-      const auto add = [&](const Loss& loss) { worst = std::max(worst, data_lost(cluster, application, part, loss)); };
+      const auto add = [&](const HostLoss& loss) {
+        worst = std::max(worst, data_lost(cluster, application, part, loss));
+      };
       if (level == model::name_of(model::Level::node)) std::ranges::for_each(worst_machines(application, part), add);
       for (const model::DomainIndex domain : cluster.topology.domains.indices())
         if (worst != DataLost::all && (members[domain] > 0 || beyond_members) &&

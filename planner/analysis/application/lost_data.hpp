@@ -24,7 +24,8 @@ std::string_view name_of(DataLost lost);
 bool has_data(const model::Cluster& cluster, const Part& part);
 
 /// With the worst placement. The part must have data.
-DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part, const Loss& loss);
+DataLost data_lost(const model::Cluster& cluster, const Application& application, const Part& part,
+                   const HostLoss& loss);
 
 struct DataLostByLevel {
   const Part* part = nullptr;

@@ -8,10 +8,10 @@ namespace planner::application {
 Part new_part(std::string id, Kind kind);
 
 /// `why` is a clause. A part that is absent is not required.
-Part unchecked(Part part, Gap gap, std::string why);
+Part unchecked(Part part, Coverage coverage, std::string why);
 
-/// Adds members on known spots, which may be in any order. Those that are down count only in Part::members.
-void add_fixed(const Application& application, std::vector<SpotIndex> spots, Part& part);
+/// Adds members on known hosts, which may be in any order. Those that are down count only in PartMembers::total.
+void add_fixed(const Application& application, std::vector<HostIndex> hosts, Part& part);
 
 /// Every service host of a decentralized plan runs the whole stack, so the hosts stand for the services.
 Part hosts_part(const model::Topology& topology, const Application& application);
@@ -19,7 +19,7 @@ Part hosts_part(const model::Topology& topology, const Application& application)
 /// Stands for services that could not be read.
 Part unread_part();
 
-// These add the spots that they need to `application`.
+// These add the hosts that they need to `application`.
 Part swarm_part(const model::Cluster& cluster, const Application& application);
 Part entry_part(const model::Cluster& cluster, Application& application);
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
@@ -32,37 +32,39 @@ void add_data(const model::Cluster& cluster, const Application& application, con
   const bool replaced =
       !service.is_global() && cluster.control == model::Control::centralized && service.restart_condition() != "none";
   const bool guessed = !cluster.has_layout() || !tasks.unseen_labels.empty();  // how many nodes have its labels
-  part.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
-              !(guessed && asks_only_for_places(service));
-  part.leaves_data =
-      part.leaves_data || ((part.tie == Tie::data || !data.doubt.empty()) && !service.is_global() && has_other_node);
+  part.service.held = !service.is_global() && (!has_other_node || !tasks.unseen_labels.empty()) &&
+                      !(guessed && asks_only_for_places(service));
+  part.service.leaves_data =
+      part.service.leaves_data || ((part.service.restart_blocker == RestartBlocker::data || !data.doubt.empty()) &&
+                                   !service.is_global() && has_other_node);
   // With one task on each of its nodes, a lost one has nowhere to go.
   const bool all_nodes_taken =
       service.max_per_node == 1 && !tasks.may_grow && std::ssize(application.sets[tasks.eligible]) <= service.count();
-  const bool moves = replaced && !part.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
-  part.restarts_empty = part.restarts_empty || moves || (replaced && data.unmounted);
+  const bool moves = replaced && !part.service.held && !all_nodes_taken && data.reach == stackfile::Reach::node;
+  part.service.restarts_empty = part.service.restarts_empty || moves || (replaced && data.unmounted);
   if (!stackfile::database_served(service).empty()) part.importance = Importance::database;
-  part.data = std::move(data);
+  part.service.data = std::move(data);
 }
 
 bool may_leave_data(const Part& part) {
-  return part.tie == Tie::data || !part.data.doubt.empty() || (part.tie == Tie::global && part.data.may_stay_behind());
+  return part.service.restart_blocker == RestartBlocker::data || !part.service.data.doubt.empty() ||
+         (part.service.restart_blocker == RestartBlocker::global && part.service.data.may_stay_behind());
 }
 
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part) {
-  if (!part.suspected || !cluster.quorums[*part.suspected].separate || !part.required || !part.checked() ||
-      cluster.control != model::Control::centralized)
+  if (!part.doubts.suspected || !cluster.quorums[*part.doubts.suspected].separate || !part.required ||
+      !part.checked() || cluster.control != model::Control::centralized)
     return;
-  part.suspected.reset();
-  part.if_lost.reset();
-  if (part.data.reach != stackfile::Reach::node) {
-    part.if_lost = {Cause::settings,
-                    "its tasks are copies of one database and not a cluster, so they damage each other's files"};
+  part.doubts.suspected.reset();
+  part.doubts.if_lost.reset();
+  if (part.service.data.reach != stackfile::Reach::node) {
+    part.doubts.if_lost = {Cause::settings,
+                           "its tasks are copies of one database and not a cluster, so they damage each other's files"};
     return;
   }
-  part.separate_data = most_on_spots(application, part).size() > 1;
-  part.needs = part.up;
-  part.tie = Tie::data;
+  part.service.separate_data = most_on_hosts(application, part).size() > 1;
+  part.members.needs = part.members.up;
+  part.service.restart_blocker = RestartBlocker::data;
 }
 
 void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {

@@ -5,7 +5,8 @@
 
 namespace planner::application {
 
-/// Fills in Part::data, held, leaves_data and restarts_empty of a service. Part::tie must be set.
+/// Fills in PartService::data, held, leaves_data and restarts_empty of a service. PartService::restart_blocker must be
+/// set.
 void add_data(const model::Cluster& cluster, const Application& application, const model::Service& service,
               stackfile::KeptData data, const Tasks& tasks, Part& part);
 

@@ -46,14 +46,14 @@ const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards) {
 
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
   const bool comeback = hazard.harm == model::Harm::comeback;
-  if (!part.hazard && (!comeback || part.kind == Kind::service)) part.hazard = hazard;
+  if (!part.basis.hazard && (!comeback || part.kind == Kind::service)) part.basis.hazard = hazard;
   if (comeback) {
     // Its other tasks keep it working through one loss.
     if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
-      part.conditions.push_back(
+      part.basis.conditions.push_back(
           {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
   } else if (hazard.kind == text::Bearing::Kind::doubt || seen) {
-    part.always = {Cause::settings, hazard.why};
+    part.doubts.always = {Cause::settings, hazard.why};
   } else {
     group.count = 0;
   }
@@ -61,16 +61,16 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
 
 /// How a service would come back on another node does not matter if it has none.
 void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
-  const bool waits = part.held && !part.is_member();
+  const bool waits = part.service.held && !part.is_member();
   for (const model::Hazard& hazard : hazards)
     if (hazard.kind == text::Bearing::Kind::condition && !(waits && hazard.harm == model::Harm::comeback))
-      part.conditions.push_back(hazard.condition);
+      part.basis.conditions.push_back(hazard.condition);
 }
 
 void add_attempts_in_window(const model::Service& service, Part& part) {
   const auto is_limited = [](const Group& group) { return group.restarts_on && group.attempts > 0; };
-  if (!part.held && std::ranges::any_of(part.groups, is_limited) && service.restart->window.is_given())
-    part.conditions.push_back({std::string(kAttemptsAreLeft), {part.id}});
+  if (!part.service.held && std::ranges::any_of(part.members.groups, is_limited) && service.restart->window.is_given())
+    part.basis.conditions.push_back({std::string(kAttemptsAreLeft), {part.id}});
 }
 
 }  // namespace planner::application

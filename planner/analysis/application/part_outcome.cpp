@@ -2,11 +2,11 @@
 // Model: a part works while `needs` members are up and reach the leader of the managers. Lost members count again if
 // Swarm is certain to restart them with all they need: a quorum of managers, a node with room, and their data.
 // Idea: groups are placed independently, so the worst placement of the part is the worst of each group: it fills the
-// lost spots first. The best one fills the others first.
+// lost hosts first. The best one fills the others first.
 //
 // Example: three members, at most one on each of a1, a2, b1, c1. The loss of zone a takes two at worst and one at best.
 //
-// Cost: a binary search for each branch and each run of lost spots. Source: own.
+// Cost: a binary search for each branch and each run of lost hosts. Source: own.
 #include "planner/analysis/application/part_outcome.hpp"
 
 #include <algorithm>
@@ -14,18 +14,18 @@
 #include <tuple>
 
 #include "planner/analysis/application/largest_side.hpp"
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::application {
 namespace {
 
-/// The most members of a group on some of the spots of its branches.
+/// The most members of a group on some of the hosts of its branches.
 class MostOn {
  public:
   explicit MostOn(int members) : free_(members) {}
 
-  void add(const Branch& branch, int spots) {
-    const int most = static_cast<int>(std::min<std::int64_t>(branch.most, std::int64_t{branch.per_spot} * spots));
+  void add(const Branch& branch, int hosts) {
+    const int most = static_cast<int>(std::min<std::int64_t>(branch.most, std::int64_t{branch.per_host} * hosts));
     owed_ += std::min(branch.least, most);
     more_ += most - std::min(branch.least, most);
     free_ -= branch.least;
@@ -42,22 +42,22 @@ struct Taken {
   void add(const Taken& more) { *this = {at_worst + more.at_worst, at_best + more.at_best}; }
 };
 
-Taken taken_from(const Application& application, const Group& group, const LostSpots& gone) {
+Taken taken_from(const Application& application, const Group& group, const LostHosts& gone) {
   if (group.branches.empty()) {
     const int lost = count_in(group.fixed, gone.runs());
     return {lost, lost};
   }
   MostOn lost(group.count), left(group.count);
   for (const Branch& branch : group.branches) {
-    const int count = gone.lost_of(branch.spots);
+    const int count = gone.lost_of(branch.hosts);
     lost.add(branch, count);
-    left.add(branch, static_cast<int>(application.sets[branch.spots].size()) - count);
+    left.add(branch, static_cast<int>(application.sets[branch.hosts].size()) - count);
   }
   return {lost.members(), group.count - left.members()};
 }
 
-/// How many of the spots that are left are certain to have room for a task.
-int spots_with_room(const Group& group, const LostSpots& gone) {
+/// How many of the hosts that are left are certain to have room for a task.
+int hosts_with_room(const Group& group, const LostHosts& gone) {
   if (!group.room) return std::numeric_limits<int>::max();
   return std::max(gone.left_of(group.room->open) - group.room->full, gone.left_of(group.room->safe));
 }
@@ -69,14 +69,14 @@ struct Count {
   int restarted = 0;             // of the movable ones at worst: nothing but the managers can prevent it
   int waiting = 0;               // members that are not lost, but may never have found room
   Cause obstacle = Cause::none;  // to a restart or a start
-  bool touched = false;          // the loss takes a spot that the part may use
+  bool touched = false;          // the loss takes a host that the part may use
   double wait_s = 0;             // the longest that the settings of a movable group add to its restart
 
-  void add(const Application& application, const Group& group, const LostSpots& gone, const LostSpots& down);
+  void add(const Application& application, const Group& group, const LostHosts& gone, const LostHosts& down);
 };
 
-void Count::add(const Application& application, const Group& group, const LostSpots& gone, const LostSpots& down) {
-  const auto is_down = [&](SpotIndex spot) { return application.spots[spot].down || contains(down.runs(), spot); };
+void Count::add(const Application& application, const Group& group, const LostHosts& gone, const LostHosts& down) {
+  const auto is_down = [&](HostIndex host) { return application.hosts[host].down || contains(down.runs(), host); };
   if (std::ranges::any_of(group.servers, is_down)) {
     lost.add({group.count, group.count});
     obstacle = Cause::server;
@@ -85,7 +85,7 @@ void Count::add(const Application& application, const Group& group, const LostSp
   const Taken taken = taken_from(application, group, gone);
   lost.add(taken);
   touched = touched || taken.at_worst > 0;
-  const int with_room = spots_with_room(group, gone);
+  const int with_room = hosts_with_room(group, gone);
   if (group.room && group.room->at_deploy && with_room < group.count - taken.at_worst) {
     waiting += group.count - taken.at_worst - with_room;
     obstacle = std::max(obstacle, Cause::room);
@@ -108,103 +108,109 @@ void Count::add(const Application& application, const Group& group, const LostSp
 }
 
 Cause cause_of(const Part& part, const Count& count, bool managers) {
-  if (part.up < part.needs) return Cause::already;
+  if (part.members.up < part.members.needs) return Cause::already;
   if (count.obstacle == Cause::server) return Cause::server;
-  if (const int left = part.up - count.lost.at_worst; left + count.movable.at_worst >= part.needs)
-    return managers || left >= part.needs ? count.obstacle : Cause::no_managers;
+  if (const int left = part.members.up - count.lost.at_worst; left + count.movable.at_worst >= part.members.needs)
+    return managers || left >= part.members.needs ? count.obstacle : Cause::no_managers;
   if (part.kind != Kind::service) return Cause::too_few;
-  if (part.tie == Tie::data) return Cause::data;
-  return part.tie == Tie::none || part.tie == Tie::global || part.tie == Tie::label ? Cause::pinned : Cause::too_few;
+  if (part.service.restart_blocker == RestartBlocker::data) return Cause::data;
+  return part.service.restart_blocker == RestartBlocker::none ||
+                 part.service.restart_blocker == RestartBlocker::global ||
+                 part.service.restart_blocker == RestartBlocker::label
+             ? Cause::pinned
+             : Cause::too_few;
 }
 
 /// Judges one part. Each step adds one thing that is uncertain to the step before it.
-struct Judge {
+struct PartJudge {
   const Application& application;
   const Part& part;
-  const Loss& loss;
-  const LostSpots& loss_down;           // Loss::down
-  const LostSpots& loss_without_tasks;  // Loss::without_tasks
+  const HostLoss& loss;
+  const LostHosts& loss_down;           // Loss::down
+  const LostHosts& loss_without_tasks;  // Loss::without_tasks
 
   Outcome with_unplaced_nodes() const;
   Outcome with_any_leader() const;
   Outcome among_themselves() const;
-  Outcome without(const LostSpots& down, const LostSpots& without_tasks, bool restarts = true) const;
-  Outcome also_without(const SpotRuns& more) const;
+  Outcome without(const LostHosts& down, const LostHosts& without_tasks, bool restarts = true) const;
+  Outcome also_without(const HostRuns& more) const;
   std::optional<double> restart_time() const;
-  Cause doubt_of(const Count& count, int left, int back, const LostSpots& down) const;
+  Cause doubt_of(const Count& count, int left, int back, const LostHosts& down) const;
 };
 
 /// Nullopt if the managers have no quorum.
-std::optional<double> Judge::restart_time() const {
+std::optional<double> PartJudge::restart_time() const {
   const Part* swarm = find_part(application, Kind::swarm);
   if (swarm == nullptr) return std::nullopt;
-  const Outcome managers = Judge{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
+  const Outcome managers = PartJudge{application, *swarm, loss, loss_down, loss_without_tasks}.with_any_leader();
   if (managers.stops() && !application.assumes_quorum) return std::nullopt;
-  const bool same_leader = managers.left == swarm->up && !loss.partition;
+  const bool same_leader = managers.left == swarm->members.up && !loss.partition;
   return same_leader ? application.restart_s : application.restart_new_leader_s;
 }
 
-Cause Judge::doubt_of(const Count& count, int left, int back, const LostSpots& down) const {
-  if (part.always) return part.always->cause;
-  if (part.if_lost && count.lost.at_worst > 0) return part.if_lost->cause;
-  if (part.if_restarted && left < part.needs) return part.if_restarted->cause;
-  if (!loss.places.empty() && left + back - part.unseen < part.needs) return Cause::place;
-  return part.unsure && down.lost_of(*part.unsure) > 0 ? Cause::place : Cause::none;
+Cause PartJudge::doubt_of(const Count& count, int left, int back, const LostHosts& down) const {
+  if (part.doubts.always) return part.doubts.always->cause;
+  if (part.doubts.if_lost && count.lost.at_worst > 0) return part.doubts.if_lost->cause;
+  if (part.doubts.if_restarted && left < part.members.needs) return part.doubts.if_restarted->cause;
+  if (!loss.places.empty() && left + back - part.members.unseen < part.members.needs) return Cause::place;
+  return part.doubts.unsure && down.lost_of(*part.doubts.unsure) > 0 ? Cause::place : Cause::none;
 }
 
-Outcome Judge::without(const LostSpots& down, const LostSpots& without_tasks, bool restarts) const {
+Outcome PartJudge::without(const LostHosts& down, const LostHosts& without_tasks, bool restarts) const {
   Count count;
-  for (const Group& group : part.groups)  // a drain stops tasks, and a drained load balancer serves no clients
+  for (const Group& group : part.members.groups)  // a drain stops tasks, and a drained load balancer serves no clients
     count.add(application, group, group.services.empty() && part.kind != Kind::entry ? down : without_tasks, down);
-  Outcome outcome{State::works, Cause::none, part.up - count.lost.at_worst, part.up - count.lost.at_best};
+  Outcome outcome{State::works, Cause::none, part.members.up - count.lost.at_worst,
+                  part.members.up - count.lost.at_best};
   const std::optional<double> time = restarts && count.movable.at_worst > 0 ? restart_time() : std::nullopt;
   const int running = outcome.left - count.waiting, back = time ? count.restarted : 0;
-  if (running + back < part.needs) {
+  if (running + back < part.members.needs) {
     outcome.cause = cause_of(part, count, time.has_value());
     // Swarm knows nothing of the zone of a volume, but may happen to choose a node in it.
     const bool by_luck =
-        outcome.cause == Cause::data && part.data.reach != stackfile::Reach::node && loss.places.empty();
-    const bool at_best = by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >=
-                                        (part.needs_at_best > 0 ? part.needs_at_best : part.needs);
+        outcome.cause == Cause::data && part.service.data.reach != stackfile::Reach::node && loss.places.empty();
+    const bool at_best =
+        by_luck || outcome.left_at_best + (time ? count.movable.at_best : 0) >=
+                       (part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs);
     outcome.state = outcome.cause == Cause::room && !count.touched ? State::unknown
                     : at_best                                      ? State::may_stop
                                                                    : State::stops;
     return outcome;
   }
   outcome.cause = doubt_of(count, running, back, down);
-  const bool interrupted = running < part.needs || (part.fails_over() && count.lost.at_worst > 0);
+  const bool interrupted = running < part.members.needs || (part.fails_over() && count.lost.at_worst > 0);
   outcome.state = outcome.cause != Cause::none ? State::unknown : interrupted ? State::recovers : State::works;
-  if (back > 0 && outcome.promised() && !part.if_restarted) outcome.seconds = *time + count.wait_s;
-  if (part.kind == Kind::entry && outcome.left < part.up) outcome.seconds = application.failover_s;
+  if (back > 0 && outcome.promised() && !part.doubts.if_restarted) outcome.seconds = *time + count.wait_s;
+  if (part.kind == Kind::entry && outcome.left < part.members.up) outcome.seconds = application.failover_s;
   return outcome;
 }
 
-Outcome Judge::also_without(const SpotRuns& more) const {
-  const SpotRuns down = united(loss.down, more);
-  const SpotRuns without_tasks = united(loss.without_tasks, more);
+Outcome PartJudge::also_without(const HostRuns& more) const {
+  const HostRuns down = united(loss.down, more);
+  const HostRuns without_tasks = united(loss.without_tasks, more);
   return without({application, down}, {application, without_tasks});
 }
 
 /// Voters need each other, not the leader. It is not known on which side a member restarts, so none counts.
-Outcome Judge::among_themselves() const {
+Outcome PartJudge::among_themselves() const {
   Outcome outcome = without(loss_down, loss_without_tasks, false);
   if (outcome.cause == Cause::no_managers) outcome.cause = Cause::too_few;
   if (outcome.cause == Cause::server) return outcome;
   const LargestSide side = largest_side(application, part, loss);
-  outcome.left = side.at_worst + part.unseen;
-  outcome.left_at_best = side.at_best + part.unseen;
-  if (outcome.left >= part.needs) return outcome;
+  outcome.left = side.at_worst + part.members.unseen;
+  outcome.left_at_best = side.at_best + part.members.unseen;
+  if (outcome.left >= part.members.needs) return outcome;
   if (!outcome.stops()) outcome.cause = Cause::partition;
-  outcome.state = outcome.left_at_best >= part.needs ? State::may_stop : State::stops;
+  outcome.state = outcome.left_at_best >= part.members.needs ? State::may_stop : State::stops;
   return outcome;
 }
 
-Outcome Judge::with_any_leader() const {
+Outcome PartJudge::with_any_leader() const {
   if (!loss.partition) return without(loss_down, loss_without_tasks);
   const Outcome own = part.votes() ? among_themselves() : without(loss_down, loss_without_tasks);
   if (part.kind == Kind::swarm || loss.partition->unreached.empty() || (part.votes() && !own.promised())) return own;
   std::vector<Outcome> views;
-  for (const SpotRuns& unreached : loss.partition->unreached) views.push_back(also_without(unreached));
+  for (const HostRuns& unreached : loss.partition->unreached) views.push_back(also_without(unreached));
   Outcome worst = std::ranges::max(views, {}, [](const Outcome& each) { return std::tuple(each.state, -each.left); });
   const Outcome in_doubt{State::unknown, Cause::partition, own.left, own.left_at_best};
   // The voters may go on by themselves, on a side that the services do not reach.
@@ -220,22 +226,22 @@ Outcome Judge::with_any_leader() const {
   }
   if (!worst.stops() || own.stops()) return worst;
   worst.cause = Cause::partition;
-  worst.cut_off = own.left >= part.needs;
-  if (const std::optional<SpotRuns>& apart = loss.partition->apart; apart && !also_without(*apart).stops())
+  worst.cut_off = own.left >= part.members.needs;
+  if (const std::optional<HostRuns>& apart = loss.partition->apart; apart && !also_without(*apart).stops())
     worst.state = State::unknown;
   return worst;
 }
 
-Outcome Judge::with_unplaced_nodes() const {
+Outcome PartJudge::with_unplaced_nodes() const {
   Outcome outcome = with_any_leader();
-  SpotRuns unplaced;
+  HostRuns unplaced;
   for (const model::PlaceIndex place : loss.places)
     if (application.maybe_in.has(place)) unplaced = united(unplaced, *application.maybe_in[place]);
   if (unplaced.empty() || !outcome.promised()) return outcome;
-  const Loss more{united(loss.down, unplaced), united(loss.without_tasks, unplaced), loss.places, loss.partition};
-  const LostSpots down(application, more.down);
-  const LostSpots without_tasks(application, more.without_tasks);
-  const Outcome worst = Judge{application, part, more, down, without_tasks}.with_any_leader();
+  const HostLoss more{united(loss.down, unplaced), united(loss.without_tasks, unplaced), loss.places, loss.partition};
+  const LostHosts down(application, more.down);
+  const LostHosts without_tasks(application, more.without_tasks);
+  const Outcome worst = PartJudge{application, part, more, down, without_tasks}.with_any_leader();
   outcome.state = std::min(worst.state, State::unknown);
   outcome.cause = worst.stops() ? Cause::place : worst.cause;
   outcome.seconds = worst.seconds;
@@ -249,15 +255,15 @@ std::string_view name_of(State state) {
   return kNames[static_cast<std::size_t>(state)];
 }
 
-Outcome outcome_of(const Application& application, const Part& part, const Loss& loss) {
+Outcome outcome_of(const Application& application, const Part& part, const HostLoss& loss) {
   return LossJudge(application, loss).outcome_of(part);
 }
 
 Outcome LossJudge::outcome_of(const Part& part) const {
-  if (part.gap == Gap::idle) return {State::stops, Cause::already};
+  if (part.basis.coverage == Coverage::idle) return {State::stops, Cause::already};
   if (!part.checked()) return {State::unknown, Cause::not_checked};
-  Outcome outcome = Judge{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
-  for (const std::size_t each : part.includes)
+  Outcome outcome = PartJudge{application_, part, loss_, down_, without_tasks_}.with_unplaced_nodes();
+  for (const std::size_t each : part.dependencies.includes)
     include(application_.parts[each], outcome_of(application_.parts[each]), outcome);
   return outcome;
 }
@@ -269,17 +275,17 @@ void include(const Part& included, const Outcome& its, Outcome& entry) {
 }
 
 bool is_determined(const Application& application, const Part& part) {
-  return std::ranges::all_of(part.groups, [&](const Group& group) {
+  return std::ranges::all_of(part.members.groups, [&](const Group& group) {
     std::int64_t room = 0;
-    for (const Branch& branch : group.branches) room += branch.per_spot * std::ssize(application.sets[branch.spots]);
+    for (const Branch& branch : group.branches) room += branch.per_host * std::ssize(application.sets[branch.hosts]);
     return room <= group.count;
   });
 }
 
-std::vector<SpotIndex> member_spots(const Application& application, const Part& part) {
-  std::vector<SpotIndex> spots;
-  for (const auto& [spot, members] : most_on_spots(application, part)) spots.insert(spots.end(), at(members), spot);
-  return spots;
+std::vector<HostIndex> member_hosts(const Application& application, const Part& part) {
+  std::vector<HostIndex> hosts;
+  for (const auto& [host, members] : most_on_hosts(application, part)) hosts.insert(hosts.end(), at(members), host);
+  return hosts;
 }
 
 const Part* find_part(const Application& application, Kind kind) {

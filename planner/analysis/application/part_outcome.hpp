@@ -9,14 +9,14 @@
 
 #include "planner/analysis/application/application.hpp"
 #include "planner/analysis/application/links_after.hpp"
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::application {
 
 /// A domain, or else a machine.
 struct Losable {
   std::optional<model::DomainIndex> domain;
-  SpotIndex spot{};
+  HostIndex host{};
   int weight = 0;  // upper bound of the members that it takes
 };
 
@@ -24,16 +24,16 @@ struct Losable {
 std::string id_of(const Application& application, const model::Topology& topology, const Losable& one);
 
 // These have the partition that the loss causes.
-Loss loss_of(const Application& application, const Losable& one);
-Loss loss_of(const Application& application, model::DomainIndex domain);
-Loss loss_of(const Application& application, model::NodeIndex node);
-Loss loss_of(const Application& application, std::span<const Losable> together, Loss before = {});
+HostLoss loss_of(const Application& application, const Losable& one);
+HostLoss loss_of(const Application& application, model::DomainIndex domain);
+HostLoss loss_of(const Application& application, model::NodeIndex node);
+HostLoss loss_of(const Application& application, std::span<const Losable> together, HostLoss before = {});
 
 /// These nodes, these autoscaled pools (both by index; may be empty), and whatever is outside the layout in `places`.
 /// The nodes of `places` must be in `nodes`.
-Loss loss_of(const Application& application, const model::Topology& topology,
-             const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
-             std::span<const model::PlaceIndex> places);
+HostLoss loss_of(const Application& application, const model::Topology& topology,
+                 const IndexedVector<model::NodeIndex, bool>& nodes, const IndexedVector<model::PoolIndex, bool>& pools,
+                 std::span<const model::PlaceIndex> places);
 
 /// From the best to the worst. The first two are promises: they hold for every placement that Swarm may choose.
 enum class State {
@@ -50,7 +50,7 @@ std::string_view name_of(State state);
 struct Outcome {
   State state = State::works;
   Cause cause = Cause::none;  // from State::unknown on
-  int left = 0;               // of Part::members, at the moment of the loss, with the worst placement
+  int left = 0;               // of PartMembers::total, at the moment of the loss, with the worst placement
   int left_at_best = 0;       // with the best placement
   /// At most this long until the lost tasks work elsewhere, or until DNS leaves out the lost load balancers. Also set
   /// with State::works. Nullopt if nothing is lost, no replacement is certain, or no figure is known.
@@ -64,13 +64,13 @@ struct Outcome {
 };
 
 /// Costs a binary search for each fixed member and branch of the part, and of the Swarm if the part depends on it.
-Outcome outcome_of(const Application& application, const Part& part, const Loss& loss);
+Outcome outcome_of(const Application& application, const Part& part, const HostLoss& loss);
 
 /// The same for many parts and one loss. What the loss takes of the nodes that they share is counted once.
 class LossJudge {
  public:
   /// Keeps the references.
-  LossJudge(const Application& application, const Loss& loss)
+  LossJudge(const Application& application, const HostLoss& loss)
       : application_(application),
         loss_(loss),
         down_(application, loss.down),
@@ -80,8 +80,8 @@ class LossJudge {
 
  private:
   const Application& application_;
-  const Loss& loss_;
-  LostSpots down_, without_tasks_;
+  const HostLoss& loss_;
+  LostHosts down_, without_tasks_;
 };
 
 /// Makes the outcome of a part that the entry includes its own, if it is worse.
@@ -102,7 +102,7 @@ struct AnyOutcome {
 
 /// In addition to `before`.
 AnyOutcome outcome_of_any(const Application& application, const model::Topology& topology, const Part& part,
-                          const AnyLoss& any, const Loss& before = {});
+                          const AnyLoss& any, const HostLoss& before = {});
 
 /// The same for all parts, in their order. Services that are placed alike are judged once.
 std::vector<AnyOutcome> outcomes_of_any(const Application& application, const model::Topology& topology,
@@ -116,8 +116,8 @@ std::vector<std::size_t> first_alike(const Application& application);
 /// True if the places of all members are known: Swarm has no choice.
 bool is_determined(const Application& application, const Part& part);
 
-/// The spot of each member that is up, sorted. The part must be determined.
-std::vector<SpotIndex> member_spots(const Application& application, const Part& part);
+/// The host of each member that is up, sorted. The part must be determined.
+std::vector<HostIndex> member_hosts(const Application& application, const Part& part);
 
 /// Null if there is none. Of quorums and services it returns the first.
 const Part* find_part(const Application& application, Kind kind);

@@ -11,80 +11,91 @@ namespace {
 
 std::string_view is_or_are(int count) { return count == 1 ? "is" : "are"; }
 
-std::string why_a_quorum_stops(const Hit& hit, std::string_view where) {
+std::string why_a_quorum_stops(const PartOutcome& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Outcome& outcome = hit.outcome;
   const bool managers = part.kind == Kind::swarm;
-  if (!part.needs_all.empty() && outcome.cause == Cause::too_few) return part.needs_all;
-  if (part.members == 1) return managers ? "it has only one manager" : "it has only one member";
-  const std::string needed = fmt::format("{} {} needed", part.needs, is_or_are(part.needs));
+  if (!part.members.needs_all.empty() && outcome.cause == Cause::too_few) return part.members.needs_all;
+  if (part.members.total == 1) return managers ? "it has only one manager" : "it has only one member";
+  const std::string needed = fmt::format("{} {} needed", part.members.needs, is_or_are(part.members.needs));
   const std::string all =
-      fmt::format("{}{} {}", managers ? "" : "its ", part.members, managers ? "managers" : "members");
+      fmt::format("{}{} {}", managers ? "" : "its ", part.members.total, managers ? "managers" : "members");
   if (outcome.cause == Cause::already)
-    return fmt::format("{} of {} {} up, and {}", part.up, all, is_or_are(part.up), needed);
+    return fmt::format("{} of {} {} up, and {}", part.members.up, all, is_or_are(part.members.up), needed);
   if (outcome.cause == Cause::partition)
     return fmt::format("the network is partitioned, the largest side has {} of {}, and {}", outcome.left, all, needed);
-  if (outcome.by_choice() && outcome.left_at_best < part.needs && part.needs_at_best > 0)
+  if (outcome.by_choice() && outcome.left_at_best < part.members.needs && part.members.needs_at_best > 0)
     return fmt::format("{} of {} may be {}, and they may hold the only current copies of some data",
-                       part.up - outcome.left, all, where);
-  if (outcome.by_choice() && part.needs == part.members) return fmt::format("all {} must stay up", all);
+                       part.members.up - outcome.left, all, where);
+  if (outcome.by_choice() && part.members.needs == part.members.total) return fmt::format("all {} must stay up", all);
   if (outcome.by_choice() && outcome.left == 0)
-    return fmt::format("all {} may be {}, and {} must stay up", all, where, part.needs);
+    return fmt::format("all {} may be {}, and {} must stay up", all, where, part.members.needs);
   if (outcome.by_choice())
-    return fmt::format("{} of {} may be {}, and {} must stay up", part.up - outcome.left, all, where, part.needs);
+    return fmt::format("{} of {} may be {}, and {} must stay up", part.members.up - outcome.left, all, where,
+                       part.members.needs);
   return fmt::format("{} of {} {} left, and {}", outcome.left, all, is_or_are(outcome.left), needed);
 }
 
 std::string why_data_is_missing(const Part& part) {
-  if (part.hazard && part.hazard->harm == model::Harm::comeback) return part.hazard->why;
-  if (part.data.unmounted) return part.data.what + ", and without a named volume each new task starts empty";
-  if (part.separate_data) return part.data.what + " on each of its nodes, and each task has data that the others lack";
-  if (part.restarts_empty) return part.data.what + ", and Swarm starts it on another node without its data";
-  return stackfile::left_behind_words(part.data);
+  if (part.basis.hazard && part.basis.hazard->harm == model::Harm::comeback) return part.basis.hazard->why;
+  if (part.service.data.unmounted)
+    return part.service.data.what + ", and without a named volume each new task starts empty";
+  if (part.service.separate_data)
+    return part.service.data.what + " on each of its nodes, and each task has data that the others lack";
+  if (part.service.restarts_empty)
+    return part.service.data.what + ", and Swarm starts it on another node without its data";
+  return stackfile::left_behind_words(part.service.data);
 }
 
-std::string why_a_service_stops(const Hit& hit) {
+std::string why_a_service_stops(const PartOutcome& hit) {
   const Part& part = *hit.part;
   if (part.is_member() && part.required) return "a client names only this member of its cluster";
-  if (part.tie == Tie::no_swarm && hit.outcome.cause != Cause::server) return "no service host is left";
+  if (part.service.restart_blocker == RestartBlocker::no_swarm && hit.outcome.cause != Cause::server)
+    return "no service host is left";
   switch (hit.outcome.cause) {
     case Cause::data: return why_data_is_missing(part);
     case Cause::pinned:
-      if (part.tie == Tie::global && part.data.held) return "only the node that has its cluster volume runs a task";
-      return part.tie == Tie::label ? "the input shows no other node with the label that it asks for"
-                                    : "no other node meets its constraints";
+      if (part.service.restart_blocker == RestartBlocker::global && part.service.data.held)
+        return "only the node that has its cluster volume runs a task";
+      return part.service.restart_blocker == RestartBlocker::label
+                 ? "the input shows no other node with the label that it asks for"
+                 : "no other node meets its constraints";
     case Cause::too_few:
-      if (part.tie == Tie::used_up) return "it has used up its restart attempts, so Swarm does not replace its tasks";
-      return part.tie == Tie::sealed ? "a new task stays sealed until somebody unseals it"
-                                     : "its restart condition is none, so Swarm does not replace its tasks";
+      if (part.service.restart_blocker == RestartBlocker::used_up)
+        return "it has used up its restart attempts, so Swarm does not replace its tasks";
+      return part.service.restart_blocker == RestartBlocker::sealed
+                 ? "a new task stays sealed until somebody unseals it"
+                 : "its restart condition is none, so Swarm does not replace its tasks";
     default: return why_services_stop(hit.outcome.cause);
   }
 }
 
-std::string why_a_store_stops(const Hit& hit, std::string_view where) {
+std::string why_a_store_stops(const PartOutcome& hit, std::string_view where) {
   const Part& part = *hit.part;
-  if (part.failover == model::Failover::manual)
+  if (part.members.failover == model::Failover::manual)
     return fmt::format("its primary {} {}, and no standby takes over by itself",
                        hit.outcome.by_choice() ? "may be" : "is", where);
   if (part.fails_over())
     return fmt::format("its primary and all its standbys {} {}", hit.outcome.by_choice() ? "may be" : "are", where);
-  if (part.members == 1) return "it has no copy in another place";
-  return left_and_needed(hit.outcome.left, part.members, part.needs, "places");
+  if (part.members.total == 1) return "it has no copy in another place";
+  return left_and_needed(hit.outcome.left, part.members.total, part.members.needs, "places");
 }
 
-std::string why_it_is_unknown(const Hit& hit) {
+std::string why_it_is_unknown(const PartOutcome& hit) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
-  for (const std::optional<Doubt>* doubt : {&part.always, &part.if_lost, &part.if_restarted})
+  for (const std::optional<Doubt>* doubt : {&part.doubts.always, &part.doubts.if_lost, &part.doubts.if_restarted})
     if (*doubt && (*doubt)->cause == cause) return (*doubt)->why;
   switch (cause) {
-    case Cause::not_checked: return part.not_checked;
+    case Cause::not_checked: return part.basis.not_checked;
     case Cause::limit: return "there are too many such losses to try them all";
     case Cause::room: return "other tasks may have taken the room that its tasks need";
     case Cause::partition:
       if (part.fails_over()) return "the network is partitioned, and a primary that is only cut off does not fail over";
       return "the network is partitioned, and the leader of the managers may not reach its nodes";
-    default: return part.unsure || part.unseen > 0 ? part.note : "no label says where some of its nodes are";
+    default:
+      return part.doubts.unsure || part.members.unseen > 0 ? part.basis.note
+                                                           : "no label says where some of its nodes are";
   }
 }
 
@@ -107,7 +118,7 @@ std::string parts_in_short(const std::vector<const Part*>& parts) {
   for (const Part* part : parts) {
     if (part->kind == Kind::swarm)
       names.emplace_back("the managers");
-    else if (part->kind == Kind::entry && part->members == 0)
+    else if (part->kind == Kind::entry && part->members.total == 0)
       continue;
     else if (part->is_hosts())
       names.emplace_back("the service hosts");
@@ -136,13 +147,13 @@ std::string why_services_stop(Cause cause) {
   }
 }
 
-std::string why_it_stops(const Hit& hit, std::string_view where) {
+std::string why_it_stops(const PartOutcome& hit, std::string_view where) {
   const Part& part = *hit.part;
   const Cause cause = hit.outcome.cause;
   if (const Part* through = hit.outcome.through) return fmt::format("requests come in through {}", through->id);
   if (hit.outcome.state == State::unknown) return why_it_is_unknown(hit);
-  if (!part.checked()) return part.not_checked;
-  if (part.hindered() && cause == Cause::already) return part.hazard->why;
+  if (!part.checked()) return part.basis.not_checked;
+  if (part.hindered() && cause == Cause::already) return part.basis.hazard->why;
   if (is_cut_off(hit)) return "its nodes are cut off from the managers, and it serves only those who still reach it";
   if (cause >= Cause::server || (cause == Cause::partition && !part.votes())) return why_services_stop(cause);
   switch (part.kind) {
@@ -154,7 +165,7 @@ std::string why_it_stops(const Hit& hit, std::string_view where) {
   }
 }
 
-bool is_cut_off(const Hit& hit) { return hit.outcome.stops() && hit.outcome.cut_off; }
+bool is_cut_off(const PartOutcome& hit) { return hit.outcome.stops() && hit.outcome.cut_off; }
 
 std::string left_and_needed(int left, int members, int needs, std::string_view noun) {
   return fmt::format("{} of {} {} {} left, and {} {} needed", left, members, noun, is_or_are(left), needs,

@@ -22,10 +22,10 @@ std::string why_services_stop(Cause cause);
 
 /// Why the part stops, or why that is not known, as a clause: "1 of its 3 members is left, and 2 are needed". `where`
 /// is the lost place.
-std::string why_it_stops(const Hit& hit, std::string_view where = "there");
+std::string why_it_stops(const PartOutcome& hit, std::string_view where = "there");
 
 /// True if the part counts as stopped only because the managers do not reach it. It still serves those who do.
-bool is_cut_off(const Hit& hit);
+bool is_cut_off(const PartOutcome& hit);
 
 /// "1 of 3 managers is left, and 2 are needed"
 std::string left_and_needed(int left, int members, int needs, std::string_view noun);

@@ -23,8 +23,8 @@ std::string label_command(const std::string& service, const std::vector<std::str
 }
 
 std::vector<std::string> quorum_lines(const model::Cluster& cluster, const Part& part) {
-  const model::DataQuorum& suspected = cluster.quorums[part.suspected ? *part.suspected : *part.quorum];
-  const int needs = std::max(quorum::majority_of(part.members), part.needs);
+  const model::DataQuorum& suspected = cluster.quorums[part.doubts.suspected ? *part.doubts.suspected : *part.quorum];
+  const int needs = std::max(quorum::majority_of(part.members.total), part.members.needs);
   if (cluster.as_written)
     return {fmt::format("- {}={}", model::kQuorumLabel, suspected.id),
             fmt::format("- {}={}", model::kNeedsLabel, needs)};
@@ -52,19 +52,19 @@ bool has_open_constraint(const model::Cluster& cluster, const Part& part) {
 
 /// True for a database with a primary, of which the spec does not say how it fails over.
 bool lacks_failover(const Part& part, Cause cause) {
-  return part.kind == Kind::database && cause == Cause::place && part.unsure && part.needs == 1;
+  return part.kind == Kind::database && cause == Cause::place && part.doubts.unsure && part.members.needs == 1;
 }
 
 }  // namespace
 
 bool has_doubted_rule(const Part& part) {
-  return part.kind == Kind::quorum && part.if_lost && part.if_lost->cause == Cause::settings && !part.always &&
-         !part.hazard;
+  return part.kind == Kind::quorum && part.doubts.if_lost && part.doubts.if_lost->cause == Cause::settings &&
+         !part.doubts.always && !part.basis.hazard;
 }
 
 std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cause cause) {
   if (cause == Cause::limit) return "ask for fewer domains at once";
-  if (cause == Cause::settings && part.hazard && !part.hazard->fix.empty()) return part.hazard->fix;
+  if (cause == Cause::settings && part.basis.hazard && !part.basis.hazard->fix.empty()) return part.basis.hazard->fix;
   if (part.kind == Kind::entry)
     return cause == Cause::place ? "label every node with its zone"
                                  : "give an autoscaled pool of load balancers a minimum of at least 1";
@@ -97,8 +97,9 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
     case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
     case Cause::partition: return "add a link, so that the members and the managers stay on the same side";
     case Cause::place:
-      return part.unseen > 0 ? fmt::format("declare all members of {} with their places in [quorums.NAME]", part.id)
-                             : "label every node with its zone";
+      return part.members.unseen > 0
+                 ? fmt::format("declare all members of {} with their places in [quorums.NAME]", part.id)
+                 : "label every node with its zone";
     default:
       if (has_open_constraint(cluster, part))
         return fmt::format("give the variables in the constraints of {} their values, with --env-file or --interpolate",

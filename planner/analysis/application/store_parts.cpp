@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <functional>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/catalogue/storage_drivers.hpp"
@@ -21,7 +21,7 @@ namespace planner::application {
 namespace {
 
 /// What `regions` names, each once and in its order.
-struct Copies {
+struct CopyPlaces {
   std::vector<model::PlaceIndex> places;
   std::vector<std::string> elsewhere;  // names that are not places of the spec
   std::string hint;                    // "; did you mean eu.a?" for the first of these; may be empty
@@ -44,8 +44,8 @@ bool is_mistyped(const model::Topology& topology, const std::string& name) {
   return name.find('.') != std::string::npos || std::ranges::any_of(topology.places, is_alike);
 }
 
-Copies copies_in(const model::Topology& topology, const std::vector<std::string>& regions) {
-  Copies copies;
+CopyPlaces copies_in(const model::Topology& topology, const std::vector<std::string>& regions) {
+  CopyPlaces copies;
   if (regions.empty()) return copies;
   std::vector<std::string_view> ids;
   for (const model::Place& place : topology.places) ids.push_back(place.id);
@@ -65,58 +65,59 @@ Copies copies_in(const model::Topology& topology, const std::vector<std::string>
 }
 
 Part out_of_reach(Part part, std::string_view product) {
-  part.needs = 0;
+  part.members.needs = 0;
   part.required = false;
-  part.note = fmt::format("{} does not depend on any place of the spec", product);
+  part.basis.note = fmt::format("{} does not depend on any place of the spec", product);
   return part;
 }
 
-Part without_places(Part part, const Copies& copies) {
+Part without_places(Part part, const CopyPlaces& copies) {
   std::string why = fmt::format("[{}] has no regions", part.id);
   if (!copies.elsewhere.empty())
     why = fmt::format("{} in the regions of [{}] {} of the spec", text::enumerate(copies.elsewhere), part.id,
                       copies.elsewhere.size() == 1 ? "is not a place" : "are not places");
   if (!copies.hint.empty()) why += fmt::format(" ({})", copies.hint.substr(2));
-  return unchecked(std::move(part), copies.mistyped.empty() ? Gap::absent : Gap::unknown, std::move(why));
+  return unchecked(std::move(part), copies.mistyped.empty() ? Coverage::absent : Coverage::unknown, std::move(why));
 }
 
 /// No loss takes these, which the input cannot show.
-void add_copies_elsewhere(const Copies& copies, Part& part) {
+void add_copies_elsewhere(const CopyPlaces& copies, Part& part) {
   if (copies.elsewhere.empty()) return;
-  part.members += static_cast<int>(copies.elsewhere.size());
-  part.up += static_cast<int>(copies.elsewhere.size());
-  part.conditions.push_back(
+  part.members.total += static_cast<int>(copies.elsewhere.size());
+  part.members.up += static_cast<int>(copies.elsewhere.size());
+  part.basis.conditions.push_back(
       {fmt::format("the loss spares the {} in {{}}, which the spec does not have as a place", part.id),
        copies.elsewhere});
 }
 
 /// Each is lost only with all of its place.
-void add_copies(const Copies& copies, Application& application, Part& part) {
-  std::vector<SpotIndex> spots;
-  for (const model::PlaceIndex place : copies.places) spots.push_back(add_spot(place, false, application));
-  add_fixed(application, std::move(spots), part);
+void add_copies(const CopyPlaces& copies, Application& application, Part& part) {
+  std::vector<HostIndex> hosts;
+  for (const model::PlaceIndex place : copies.places) hosts.push_back(add_host(place, false, application));
+  add_fixed(application, std::move(hosts), part);
   add_copies_elsewhere(copies, part);
 }
 
 /// The loss of any zone of the places may take a copy, and what follows from that is not known.
-void add_doubted_zones(const model::Topology& topology, const Copies& copies, Application& application, Part& part) {
-  std::vector<SpotIndex> zones;
+void add_doubted_zones(const model::Topology& topology, const CopyPlaces& copies, Application& application,
+                       Part& part) {
+  std::vector<HostIndex> zones;
   for (const model::PlaceIndex place : copies.places)
-    for (const model::PlaceIndex zone : zones_in(topology, place)) zones.push_back(add_spot(zone, false, application));
-  part.unsure = application.sets.push_back(std::move(zones));
+    for (const model::PlaceIndex zone : zones_in(topology, place)) zones.push_back(add_host(zone, false, application));
+  part.doubts.unsure = application.sets.push_back(std::move(zones));
 }
 
 /// Adds servers that are in different zones of a place, and may be in any of them. If the spec has too few zones, the
 /// others are in zones that have no nodes, and are lost only with the whole place.
 void add_servers(const model::Topology& topology, model::PlaceIndex place, int count, Application& application,
                  Part& part) {
-  std::vector<SpotIndex> spots;
-  for (const model::PlaceIndex zone : zones_in(topology, place)) spots.push_back(add_spot(zone, false, application));
-  while (std::ssize(spots) < count) spots.push_back(add_spot(place, false, application));
-  if (std::ssize(spots) == count) return add_fixed(application, std::move(spots), part);
-  part.members += count;
-  part.up += count;
-  part.groups.push_back({{}, count, {}, {{application.sets.push_back(std::move(spots)), 1, 0, count}}});
+  std::vector<HostIndex> hosts;
+  for (const model::PlaceIndex zone : zones_in(topology, place)) hosts.push_back(add_host(zone, false, application));
+  while (std::ssize(hosts) < count) hosts.push_back(add_host(place, false, application));
+  if (std::ssize(hosts) == count) return add_fixed(application, std::move(hosts), part);
+  part.members.total += count;
+  part.members.up += count;
+  part.members.groups.push_back({{}, count, {}, {{application.sets.push_back(std::move(hosts)), 1, 0, count}}});
 }
 
 bool has_zones(const model::Topology& topology, model::PlaceIndex place) {
@@ -124,38 +125,38 @@ bool has_zones(const model::Topology& topology, model::PlaceIndex place) {
 }
 
 /// A database without a primary works while a majority of its places does.
-void add_voters(const model::Topology& topology, const Copies& copies, Application& application, Part& part) {
+void add_voters(const model::Topology& topology, const CopyPlaces& copies, Application& application, Part& part) {
   add_copies(copies, application, part);
-  part.needs = quorum::majority_of(part.members);
+  part.members.needs = quorum::majority_of(part.members.total);
   const auto is_divided = [&](model::PlaceIndex place) { return has_zones(topology, place); };
-  if (part.needs < part.members || std::ranges::none_of(copies.places, is_divided)) return;
+  if (part.members.needs < part.members.total || std::ranges::none_of(copies.places, is_divided)) return;
   add_doubted_zones(topology, copies, application, part);
-  part.note = "[database] does not say in which zones it runs";
+  part.basis.note = "[database] does not say in which zones it runs";
 }
 
 /// One region by itself stands for a primary and a standby in two of its zones.
-void add_standbys(const model::Cluster& cluster, const Copies& copies, Application& application, Part& part) {
+void add_standbys(const model::Cluster& cluster, const CopyPlaces& copies, Application& application, Part& part) {
   const model::Topology& topology = cluster.topology;
   const bool in_one_region = copies.count() == 1 && has_zones(topology, copies.places.front());
   for (const model::PlaceIndex place : copies.places)
     add_servers(topology, place, in_one_region ? 2 : 1, application, part);
   add_copies_elsewhere(copies, part);
-  if (part.members == 1) return;
-  part.failover = model::Failover::automatic;
-  part.note = "after a failover the database has the same address, and the services connect to it again";
+  if (part.members.total == 1) return;
+  part.members.failover = model::Failover::automatic;
+  part.basis.note = "after a failover the database has the same address, and the services connect to it again";
   if (in_one_region)
-    part.note =
-        fmt::format("the standby is in another zone of {}; {}", topology.places[copies.places.front()].id, part.note);
+    part.basis.note = fmt::format("the standby is in another zone of {}; {}", topology.places[copies.places.front()].id,
+                                  part.basis.note);
   if (cluster.database->hosting == model::Hosting::self)
-    part.conditions.push_back({"whatever promotes a standby of the database survives the loss too"});
+    part.basis.conditions.push_back({"whatever promotes a standby of the database survives the loss too"});
 }
 
 /// It stops when all its places are lost, and works while none is touched.
-void add_undeclared(const model::Topology& topology, const Copies& copies, Application& application, Part& part) {
+void add_undeclared(const model::Topology& topology, const CopyPlaces& copies, Application& application, Part& part) {
   add_copies(copies, application, part);
   if (copies.count() == 1 && !has_zones(topology, copies.places.front())) return;
   add_doubted_zones(topology, copies, application, part);
-  part.note = "[database] does not say whether a standby takes over by itself";
+  part.basis.note = "[database] does not say whether a standby takes over by itself";
 }
 
 }  // namespace
@@ -163,15 +164,15 @@ void add_undeclared(const model::Topology& topology, const Copies& copies, Appli
 Part database_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("database", Kind::database);
   if (!cluster.database && cluster.written.database)
-    return unchecked(std::move(part), Gap::absent, "[database] has no engine");
+    return unchecked(std::move(part), Coverage::absent, "[database] has no engine");
   if (!cluster.database)
-    return unchecked(std::move(part), Gap::absent,
+    return unchecked(std::move(part), Coverage::absent,
                      cluster.live ? "a dump shows no database outside the Swarm" : "the spec has no [database]");
   const model::Database& database = *cluster.database;
   const catalogue::DatabaseEngine& engine = *catalogue::find_database_engine(database.engine);
   const bool manual = database.failover == model::Failover::manual;
   // Without a failover only the primary counts.
-  const Copies copies = copies_in(
+  const CopyPlaces copies = copies_in(
       cluster.topology, manual && !database.regions.empty() ? std::vector{database.regions.front()} : database.regions);
   if (!copies.mistyped.empty()) return without_places(std::move(part), copies);
   if (copies.places.empty()) {
@@ -181,7 +182,7 @@ Part database_part(const model::Cluster& cluster, Application& application) {
   }
   if (manual) {
     add_servers(cluster.topology, copies.places.front(), 1, application, part);
-    part.failover = model::Failover::manual;
+    part.members.failover = model::Failover::manual;
   } else if (engine.votes && copies.count() > 1) {
     add_voters(cluster.topology, copies, application, part);
   } else if (database.failover == model::Failover::automatic) {
@@ -195,19 +196,20 @@ Part database_part(const model::Cluster& cluster, Application& application) {
 Part storage_part(const model::Cluster& cluster, Application& application) {
   Part part = new_part("storage", Kind::storage);
   if (!cluster.storage && cluster.written.storage)
-    return unchecked(std::move(part), Gap::absent, "[storage] has no driver");
+    return unchecked(std::move(part), Coverage::absent, "[storage] has no driver");
   if (!cluster.storage)
-    return unchecked(std::move(part), Gap::absent,
+    return unchecked(std::move(part), Coverage::absent,
                      cluster.live ? "a dump shows no storage outside the Swarm" : "the spec has no [storage]");
   const catalogue::StorageDriver* driver = catalogue::find_storage_driver(cluster.storage->driver);
   if (driver != nullptr && driver->local)
-    return unchecked(std::move(part), Gap::absent, "the files are in volumes, which are judged with their services");
+    return unchecked(std::move(part), Coverage::absent,
+                     "the files are in volumes, which are judged with their services");
   if (driver != nullptr && driver->region_free) return out_of_reach(std::move(part), driver->company);
-  const Copies copies = copies_in(cluster.topology, cluster.storage->regions);
+  const CopyPlaces copies = copies_in(cluster.topology, cluster.storage->regions);
   if (copies.places.empty() || !copies.mistyped.empty()) return without_places(std::move(part), copies);
   add_copies(copies, application, part);
-  part.note = copies.count() == 1 ? "the bucket survives the loss of a zone of its region"
-                                  : "each region of [storage] has a full copy that the application can use";
+  part.basis.note = copies.count() == 1 ? "the bucket survives the loss of a zone of its region"
+                                        : "each region of [storage] has a full copy that the application can use";
   return part;
 }
 

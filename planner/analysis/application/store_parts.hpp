@@ -1,5 +1,5 @@
 #pragma once
-// The parts for [database] and [storage]. Both add the spots that they need to `application`.
+// The parts for [database] and [storage]. Both add the hosts that they need to `application`.
 #include "planner/analysis/application/application.hpp"
 #include "planner/base/model/cluster.hpp"
 

@@ -16,7 +16,7 @@
 #include <cstdint>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/docker/docker_values.hpp"
 #include "planner/base/text/ascii.hpp"
 
@@ -56,8 +56,8 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
       std::ranges::all_of(stack.services, &model::Service::placeholder))
     return;
   nodes_.emplace(cluster.topology);
-  for (SpotIndex spot(cluster.topology.nodes.size()); application.spots.has(spot); ++spot)
-    if (const auto pool = application.spots[spot].pool) first_of_pool_.emplace(*pool, spot);
+  for (HostIndex host(cluster.topology.nodes.size()); application.hosts.has(host); ++host)
+    if (const auto pool = application.hosts[host].pool) first_of_pool_.emplace(*pool, host);
   std::vector<Demand> demands;
   services_.reserve(stack.services.size());
   for (const model::Service& service : stack.services)
@@ -67,12 +67,12 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
   if (!as_seen || !cluster.live || !cluster.live->shows_tasks) return;
   seen_.resize(stack.services.size());  // no service of a running Swarm is split
   for (const model::RunningTask& task : cluster.live->tasks) {
-    if (application.spots[spot_of(task.node)].down) continue;
-    seen_[task.service].push_back(spot_of(task.node));
+    if (application.hosts[host_of(task.node)].down) continue;
+    seen_[task.service].push_back(host_of(task.node));
     int& fewest = restarts_.try_emplace(task.service, task.restarts).first->second;
     fewest = std::min(fewest, task.restarts);
   }
-  for (std::vector<SpotIndex>& spots : seen_) std::ranges::sort(spots);
+  for (std::vector<HostIndex>& hosts : seen_) std::ranges::sort(hosts);
 }
 
 TaskGroups::Placeable TaskGroups::placeable(const model::Service& service) {
@@ -88,31 +88,31 @@ const TaskGroups::Usable& TaskGroups::usable_for(const stackfile::Eligible& elig
   Usable& usable = found->second;
   if (!fresh) return usable;
   const bool picked = cluster_.topology.as_labelled && std::ranges::any_of(eligible.decided, picks_nodes);
-  std::vector<SpotIndex> spots, paused;
+  std::vector<HostIndex> hosts, paused;
   for (const stackfile::NodeRun& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     const bool active = pool.availability == model::Availability::active;
     if (room_for(needs, pool, 1) == 0) continue;
     usable.may_grow = usable.may_grow || (active && pool.scaling);
     if (!active || pool.down) usable.away += active || picked ? run.count : 0;
-    const SpotIndex first = pool.scaling ? first_of_pool_.at(run.pool) : spot_of(run.first);
-    for (const SpotIndex spot : IndexRange(first, active && !pool.down ? run.count : 0)) spots.push_back(spot);
+    const HostIndex first = pool.scaling ? first_of_pool_.at(run.pool) : host_of(run.first);
+    for (const HostIndex host : IndexRange(first, active && !pool.down ? run.count : 0)) hosts.push_back(host);
     if (cluster_.live && !cluster_.live->shows_tasks && pool.availability == model::Availability::pause && !pool.down)
-      for (const SpotIndex spot : IndexRange(first, run.count)) paused.push_back(spot);
+      for (const HostIndex host : IndexRange(first, run.count)) paused.push_back(host);
   }
-  if (!std::ranges::is_sorted(spots)) std::ranges::sort(spots);
+  if (!std::ranges::is_sorted(hosts)) std::ranges::sort(hosts);
   if (!paused.empty()) {
-    paused.insert(paused.end(), spots.begin(), spots.end());
+    paused.insert(paused.end(), hosts.begin(), hosts.end());
     std::ranges::sort(paused);
     usable.with_paused = application_.sets.push_back(std::move(paused));
   }
-  const auto [set, added] = sets_.try_emplace(spots, application_.sets.next());
-  if (added) application_.sets.push_back(std::move(spots));
-  usable.spots = set->second;
+  const auto [set, added] = sets_.try_emplace(hosts, application_.sets.next());
+  if (added) application_.sets.push_back(std::move(hosts));
+  usable.hosts = set->second;
   return usable;
 }
 
-const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, SetIndex spots) {
+const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, SetIndex hosts) {
   std::vector<std::string> labels =
       service.count() == 1 ? std::vector<std::string>() : model::values_of(service.preferences);
   std::erase_if(labels, [&](const std::string& label) {
@@ -124,11 +124,11 @@ const TaskGroups::Spread& TaskGroups::spread_of(const model::Service& service, S
     found->second = static_cast<int>(values.size());
     return found->second < 2;
   });
-  const auto [found, fresh] = spreads_.try_emplace({spots, labels}, Spread{{spots}});
+  const auto [found, fresh] = spreads_.try_emplace({hosts, labels}, Spread{{hosts}});
   if (!fresh || labels.empty()) return found->second;
-  std::map<std::string_view, std::vector<SpotIndex>> branches;
-  for (const SpotIndex spot : application_.sets[spots])
-    branches[branch_of(nodes_->attributes(*application_.spots[spot].pool), labels.front())].push_back(spot);
+  std::map<std::string_view, std::vector<HostIndex>> branches;
+  for (const HostIndex host : application_.sets[hosts])
+    branches[branch_of(nodes_->attributes(*application_.hosts[host].pool), labels.front())].push_back(host);
   found->second = {{}, values_[labels.front()], labels.size() > 1};
   for (auto& [value, own] : branches) found->second.branches.push_back(application_.sets.push_back(std::move(own)));
   return found->second;
@@ -138,28 +138,28 @@ bool TaskGroups::is_seen(std::size_t service) const {
   return !seen_.empty() && !std::ranges::binary_search(cluster_.live->not_shown, service);
 }
 
-const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex spots) {
-  const auto [found, fresh] = by_room_.try_emplace({spots, placed.needs, placed.limit});
+const TaskGroups::ByRoom& TaskGroups::by_room(const Placeable& placed, SetIndex hosts) {
+  const auto [found, fresh] = by_room_.try_emplace({hosts, placed.needs, placed.limit});
   if (!fresh) return found->second;
-  std::map<int, std::vector<SpotIndex>> lists;
+  std::map<int, std::vector<HostIndex>> lists;
   const model::Pool* pool = nullptr;
-  std::vector<SpotIndex>* of_pool = nullptr;
-  for (const SpotIndex spot : application_.sets[spots]) {
-    if (std::exchange(pool, &pool_of(spot)) != &pool_of(spot))
+  std::vector<HostIndex>* of_pool = nullptr;
+  for (const HostIndex host : application_.sets[hosts]) {
+    if (std::exchange(pool, &pool_of(host)) != &pool_of(host))
       of_pool = &lists[room_for(placed.needs, *pool, placed.limit)];
-    of_pool->push_back(spot);
+    of_pool->push_back(host);
   }
   for (auto& [room, list] : lists)
-    found->second[room] = lists.size() == 1 ? spots : application_.sets.push_back(std::move(list));
+    found->second[room] = lists.size() == 1 ? hosts : application_.sets.push_back(std::move(list));
   return found->second;
 }
 
 Demand TaskGroups::demand_of(const Placeable& placed) {
   const model::Service& service = placed.service;
-  Tasks tasks{{}, service.count(), placed.usable.spots, ""};
+  Tasks tasks{{}, service.count(), placed.usable.hosts, ""};
   Demand demand{tasks.eligible, placed.needs, service.is_global(), service.count(), placed.limit, 1};
   if (!demand.global) place_evenly(placed, tasks);
-  for (const Branch& branch : tasks.group.branches) demand.even = std::max(demand.even, branch.per_spot);
+  for (const Branch& branch : tasks.group.branches) demand.even = std::max(demand.even, branch.per_host);
   return demand;
 }
 
@@ -169,16 +169,16 @@ void TaskGroups::place_on_each(Tasks& tasks) const {
 }
 
 Tasks TaskGroups::on_hosts() {
-  if (!hosts_) {
-    std::vector<SpotIndex> hosts;
-    for (const SpotIndex index : application_.spots.indices())
-      if (const Spot& spot = application_.spots[index]; spot.pool && spot.machine &&
-                                                        pool_of(index).role == model::Role::service &&
-                                                        !cluster_.topology.places[spot.place].edge)
+  if (!service_hosts_) {
+    std::vector<HostIndex> hosts;
+    for (const HostIndex index : application_.hosts.indices())
+      if (const MemberHost& host = application_.hosts[index]; host.pool && host.machine &&
+                                                              pool_of(index).role == model::Role::service &&
+                                                              !cluster_.topology.places[host.place].edge)
         hosts.push_back(index);
-    hosts_ = application_.sets.push_back(std::move(hosts));
+    service_hosts_ = application_.sets.push_back(std::move(hosts));
   }
-  Tasks tasks{{}, size_of(*hosts_), *hosts_, ""};
+  Tasks tasks{{}, size_of(*service_hosts_), *service_hosts_, ""};
   place_on_each(tasks);
   return tasks;
 }
@@ -202,15 +202,15 @@ void TaskGroups::place_evenly(const Placeable& placed, Tasks& tasks) {
   int most = share + (count % spread.values == 0 ? 0 : 1), rest = count;
   // The share of a branch without room goes to any other.
   bool even = std::ssize(spread.branches) == spread.values;
-  for (const SetIndex spots : spread.branches) {
-    even = even && times_up_to(limit, size_of(spots), most) == most;
-    rest -= times_up_to(limit, size_of(spots), share);
+  for (const SetIndex hosts : spread.branches) {
+    even = even && times_up_to(limit, size_of(hosts), most) == most;
+    rest -= times_up_to(limit, size_of(hosts), share);
   }
   if (!even) most = share + rest;
-  for (const SetIndex spots : spread.branches) {
-    const int nodes = size_of(spots), own = times_up_to(limit, nodes, most);
-    const int per_spot = spread.nested ? std::min(limit, own) : (own - 1) / nodes + 1;
-    tasks.group.branches.push_back({spots, per_spot, std::min(share, own), own});
+  for (const SetIndex hosts : spread.branches) {
+    const int nodes = size_of(hosts), own = times_up_to(limit, nodes, most);
+    const int per_host = spread.nested ? std::min(limit, own) : (own - 1) / nodes + 1;
+    tasks.group.branches.push_back({hosts, per_host, std::min(share, own), own});
   }
 }
 
@@ -222,16 +222,16 @@ void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
   const int nodes = std::max(size_of(room.open) - room.full, size_of(room.safe));  // that are certain to have room
   std::vector<std::int64_t> sizes;
   std::int64_t all = 0;
-  for (const SetIndex spots : spread.branches) {
-    Branch& branch = tasks.group.branches.emplace_back(Branch{spots, 0, 0, 0});
+  for (const SetIndex hosts : spread.branches) {
+    Branch& branch = tasks.group.branches.emplace_back(Branch{hosts, 0, 0, 0});
     std::int64_t holds = 0;
-    for (const auto& [each, set] : by_room(placed, spots)) {
-      branch.per_spot = std::max(branch.per_spot, each);
+    for (const auto& [each, set] : by_room(placed, hosts)) {
+      branch.per_host = std::max(branch.per_host, each);
       holds += std::int64_t{each} * size_of(set);
     }
     branch.most = model::bounded(holds);
     all += holds;
-    sizes.push_back(size_of(spots));
+    sizes.push_back(size_of(hosts));
   }
   std::ranges::sort(sizes, std::greater<>());
   int branches = 0;  // that are certain to have room
@@ -242,7 +242,7 @@ void TaskGroups::place_crowded(const Placeable& placed, Tasks& tasks) {
   for (Branch& branch : tasks.group.branches) {
     branch.most = std::min(branch.most, count - std::clamp(branches, 1, std::max(count, 1)) + 1);
     const int others = std::max(apart, spread.nested ? 1 : std::min(nodes, 2));
-    branch.per_spot = std::min(branch.per_spot, count - std::clamp(others, 1, std::max(count, 1)) + 1);
+    branch.per_host = std::min(branch.per_host, count - std::clamp(others, 1, std::max(count, 1)) + 1);
   }
   if (count == 0) tasks.group.branches.clear();
 }
@@ -257,8 +257,8 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
   const Placeable& placed = services_[service];
   const Usable& usable = placed.usable;
   Tasks tasks{{{spec.declared_name()}, 0, {}, {}},
-              spec.is_global() ? size_of(usable.spots) + usable.away : spec.count(),
-              usable.spots,
+              spec.is_global() ? size_of(usable.hosts) + usable.away : spec.count(),
+              usable.hosts,
               placed.eligible.undecided,
               usable.may_grow,
               placed.eligible.unseen};
@@ -295,7 +295,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
   }
   if (usable.with_paused && !group.branches.empty() && !(spec.is_global() && tasks.unseen_labels.empty()))
     group.branches = {
-        {*usable.with_paused, std::ranges::max(group.branches, {}, &Branch::per_spot).per_spot, 0, group.count}};
+        {*usable.with_paused, std::ranges::max(group.branches, {}, &Branch::per_host).per_host, 0, group.count}};
   return tasks;
 }
 

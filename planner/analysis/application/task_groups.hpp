@@ -40,15 +40,15 @@ class TaskGroups {
 
  private:
   struct Usable {
-    SetIndex spots{};  // up, active and large enough
+    SetIndex hosts{};  // up, active and large enough
     int away = 0;      // further nodes of a running Swarm that are meant for the service: down, drained or paused
     bool may_grow = false;
     std::optional<SetIndex> with_paused;  // of a dump without tasks: a paused node keeps those that it has
   };
-  /// The usable spots by the value of the outermost label of a spread that has several.
+  /// The usable hosts by the value of the outermost label of a spread that has several.
   struct Spread {
     std::vector<SetIndex> branches;
-    int values = 1;       // in the whole Swarm, with those of branches that have no usable spot
+    int values = 1;       // in the whole Swarm, with those of branches that have no usable host
     bool nested = false;  // a further label divides the branches
   };
 
@@ -61,12 +61,12 @@ class TaskGroups {
     int limit = 0;                      // of its tasks on one node
     std::optional<Demand> demand = {};  // nullopt if it needs nothing, or has no task
   };
-  using ByRoom = std::map<int, SetIndex>;  // spots by the number of tasks that each can hold
+  using ByRoom = std::map<int, SetIndex>;  // hosts by the number of tasks that each can hold
 
   Placeable placeable(const model::Service& service);
   const Usable& usable_for(const stackfile::Eligible& eligible, const Needs& needs);
-  const ByRoom& by_room(const Placeable& placed, SetIndex spots);
-  const Spread& spread_of(const model::Service& service, SetIndex spots);
+  const ByRoom& by_room(const Placeable& placed, SetIndex hosts);
+  const Spread& spread_of(const model::Service& service, SetIndex hosts);
   bool is_seen(std::size_t service) const;
   Demand demand_of(const Placeable& placed);
   Tasks on_hosts();
@@ -74,24 +74,24 @@ class TaskGroups {
   void place_evenly(const Placeable& placed, Tasks& tasks);
   void place_crowded(const Placeable& placed, Tasks& tasks);
   void place_on_each(Tasks& tasks) const;
-  const model::Pool& pool_of(SpotIndex spot) const { return cluster_.topology.pools[*application_.spots[spot].pool]; }
-  int size_of(SetIndex spots) const { return static_cast<int>(application_.sets[spots].size()); }
+  const model::Pool& pool_of(HostIndex host) const { return cluster_.topology.pools[*application_.hosts[host].pool]; }
+  int size_of(SetIndex hosts) const { return static_cast<int>(application_.sets[hosts].size()); }
 
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   Application& application_;
   std::optional<stackfile::EligibleNodes> nodes_;        // nullopt without a Swarm or services
-  std::map<model::PoolIndex, SpotIndex> first_of_pool_;  // of autoscaled pools
+  std::map<model::PoolIndex, HostIndex> first_of_pool_;  // of autoscaled pools
   std::map<std::pair<const stackfile::Eligible*, Needs>, Usable> usable_;
-  std::map<std::vector<SpotIndex>, SetIndex> sets_;  // those of `usable_`
+  std::map<std::vector<HostIndex>, SetIndex> sets_;  // those of `usable_`
   std::map<std::pair<SetIndex, std::vector<std::string>>, Spread> spreads_;
   std::map<std::tuple<SetIndex, Needs, int>, ByRoom> by_room_;
   std::vector<Placeable> services_;
   std::map<std::string, int> values_;  // of each spread label, in the whole Swarm
   std::optional<Crowding> crowding_;
-  std::vector<std::vector<SpotIndex>> seen_;  // by service: the nodes of its tasks that are up
+  std::vector<std::vector<HostIndex>> seen_;  // by service: the nodes of its tasks that are up
   std::map<std::size_t, int> restarts_;       // by service: the fewest restarts that one of those tasks has used
-  std::optional<SetIndex> hosts_;             // of a decentralized plan
+  std::optional<SetIndex> service_hosts_;     // of a decentralized plan
 };
 
 }  // namespace planner::application

@@ -1,5 +1,5 @@
 // The nodes on which a task may restart, their room and the managers matter only once a member is lost. So a part is
-// touched only through its members, its storage and the spots in doubt, unless its tasks may lack room from the start.
+// touched only through its members, its storage and the hosts in doubt, unless its tasks may lack room from the start.
 #include "planner/analysis/application/touched_parts.hpp"
 
 #include <algorithm>
@@ -8,45 +8,46 @@
 namespace planner::application {
 namespace {
 
-constexpr std::size_t kMostListedSpots = 16;
+constexpr std::size_t kMostListedHosts = 16;
 
-std::vector<const std::vector<SpotIndex>*> spots_that_touch(const Application& application, const Part& part) {
-  std::vector<const std::vector<SpotIndex>*> lists;
-  for (const Group& group : part.groups) {
+std::vector<const std::vector<HostIndex>*> hosts_that_touch(const Application& application, const Part& part) {
+  std::vector<const std::vector<HostIndex>*> lists;
+  for (const Group& group : part.members.groups) {
     lists.insert(lists.end(), {&group.fixed, &group.servers});
-    for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.spots]);
+    for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.hosts]);
     if (group.room && group.room->at_deploy)
       lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
   }
-  if (part.unsure) lists.push_back(&application.sets[*part.unsure]);
+  if (part.doubts.unsure) lists.push_back(&application.sets[*part.doubts.unsure]);
   return lists;
 }
 
 /// The tasks that are seen are in the input, so listing them costs no more than reading it.
 bool is_wide(const Application& application, const Part& part) {
-  const auto is_large = [&](SetIndex set) { return application.sets[set].size() > kMostListedSpots; };
+  const auto is_large = [&](SetIndex set) { return application.sets[set].size() > kMostListedHosts; };
   const auto may_be_anywhere = [&](const Group& group) {
-    return std::ranges::any_of(group.branches, is_large, &Branch::spots) ||
+    return std::ranges::any_of(group.branches, is_large, &Branch::hosts) ||
            (group.room && group.room->at_deploy && is_large(group.room->open));
   };
-  return !part.checked() || !part.includes.empty() || std::ranges::any_of(part.groups, may_be_anywhere) ||
-         (part.unsure && is_large(*part.unsure));
+  return !part.checked() || !part.dependencies.includes.empty() ||
+         std::ranges::any_of(part.members.groups, may_be_anywhere) ||
+         (part.doubts.unsure && is_large(*part.doubts.unsure));
 }
 
 }  // namespace
 
 void TouchedParts::add(const Application& application, const Part& part) {
   const std::size_t number = parts_++;
-  on_spot_.resize(application.spots.size());
+  on_host_.resize(application.hosts.size());
   if (is_wide(application, part)) {
     always_.push_back(number);
     return;
   }
-  for (const std::vector<SpotIndex>* spots : spots_that_touch(application, part))
-    for (const SpotIndex spot : *spots) on_spot_[spot].push_back(number);
+  for (const std::vector<HostIndex>* hosts : hosts_that_touch(application, part))
+    for (const HostIndex host : *hosts) on_host_[host].push_back(number);
 }
 
-std::vector<std::size_t> TouchedParts::by(const Loss& loss) const {
+std::vector<std::size_t> TouchedParts::by(const HostLoss& loss) const {
   if (loss.partition || !loss.places.empty() || parts_ == 0) {
     std::vector<std::size_t> all(parts_);
     std::iota(all.begin(), all.end(), 0);
@@ -54,9 +55,9 @@ std::vector<std::size_t> TouchedParts::by(const Loss& loss) const {
   }
   std::vector<std::size_t> touched = always_;
   std::vector<bool> known(parts_, false);
-  for (const SpotRun& run : loss.without_tasks)
-    for (SpotIndex spot = run.first; spot < run.end; ++spot)
-      for (const std::size_t part : on_spot_[spot]) {
+  for (const HostRun& run : loss.without_tasks)
+    for (HostIndex host = run.first; host < run.end; ++host)
+      for (const std::size_t part : on_host_[host]) {
         if (!known[part]) touched.push_back(part);
         known[part] = true;
       }

@@ -13,12 +13,12 @@ class TouchedParts {
   void add(const Application& application, const Part& part);
 
   /// Sorted. Every other part has the outcome that it has without any loss.
-  std::vector<std::size_t> by(const Loss& loss) const;
+  std::vector<std::size_t> by(const HostLoss& loss) const;
 
  private:
   std::size_t parts_ = 0;
-  std::vector<std::size_t> always_;                             // those that depend on too many spots to list
-  IndexedVector<SpotIndex, std::vector<std::size_t>> on_spot_;  // the others
+  std::vector<std::size_t> always_;                             // those that depend on too many hosts to list
+  IndexedVector<HostIndex, std::vector<std::size_t>> on_host_;  // the others
 };
 
 }  // namespace planner::application

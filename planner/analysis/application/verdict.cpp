@@ -8,7 +8,7 @@
 
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/loss_choices.hpp"
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::application {
 namespace {
@@ -25,15 +25,15 @@ int size_of_level(std::string_view level) {
   return level == "group" ? size + 1 : size;
 }
 
-bool works_now(const Part& part) { return part.required && part.checked() && part.up >= part.needs; }
+bool works_now(const Part& part) { return part.required && part.checked() && part.members.up >= part.members.needs; }
 
-void add_hit(const Part& part, const Outcome& outcome, Hits& hits) {
+void add_hit(const Part& part, const Outcome& outcome, PartOutcomes& hits) {
   if (works_now(part) && (part.kind != Kind::service || part.is_hosts() || outcome.state != State::works))
     hits.push_back({&part, outcome});
 }
 
-Hits hits_of(const Application& application, const std::vector<AnyOutcome>& outcomes) {
-  Hits hits;
+PartOutcomes hits_of(const Application& application, const std::vector<AnyOutcome>& outcomes) {
+  PartOutcomes hits;
   for (std::size_t i = 0; i < outcomes.size(); ++i) {
     Outcome outcome = outcomes[i].worst;
     if (outcome.stops() && outcomes[i].stops == Often::sometimes) outcome.state = State::may_stop;
@@ -90,10 +90,10 @@ void Surveyor::note(const Part& part, const Outcome& outcome, const std::string&
 }
 
 Surveyor::Machines Surveyor::fatal_machines(const Part& part, Often stops) const {
-  const int count = stops == Often::always ? static_cast<int>(application_.spots.size()) : 1;
+  const int count = stops == Often::always ? static_cast<int>(application_.hosts.size()) : 1;
   Machines fatal;
   for (Choice& choice : list_choices(application_, topology_, part, {{"node", count}}, {})) {
-    std::ranges::sort(choice.among, {}, &Losable::spot);
+    std::ranges::sort(choice.among, {}, &Losable::host);
     for (const Losable& machine : choice.among)
       if (const Outcome outcome = outcome_of(application_, part, loss_of(application_, machine)); outcome.stops())
         fatal.emplace_back(machine, outcome);
@@ -127,22 +127,22 @@ void Surveyor::survey_nodes() {
     if (fresh) found->second = fatal_machines(part, any.stops);
     for (const auto& [machine, outcome] : found->second) {
       worst[i] = std::max(worst[i], outcome.state);
-      if (part.fatal_nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
-      if (const auto node = application_.spots[machine.spot].node) part.fatal_nodes.push_back(*node);
+      if (part.fatal.nodes.size() < kFatalNodesTried) note(part, outcome, level, machine);
+      if (const auto node = application_.hosts[machine.host].node) part.fatal.nodes.push_back(*node);
     }
   }
   for (Part& part : application_.parts) {
-    if (part.includes.empty()) continue;
-    std::set<model::NodeIndex> nodes(part.fatal_nodes.begin(), part.fatal_nodes.end());
-    for (const std::size_t each : part.includes)
-      nodes.insert(application_.parts[each].fatal_nodes.begin(), application_.parts[each].fatal_nodes.end());
-    part.fatal_nodes.assign(nodes.begin(), nodes.end());
+    if (part.dependencies.includes.empty()) continue;
+    std::set<model::NodeIndex> nodes(part.fatal.nodes.begin(), part.fatal.nodes.end());
+    for (const std::size_t each : part.dependencies.includes)
+      nodes.insert(application_.parts[each].fatal.nodes.begin(), application_.parts[each].fatal.nodes.end());
+    part.fatal.nodes.assign(nodes.begin(), nodes.end());
   }
   verdict_.any_node = hits_of(application_, outcomes);
   add_states(level, std::move(worst));
 }
 
-/// `machines` is -1 for a domain without any spot.
+/// `machines` is -1 for a domain without any host.
 void Surveyor::survey_level(const std::string& level, const IndexedVector<model::DomainIndex, int>& machines, int all) {
   LevelLosses losses{level, {}};
   std::vector<State> worst(application_.parts.size(), State::works);
@@ -150,18 +150,18 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
   for (const model::DomainIndex index : topology_.domains.indices()) {
     const model::FailureDomain& domain = topology_.domains[index];
     if (domain.level != level) continue;
-    const Loss loss = loss_of(application_, index);
+    const HostLoss loss = loss_of(application_, index);
     const bool counts =
         !(domain.place && topology_.places[*domain.place].edge) && (machines[index] >= 0 || loss.partition);
     const bool whole = counts && machines[index] == all;
     domains += counts ? 1 : 0;
     if (whole) verdict_.whole.push_back(index);
-    if (counts && !whole) losses.domains.emplace_back(index, Hits());
+    if (counts && !whole) losses.domains.emplace_back(index, PartOutcomes());
     const LossJudge judge(application_, loss);
     for (std::size_t i = 0; i < worst.size(); ++i) {
       Part& part = application_.parts[i];
       const Outcome outcome = judge.outcome_of(part);
-      if (part.checked() && outcome.stops()) part.fatal.push_back(index);
+      if (part.checked() && outcome.stops()) part.fatal.domains.push_back(index);
       if (counts) worst[i] = std::max(worst[i], outcome.state);
       if (!counts || whole) continue;
       add_hit(part, outcome, losses.domains.back().second);
@@ -175,18 +175,18 @@ void Surveyor::survey_level(const std::string& level, const IndexedVector<model:
 void Surveyor::survey_domains() {
   IndexedVector<model::DomainIndex, int> machines(topology_.domains.size(), -1);
   int all = 0;
-  for (const SpotIndex spot : application_.spots.indices()) {
-    if (topology_.places[application_.spots[spot].place].edge) continue;
-    const int machine = application_.spots[spot].pool ? 1 : 0;
+  for (const HostIndex host : application_.hosts.indices()) {
+    if (topology_.places[application_.hosts[host].place].edge) continue;
+    const int machine = application_.hosts[host].pool ? 1 : 0;
     all += machine;
-    for (const model::DomainIndex domain : application_.domains_of[spot])
+    for (const model::DomainIndex domain : application_.domains_of[host])
       machines[domain] = std::max(machines[domain], 0) + machine;
   }
   std::vector<std::string> levels = topology_.levels;
   std::ranges::stable_sort(levels, {}, size_of_level);
   for (const std::string& level : levels) survey_level(level, machines, all);
   std::ranges::sort(verdict_.whole);
-  for (Part& part : application_.parts) std::ranges::sort(part.fatal);
+  for (Part& part : application_.parts) std::ranges::sort(part.fatal.domains);
 }
 
 /// The loss that a goal names, and with links each single domain of it, whose loss may do more than a larger one.
@@ -215,14 +215,15 @@ std::vector<MissedGoal> Surveyor::missed(const std::vector<model::SurvivalGoal>&
 void Surveyor::order() {
   for (const Part& part : application_.parts) {
     if (!part.required) continue;
-    const bool stopped = part.gap == Gap::idle || (part.checked() && part.up < part.needs);
+    const bool stopped =
+        part.basis.coverage == Coverage::idle || (part.checked() && part.members.up < part.members.needs);
     (stopped ? verdict_.stopped : part.checked() ? verdict_.parts : verdict_.unchecked).push_back(&part);
   }
   for (auto& [part, weakness] : weaknesses_) verdict_.weaknesses.push_back(std::move(weakness));
   const std::vector<int> users = count_users(application_);
   std::ranges::stable_sort(verdict_.weaknesses, {}, [&](const Weakness& each) {
     const Part& part = *each.hit.part;
-    const bool by_placement = each.hit.outcome.by_choice() && part.needs < part.members;
+    const bool by_placement = each.hit.outcome.by_choice() && part.members.needs < part.members.total;
 
     return std::tuple(!each.hit.outcome.stops(), size_of_level(each.level), std::min(part.kind, Kind::quorum),
                       part.importance, part.is_member(), by_placement,
@@ -245,7 +246,7 @@ Verdict Surveyor::survey() {
   survey_domains();
   order();
   verdict_.missed_survival =
-      missed(cluster_.goals.survive, [](const Part& part) { return part.kind == Kind::quorum && !part.assumed; });
+      missed(cluster_.goals.survive, [](const Part& part) { return part.kind == Kind::quorum && !part.basis.assumed; });
   verdict_.missed_application = missed(cluster_.goals.application, [](const Part& part) { return part.required; });
   return std::move(verdict_);
 }
@@ -256,14 +257,15 @@ Verdict find_verdict(const model::Cluster& cluster, Application& application) {
   return Surveyor(cluster, application).survey();
 }
 
-Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count) {
+PartOutcomes hits_of_any(const Application& application, const model::Topology& topology, const std::string& level,
+                         int count) {
   return hits_of(application, outcomes_of_any(application, topology, {{level, count}}));
 }
 
 std::map<const Part*, double> interrupted_parts(const Verdict& verdict) {
   std::map<const Part*, double> parts;
-  const auto collect = [&](const Hits& hits) {
-    for (const Hit& hit : hits)
+  const auto collect = [&](const PartOutcomes& hits) {
+    for (const PartOutcome& hit : hits)
       if (hit.outcome.state == State::recovers && hit.outcome.through == nullptr && !hit.part->fails_over())
         parts[hit.part] = std::max(parts[hit.part], hit.outcome.seconds.value_or(0));
   };
@@ -276,7 +278,7 @@ std::map<const Part*, double> interrupted_parts(const Verdict& verdict) {
 bool database_fails_over(const Verdict& verdict) {
   for (const LevelLosses& level : verdict.levels)
     for (const auto& [domain, hits] : level.domains)
-      for (const Hit& hit : hits)
+      for (const PartOutcome& hit : hits)
         if (hit.part->fails_over() && hit.outcome.state == State::recovers) return true;
   return false;
 }

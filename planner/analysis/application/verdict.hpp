@@ -13,22 +13,23 @@
 namespace planner::application {
 
 /// What a loss, or the worst of several, does to one part.
-struct Hit {
+struct PartOutcome {
   const Part* part = nullptr;
   Outcome outcome;
 };
 
 /// Has every part of Verdict::parts, except the services that keep working.
-using Hits = std::vector<Hit>;
+using PartOutcomes = std::vector<PartOutcome>;
 
 struct LevelLosses {
   std::string level;
-  std::vector<std::pair<model::DomainIndex, Hits>> domains;  // without edges, and without those that hold all nodes
+  std::vector<std::pair<model::DomainIndex, PartOutcomes>>
+      domains;  // without edges, and without those that hold all nodes
 };
 
 /// A part with the smallest losses that stop it. If none does, those for which it is not known.
 struct Weakness {
-  Hit hit;                        // the worst of these losses
+  PartOutcome hit;                // the worst of these losses
   std::string level;              // "node", "zone"
   std::vector<std::string> lost;  // ids
   Losable worst;                  // the loss of `hit`
@@ -37,7 +38,7 @@ struct Weakness {
 /// A part that a loss named by a goal stops, or for which that is not known.
 struct MissedGoal {
   std::size_t goal = 0;           // index in Goals::survive or Goals::application
-  Hit hit;                        // of the worst such loss
+  PartOutcome hit;                // of the worst such loss
   std::vector<Losable> witness;   // that loss; empty if the part is stopped already
   std::vector<std::string> lost;  // its ids, sorted
 };
@@ -58,7 +59,7 @@ struct Verdict {
   std::vector<const Part*> unchecked;  // nothing is known
   std::vector<const Part*> parts;      // those that the rest is about
 
-  Hits any_node;
+  PartOutcomes any_node;
   std::vector<LevelLosses> levels;        // from small to large
   std::vector<model::DomainIndex> whole;  // the domains that hold all nodes
   std::vector<Weakness> weaknesses;       // the weakest first
@@ -67,11 +68,12 @@ struct Verdict {
   std::vector<MissedGoal> missed_application;  // by required parts
 };
 
-/// Also fills in Part::fatal and Part::fatal_nodes.
+/// Also fills in Part::fatal.
 Verdict find_verdict(const model::Cluster& cluster, Application& application);
 
 /// The worst loss of any `count` domains of the level. A part that only some of them stop has State::may_stop.
-Hits hits_of_any(const Application& application, const model::Topology& topology, const std::string& level, int count);
+PartOutcomes hits_of_any(const Application& application, const model::Topology& topology, const std::string& level,
+                         int count);
 
 /// The parts that some single loss interrupts until Swarm has restarted them, each with the longest time.
 std::map<const Part*, double> interrupted_parts(const Verdict& verdict);

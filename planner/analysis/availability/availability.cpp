@@ -38,7 +38,7 @@ struct Studied {
 double upper_bound_of(const chance::LossProbability& found) { return found.probability + found.error_bound; }
 
 bool all_restart(const Part& part) {
-  return std::ranges::all_of(part.groups, [&](const auto& group) { return restarts_elsewhere(part, group); });
+  return std::ranges::all_of(part.members.groups, [&](const auto& group) { return restarts_elsewhere(part, group); });
 }
 
 class DowntimeFinder {
@@ -47,7 +47,7 @@ class DowntimeFinder {
       : cluster_(cluster), application_(std::move(application)), risks_(cluster, application_) {
     // The managers and the services of the entry are required parts themselves.
     application_.assumes_quorum = true;
-    for (Part& part : application_.parts) part.includes.clear();
+    for (Part& part : application_.parts) part.dependencies.includes.clear();
   }
 
   Availability find() {
@@ -69,12 +69,12 @@ class DowntimeFinder {
  private:
   std::vector<PartDowntime> set_aside_parts_never_promised() {
     std::vector<PartDowntime> found;
-    const application::Loss none = application::with_links(application_, {});
+    const application::HostLoss none = application::with_links(application_, {});
     const auto is_promised = [&](const Part& part) { return outcome_of(application_, part, none).promised(); };
     for (Part& part : application_.parts) {
       if (!part.required || is_promised(part)) continue;
       found.push_back({part.kind, part.id, chance::kMinutesPerYear});
-      part.always.reset();
+      part.doubts.always.reset();
       part.required = is_promised(part);
     }
     return found;
@@ -85,7 +85,7 @@ class DowntimeFinder {
     const std::vector<std::size_t> first = application::first_alike(application_);
     std::map<std::size_t, std::vector<Part*>> by_first;
     for (std::size_t i = 0; i < first.size(); ++i)
-      if (Part& part = application_.parts[i]; part.required && part.needs > 0)
+      if (Part& part = application_.parts[i]; part.required && part.members.needs > 0)
         by_first[part.quorum ? i : first[i]].push_back(&part);
     std::vector<std::vector<Part*>> alike;
     alike.reserve(by_first.size());
@@ -106,7 +106,7 @@ class DowntimeFinder {
     SingleFailures single = single_failures_of(cluster_, application_, risks_, part, risks, alike);
     std::erase_if(risks, [&](RiskIndex index) { return single.stops.certain.contains(index); });
     // Whatever takes the server of its storage is counted now.
-    if (part.groups.size() == 1) part.groups.front().servers.clear();
+    if (part.members.groups.size() == 1) part.members.groups.front().servers.clear();
 
     Studied studied{{&part, std::move(risks)}, std::move(single)};
     studied.searched = can_be_searched(studied);

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 
 namespace planner::availability {
 
-using application::SpotIndex;
+using application::HostIndex;
 
 Risks::Risks(const model::Cluster& cluster, const application::Application& application) : application_(application) {
   of_domain_.resize(cluster.topology.domains.size());
@@ -19,13 +19,13 @@ Risks::Risks(const model::Cluster& cluster, const application::Application& appl
   }
   measure_depths();
 
-  of_machine_.resize(application.spots.size());
+  of_machine_.resize(application.hosts.size());
   if (cluster.node_p.value_or(0) == 0) return;
   const std::size_t level = level_named(std::string(model::name_of(model::Level::node)));
-  for (const SpotIndex spot : application.spots.indices())
-    if (application.spots[spot].machine)
-      of_machine_[spot] =
-          risks_.push_back({{std::nullopt, spot}, level, *cluster.node_p, cluster.node_failures_per_year});
+  for (const HostIndex host : application.hosts.indices())
+    if (application.hosts[host].machine)
+      of_machine_[host] =
+          risks_.push_back({{std::nullopt, host}, level, *cluster.node_p, cluster.node_failures_per_year});
 }
 
 std::size_t Risks::level_named(const std::string& name) {
@@ -50,8 +50,8 @@ void Risks::measure_depths() {
 
 /// With links, any domain may lie on the way between two others.
 std::vector<RiskIndex> Risks::of(const application::Part& part) const {
-  const std::vector<const std::vector<SpotIndex>*> listed = application::spots_of(application_, part);
-  std::set<const std::vector<SpotIndex>*> lists(listed.begin(), listed.end());
+  const std::vector<const std::vector<HostIndex>*> listed = application::hosts_of(application_, part);
+  std::set<const std::vector<HostIndex>*> lists(listed.begin(), listed.end());
   if (application_.links) lists.insert(&application_.links->relays);
 
   std::vector<RiskIndex> found;
@@ -61,10 +61,10 @@ std::vector<RiskIndex> Risks::of(const application::Part& part) const {
     known[at(risk->value())] = true;
     found.push_back(*risk);
   };
-  for (const std::vector<SpotIndex>* spots : lists)
-    for (const SpotIndex spot : *spots) {
-      add(of_machine_[spot]);
-      for (const model::DomainIndex domain : application_.domains_of[spot]) add(of_domain_[domain]);
+  for (const std::vector<HostIndex>* hosts : lists)
+    for (const HostIndex host : *hosts) {
+      add(of_machine_[host]);
+      for (const model::DomainIndex domain : application_.domains_of[host]) add(of_domain_[domain]);
     }
   if (application_.links) std::ranges::for_each(of_domain_, add);
   std::ranges::sort(found);

@@ -42,7 +42,7 @@ class Risks {
   IndexedVector<RiskIndex, Risk> risks_;
   std::vector<RiskLevel> levels_;
   IndexedVector<model::DomainIndex, std::optional<RiskIndex>> of_domain_;
-  IndexedVector<application::SpotIndex, std::optional<RiskIndex>> of_machine_;
+  IndexedVector<application::HostIndex, std::optional<RiskIndex>> of_machine_;
 };
 
 }  // namespace planner::availability

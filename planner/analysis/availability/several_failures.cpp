@@ -44,15 +44,15 @@ class SeveralFailures {
  public:
   SeveralFailures(const model::Topology& topology, const application::Application& application, const Risks& risks,
                   const PartAtRisk& at_risk)
-      : topology_(topology), application_(application), part_(*at_risk.part), members_(part_.up) {
+      : topology_(topology), application_(application), part_(*at_risk.part), members_(part_.members.up) {
     bool may_lack_room = false;
-    for (const application::Group& group : part_.groups) {
+    for (const application::Group& group : part_.members.groups) {
       members_ += static_cast<int>(group.servers.size());
       stays_ = stays_ && !restarts_elsewhere(part_, group);
       may_lack_room = may_lack_room || (group.room && group.room->at_deploy);
     }
     if (application.links) members_ += static_cast<int>(application.links->relays.size());
-    const bool places_matter = application.links || part_.unsure || part_.unseen > 0;
+    const bool places_matter = application.links || part_.doubts.unsure || part_.members.unseen > 0;
 
     for (const RiskIndex index : at_risk.risks) {
       const Risk& risk = risks[index];
@@ -157,7 +157,7 @@ double bound_several_failures(const model::Topology& topology, const application
 }
 
 bool restarts_elsewhere(const application::Part& part, const application::Group& group) {
-  return group.restarts_on && !group.holds_volume && !part.if_restarted && !part.if_lost;
+  return group.restarts_on && !group.holds_volume && !part.doubts.if_restarted && !part.doubts.if_lost;
 }
 
 }  // namespace planner::availability

@@ -15,7 +15,7 @@
 #include <functional>
 #include <numeric>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/availability/availability.hpp"
 #include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
@@ -34,19 +34,23 @@ bool has_primary(const model::Cluster& cluster, const Part& part) {
 }
 
 /// False if the part may be hit although the loss takes none of its members.
-bool hits_only_members(const application::Application& application, const Part& part, const application::Loss& loss) {
+bool hits_only_members(const application::Application& application, const Part& part,
+                       const application::HostLoss& loss) {
   const auto is_hit_otherwise = [&](const application::Group& group) {
     return application::count_in(group.servers, loss.down) > 0 || (group.room && group.room->at_deploy);
   };
-  const bool in_doubt = part.unsure && application::count_in(application.sets[*part.unsure], loss.down) > 0;
-  const bool relies_on_unseen = !loss.places.empty() && part.up - part.unseen < part.needs;
-  return !loss.partition && !in_doubt && !relies_on_unseen && std::ranges::none_of(part.groups, is_hit_otherwise);
+  const bool in_doubt =
+      part.doubts.unsure && application::count_in(application.sets[*part.doubts.unsure], loss.down) > 0;
+  const bool relies_on_unseen = !loss.places.empty() && part.members.up - part.members.unseen < part.members.needs;
+  return !loss.partition && !in_doubt && !relies_on_unseen &&
+         std::ranges::none_of(part.members.groups, is_hit_otherwise);
 }
 
 /// How many places of one level can each hold enough members to stop or to interrupt the part.
 int fatal_places(const Part& part) {
-  const int must_be_lost = part.if_lost ? 1 : std::max(1, part.up - part.unseen - part.needs + 1);
-  return std::max(1, part.up / must_be_lost);
+  const int must_be_lost =
+      part.doubts.if_lost ? 1 : std::max(1, part.members.up - part.members.unseen - part.members.needs + 1);
+  return std::max(1, part.members.up / must_be_lost);
 }
 
 /// 0 if the part is not interrupted.
@@ -126,7 +130,7 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
   for (const RiskIndex index : risks_of_part) {
     const Risk& risk = risks[index];
     if (skips_machines && !risk.what.domain) break;
-    const application::Loss loss = application::loss_of(application, risk.what);
+    const application::HostLoss loss = application::loss_of(application, risk.what);
     const Outcome outcome = application::outcome_of(application, part, loss);
     const bool certain = determined || outcome.state == State::stops || !hits_only_members(application, part, loss);
     if (!outcome.promised()) {
@@ -137,7 +141,7 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
     if (share_per_second == 0) continue;
     if (const double seconds = seconds_of_pause(part, outcome); seconds > 0)
       (certain ? failures.pauses.certain : restarts.costs)[index] = share_per_second * seconds;
-    const bool may_take_primary = has_primary(cluster, part) && outcome.left < part.up;
+    const bool may_take_primary = has_primary(cluster, part) && outcome.left < part.members.up;
     if (may_take_primary) failovers.costs[index] = share_per_second * kFailoverSeconds;
     if (may_take_primary || (part.fails_over() && outcome.state == State::recovers)) failures.fails_over = true;
   }

@@ -14,7 +14,7 @@
 #include <map>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/availability/availability.hpp"
 #include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
@@ -22,7 +22,7 @@
 namespace planner::availability {
 namespace {
 
-using application::Loss;
+using application::HostLoss;
 
 constexpr double kFirstThreshold = 1e-6;
 constexpr double kThresholdFactor = 1e-3;
@@ -114,7 +114,7 @@ class StateSearch {
     return sums.left_out <= std::max(kShareLeftOut * sums.down, kMinutesLeftOut / chance::kMinutesPerYear);
   }
 
-  bool is_down(const PartGroup& group, const Loss& loss) {
+  bool is_down(const PartGroup& group, const HostLoss& loss) {
     const application::LossJudge judge(application_, loss);
     return std::ranges::any_of(group.parts, [&](const application::Part* part) {
       ++questions_;
@@ -123,20 +123,20 @@ class StateSearch {
   }
 
   /// A machine changes who reaches whom only if it passes on packets.
-  Loss with_failure(const Loss& before, const application::Losable& failed) const {
-    if (failed.domain || (application_.links && std::ranges::binary_search(application_.links->relays, failed.spot)))
+  HostLoss with_failure(const HostLoss& before, const application::Losable& failed) const {
+    if (failed.domain || (application_.links && std::ranges::binary_search(application_.links->relays, failed.host)))
       return application::loss_of(application_, std::span(&failed, 1), before);
-    const application::SpotRuns down = application::united(before.down, {{failed.spot, failed.spot + 1}});
+    const application::HostRuns down = application::united(before.down, {{failed.host, failed.host + 1}});
     return {down, down, before.places, before.partition};
   }
 
   /// Given `loss`, which has the probability `mass` and leaves all parts up. The risks before `next` are decided.
-  Sums follow(const PartGroup& group, const Loss& loss, std::size_t next, double mass) {
+  Sums follow(const PartGroup& group, const HostLoss& loss, std::size_t next, double mass) {
     Sums sums;
     double none_failed = 1;
     for (std::size_t i = next; i < group.risks.size(); ++i) {
       const Risk& risk = risks_[group.risks[i]];
-      if (!risk.what.domain && application::contains(loss.down, risk.what.spot)) continue;
+      if (!risk.what.domain && application::contains(loss.down, risk.what.host)) continue;
       const double first_to_fail = none_failed * risk.p;
       none_failed *= 1 - risk.p;
       if (mass * first_to_fail <= threshold_ || questions_ >= most_questions_) {
@@ -144,14 +144,14 @@ class StateSearch {
         continue;
       }
       if (risk.what.domain && application_.links) questions_ += static_cast<std::int64_t>(application_.links->cost);
-      const Loss more = with_failure(loss, risk.what);
+      const HostLoss more = with_failure(loss, risk.what);
       sums.add(is_down(group, more) ? Sums{1, 0} : follow(group, more, i + 1, mass * first_to_fail), first_to_fail);
     }
     if (&group == &domains_) sums.add(follow_machines(loss, mass * none_failed), none_failed);
     return sums;
   }
 
-  Sums follow_machines(const Loss& loss, double mass) {
+  Sums follow_machines(const HostLoss& loss, double mass) {
     Sums all;
     for (const PartGroup& group : machines_) {
       const Sums own = follow(group, loss, 0, mass);

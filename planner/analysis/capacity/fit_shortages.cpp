@@ -5,6 +5,8 @@
 //
 // Every placement is also a flow, so a shortage is a proof. The converse does not hold: a flow can split tasks and
 // covers one resource at a time.
+// Resources are counted in the largest unit that divides every reservation: if all tasks reserve 2 CPUs, a node with 3
+// has 2.
 #include <algorithm>
 #include <map>
 #include <numeric>

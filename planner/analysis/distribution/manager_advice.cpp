@@ -84,10 +84,11 @@ std::set<model::NodeIndex> nodes_in_use(const application::Application& applicat
   std::set<model::NodeIndex> nodes;
   for (const application::Part& part : application.parts) {
     if (part.kind == application::Kind::swarm || !part.checked()) continue;
-    const bool bound = part.kind == application::Kind::quorum || part.tie == application::Tie::data;
-    if (!application::is_determined(application, part) || (!bound && part.fatal_nodes.empty())) continue;
-    for (const application::SpotIndex spot : application::member_spots(application, part))
-      if (const auto node = application.spots[spot].node) nodes.insert(*node);
+    const bool bound =
+        part.kind == application::Kind::quorum || part.service.restart_blocker == application::RestartBlocker::data;
+    if (!application::is_determined(application, part) || (!bound && part.fatal.nodes.empty())) continue;
+    for (const application::HostIndex host : application::member_hosts(application, part))
+      if (const auto node = application.hosts[host].node) nodes.insert(*node);
   }
   return nodes;
 }

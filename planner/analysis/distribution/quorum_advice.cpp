@@ -13,7 +13,7 @@ namespace {
 constexpr int kMostSpreadEvenly = 9;
 
 Size size_of_quorum(const model::DataQuorum& stated, const application::Part& part) {
-  if (part.members > part.needs) return {part.members, part.needs};
+  if (part.members.total > part.members.needs) return {part.members.total, part.members.needs};
   const int needs = std::max({2, stated.needs.value_or(0), stated.at_least.value_or(0)});
   return {2 * needs - 1, needs};
 }
@@ -22,23 +22,23 @@ Size size_of_quorum(const model::DataQuorum& stated, const application::Part& pa
 Seating quorum_seating(const model::Cluster& cluster, const application::Application& application,
                        const QuorumRoom& room, bool tasks) {
   const model::Topology& topology = cluster.topology;
-  const std::vector<application::SpotIndex>& members = room.members;
+  const std::vector<application::HostIndex>& members = room.members;
   std::set<const model::Pool*> holding;
   std::vector<model::PlaceIndex> outside;
-  for (const application::SpotIndex index : members) {
-    const application::Spot& spot = application.spots[index];
-    if (spot.node)
-      holding.insert(&topology.pools[*spot.pool]);
+  for (const application::HostIndex index : members) {
+    const application::MemberHost& host = application.hosts[index];
+    if (host.node)
+      holding.insert(&topology.pools[*host.pool]);
     else
-      outside.push_back(spot.place);
+      outside.push_back(host.place);
   }
   const auto usable = [&](const model::Pool& pool) {
     return holding.contains(&pool) || room.pools.contains(model::PoolIndex(&pool - &*topology.pools.begin()));
   };
   Seating seating = seats_of(cluster, usable, outside);
-  for (const application::SpotIndex index : members) {
-    const application::Spot& spot = application.spots[index];
-    add_member(seating, spot.node ? seating.seat_of[*spot.node] : seating.seat_outside.at(spot.place), true);
+  for (const application::HostIndex index : members) {
+    const application::MemberHost& host = application.hosts[index];
+    add_member(seating, host.node ? seating.seat_of[*host.node] : seating.seat_outside.at(host.place), true);
   }
   for (std::size_t i = 0; i < seating.places.size(); ++i) {
     Seat& seat = seating.problem.seats[i];
@@ -83,28 +83,28 @@ QuorumRoom room_of_quorum(const model::Cluster& cluster, const stackfile::SwarmN
   for (const application::Part& each : application.parts)
     if ((all_known ? &each == &part : each.is_member() && each.quorum == part.quorum) && each.checked() &&
         application::is_determined(application, each))
-      std::ranges::copy(application::member_spots(application, each), std::back_inserter(room.members));
+      std::ranges::copy(application::member_hosts(application, each), std::back_inserter(room.members));
   return room;
 }
 
 std::optional<QuorumAdvice> advise_on_quorum(const model::Cluster& cluster, const application::Application& application,
                                              const application::Verdict& verdict, const application::Part& part,
                                              const QuorumRoom& room) {
-  if (!part.checked() || part.unseen > 0) return std::nullopt;
+  if (!part.checked() || part.members.unseen > 0) return std::nullopt;
   const model::DataQuorum& stated = cluster.quorums[*part.quorum];
   const Size size = size_of_quorum(stated, part);
   if (size.members > kMostMembers) return std::nullopt;
   Seating seating = quorum_seating(cluster, application, room, !stated.services.empty());
   seating.problem.sizes = {size};
   seating.problem.even = size.members <= kMostSpreadEvenly;
-  if (part.assumed) seating.problem.goals.clear();
+  if (part.basis.assumed) seating.problem.goals.clear();
   for (const model::SurvivalGoal& goal :
        part.required ? cluster.goals.application : std::vector<model::SurvivalGoal>()) {
     seating.problem.goals.push_back(goal_of(cluster.topology, goal));
     seating.problem.goals.back().name = "application." + goal.losses.front().first;
   }
-  Advice advice = advise(seating, cluster, {part.members, part.needs});
-  advice.now.fatal = part.fatal;
+  Advice advice = advise(seating, cluster, {part.members.total, part.members.needs});
+  advice.now.fatal = part.fatal.domains;
   if (advice.obstacle && advice.obstacle->kind == Obstacle::Kind::few_nodes) advice.best = advice.now;
   for (const application::MissedGoal& missed : verdict.missed_survival)
     if (missed.hit.part == &part) advice.now.missed_goals.push_back(seating.problem.goals[missed.goal].name);

@@ -12,7 +12,7 @@ namespace planner::distribution {
 
 /// Where members are, and where they may go.
 struct QuorumRoom {
-  std::vector<application::SpotIndex> members;  // those whose places are known
+  std::vector<application::HostIndex> members;  // those whose places are known
   std::set<model::PoolIndex> pools;
   bool grows = false;  // a place may get more members than it has nodes
 };

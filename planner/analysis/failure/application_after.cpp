@@ -7,8 +7,8 @@
 #include <set>
 
 #include "planner/analysis/application/dependencies.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_words.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/failover.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/analysis/links/tunnel_ways.hpp"
@@ -22,8 +22,8 @@ namespace {
 std::optional<application::Partition> partition_after(const model::Cluster& cluster, const links::SiteMap& map,
                                                       const application::Application& parts, const Failure& failure) {
   std::vector<model::PlaceIndex> also;
-  for (const application::Spot& spot : parts.spots)
-    if (!spot.down && (also.empty() || also.back() != spot.place)) also.push_back(spot.place);
+  for (const application::MemberHost& host : parts.hosts)
+    if (!host.down && (also.empty() || also.back() != host.place)) also.push_back(host.place);
   std::erase_if(also, [&](model::PlaceIndex place) { return is_lost(cluster.topology, failure, place); });
   Reachability reached = reachability(cluster, map, failure, also);
   const auto reaches_all = [](const std::vector<bool>& row) { return std::ranges::find(row, false) == row.end(); };
@@ -42,17 +42,17 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
   layout->network = cluster.network;
   layout->links = cluster.links;
   const auto links = std::make_shared<application::Links>();
-  links->cost = parts.spots.size() + cluster.links.size();
+  links->cost = parts.hosts.size() + cluster.links.size();
   links->find = [layout, map = sites_of(cluster), none = read_failure(cluster.topology, {}).failure](
-                    const application::Application& all, const application::Loss& loss) {
+                    const application::Application& all, const application::HostLoss& loss) {
     Failure failure = none;
     failure.places = loss.places;
-    for (const application::SpotRun& run : loss.down)
-      for (application::SpotIndex each = run.first; each < run.end; ++each) {
-        const application::Spot& spot = all.spots[each];
-        if (spot.node) failure.down[*spot.node] = true;
-        if (!spot.node && spot.pool && is_lost(layout->topology, failure, spot.place))
-          failure.down_pools[*spot.pool] = true;
+    for (const application::HostRun& run : loss.down)
+      for (application::HostIndex each = run.first; each < run.end; ++each) {
+        const application::MemberHost& host = all.hosts[each];
+        if (host.node) failure.down[*host.node] = true;
+        if (!host.node && host.pool && is_lost(layout->topology, failure, host.place))
+          failure.down_pools[*host.pool] = true;
       }
     return partition_after(*layout, map, all, failure);
   };
@@ -64,7 +64,7 @@ std::shared_ptr<application::Links> links_of(const model::Cluster& cluster, cons
     if (way.to.size() > 1) passed.insert(way.through);
   for (const int region : passed)
     if (const std::optional<model::NodeIndex> relay = links::relay_of(cluster.topology, ways.regions[at(region)]))
-      links->relays.push_back(application::spot_of(*relay));
+      links->relays.push_back(application::host_of(*relay));
   return links;
 }
 
@@ -85,17 +85,17 @@ void break_goals(const model::Cluster& cluster, const application::Application& 
   failure.cuts.clear();
   failure.drained.assign(failure.drained.size(), false);
   failure.drained_pools.assign(failure.drained_pools.size(), false);
-  const application::Loss loss = loss_of(cluster, parts, failure);
+  const application::HostLoss loss = loss_of(cluster, parts, failure);
   std::string quorum_lost, part_lost;
   for (const application::Part& part : parts.parts) {
-    const application::Hit hit{&part, application::outcome_of(parts, part, loss)};
+    const application::PartOutcome hit{&part, application::outcome_of(parts, part, loss)};
     if (!part.is_guarded() || hit.outcome.promised() || hit.outcome.through) continue;
     if (part_lost.empty() && part.required)
       part_lost = fmt::format("the goal covers this loss, but {} {}", application::part_name(part),
                               hit.outcome.by_choice() ? "may stop"
                               : hit.outcome.stops()   ? "stops"
                                                       : "is not known to keep working");
-    if (quorum_lost.empty() && part.kind == application::Kind::quorum && !part.assumed && hit.outcome.stops())
+    if (quorum_lost.empty() && part.kind == application::Kind::quorum && !part.basis.assumed && hit.outcome.stops())
       quorum_lost = fmt::format("the goal covers this loss, but {} loses its quorum", part.id);
   }
   for (std::size_t i = 0; i < cluster.goals.survive.size() && !quorum_lost.empty(); ++i) {
@@ -125,12 +125,12 @@ application::Application find_application(const model::Cluster& cluster, const s
   return parts;
 }
 
-application::Loss loss_of(const model::Cluster& cluster, const application::Application& application,
-                          const Failure& failure) {
+application::HostLoss loss_of(const model::Cluster& cluster, const application::Application& application,
+                              const Failure& failure) {
   const model::Topology& topology = cluster.topology;
-  application::Loss loss =
+  application::HostLoss loss =
       application::loss_of(application, topology, failure.down, failure.down_pools, failure.places);
-  const application::Loss drained =
+  const application::HostLoss drained =
       application::loss_of(application, topology, failure.drained, failure.drained_pools, {});
   loss.without_tasks = application::united(loss.down, drained.down);
   if (failure.cuts.empty()) return application::with_links(application, std::move(loss));
@@ -141,12 +141,12 @@ application::Loss loss_of(const model::Cluster& cluster, const application::Appl
 
 void add_application(const model::Cluster& cluster, const application::Application& application, const Failure& failure,
                      Simulation& simulation) {
-  const application::Loss loss = loss_of(cluster, application, failure);
+  const application::HostLoss loss = loss_of(cluster, application, failure);
   for (const application::Part& part : application.parts) {
     const application::Outcome outcome = application::outcome_of(application, part, loss);
-    if (part.kind == application::Kind::quorum && part.checked() && !part.suspected)
+    if (part.kind == application::Kind::quorum && part.checked() && !part.doubts.suspected)
       simulation.quorums.push_back(
-          {part.id, part.members, outcome.left, part.needs, !outcome.stops(), simulation.parts.size()});
+          {part.id, part.members.total, outcome.left, part.members.needs, !outcome.stops(), simulation.parts.size()});
     simulation.parts.push_back(outcome);
     simulation.data_lost.emplace_back();
     if (application::has_data(cluster, part))

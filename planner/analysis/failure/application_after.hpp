@@ -11,8 +11,8 @@ application::Application find_application(const model::Cluster& cluster, const s
                                           application::Placed placed = application::Placed::as_seen);
 
 /// With the partition that the failure causes.
-application::Loss loss_of(const model::Cluster& cluster, const application::Application& application,
-                          const Failure& failure);
+application::HostLoss loss_of(const model::Cluster& cluster, const application::Application& application,
+                              const Failure& failure);
 
 /// Fills in what the simulation says about the application, and breaks the goals that cover the loss.
 void add_application(const model::Cluster& cluster, const application::Application& application, const Failure& failure,

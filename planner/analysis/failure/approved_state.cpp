@@ -72,8 +72,9 @@ class StateFinder {
   const model::DataQuorum* known_quorum(const Part& part) const {
     return part.quorum && !cluster_.quorums[*part.quorum].suspected ? &cluster_.quorums[*part.quorum] : nullptr;
   }
-  std::optional<Hold> hold_by(const model::Service& service, const std::vector<docker::Constraint>& constraints);
-  std::optional<Hold> hold_of(const model::Service& service);
+  std::optional<PinnedPlacement> pinning_by(const model::Service& service,
+                                            const std::vector<docker::Constraint>& constraints);
+  std::optional<PinnedPlacement> pinning_of(const model::Service& service);
   bool finds_other_node(const model::Service& service, const Part& part);
   void add_update_policy(const model::Service& service, const Part& part, ApprovedService& approved) const;
   ApprovedService approve(const model::Service& service, const Part& part);
@@ -84,46 +85,48 @@ class StateFinder {
   const stackfile::Stack& stack_;
   const application::Application& application_;
   stackfile::EligibleNodes nodes_;
-  std::map<std::string, const Part*> parts_;        // by the declared name
-  std::map<std::string, std::vector<Seat>> seats_;  // the same
-  std::set<std::string> suspected_, sealed_;        // the same
+  std::map<std::string, const Part*> parts_;                  // by the declared name
+  std::map<std::string, std::vector<ApprovedMember>> seats_;  // the same
+  std::set<std::string> suspected_, sealed_;                  // the same
 };
 
 /// Labels that the input does not show are taken to be on as many nodes as there are replicas. The script counts them.
-std::optional<Hold> StateFinder::hold_by(const model::Service& service,
-                                         const std::vector<docker::Constraint>& constraints) {
-  Hold hold{0, {}};
+std::optional<PinnedPlacement> StateFinder::pinning_by(const model::Service& service,
+                                                       const std::vector<docker::Constraint>& constraints) {
+  PinnedPlacement pinning{0, {}};
   model::Service asking;
   for (const docker::Constraint& constraint : constraints) {
-    hold.settings.push_back(setting_of(constraint));
-    asking.constraints.emplace_back(hold.settings.back());
+    pinning.settings.push_back(setting_of(constraint));
+    asking.constraints.emplace_back(pinning.settings.back());
     const std::string key = text::lower_case(constraint.key);
-    if (constraint.equal && (key == "node.id" || key == "node.hostname")) return Hold{1, {hold.settings.back()}};
+    if (constraint.equal && (key == "node.id" || key == "node.hostname"))
+      return PinnedPlacement{1, {pinning.settings.back()}};
   }
   const stackfile::Eligible& eligible = nodes_.of(asking);
   for (const stackfile::NodeRun& run : eligible.runs) {
     const model::Pool& pool = cluster_.topology.pools[run.pool];
     if (pool.scaling) return std::nullopt;
-    if (pool.availability != model::Availability::drain) hold.nodes += run.count;
+    if (pool.availability != model::Availability::drain) pinning.nodes += run.count;
   }
-  if (!eligible.unseen.empty()) hold.nodes = std::min(hold.nodes, service.count());
-  if (has_room_on(service, hold.nodes)) return std::nullopt;
-  if (hold.nodes > 1) hold.settings.push_back(fmt::format("replicas={}", service.count()));
-  if (hold.nodes > 1 && application::host_port_of(service).empty())
-    hold.settings.push_back(fmt::format("max={}", tasks_per_node(service)));
-  hold.nodes = std::max(hold.nodes, 1);
-  return hold;
+  if (!eligible.unseen.empty()) pinning.nodes = std::min(pinning.nodes, service.count());
+  if (has_room_on(service, pinning.nodes)) return std::nullopt;
+  if (pinning.nodes > 1) pinning.settings.push_back(fmt::format("replicas={}", service.count()));
+  if (pinning.nodes > 1 && application::host_port_of(service).empty())
+    pinning.settings.push_back(fmt::format("max={}", tasks_per_node(service)));
+  pinning.nodes = std::max(pinning.nodes, 1);
+  return pinning;
 }
 
 /// One constraint is better than all: the running service may lack those that a plan adds.
-std::optional<Hold> StateFinder::hold_of(const model::Service& service) {
+std::optional<PinnedPlacement> StateFinder::pinning_of(const model::Service& service) {
   if (service.listed || service.is_global()) return std::nullopt;
   std::vector<docker::Constraint> constraints = docker::read_placement(service.constraints).constraints;
   std::erase_if(constraints, [](const docker::Constraint& each) { return !is_visible(each); });
   for (const docker::Constraint& constraint : constraints)
-    if (std::optional<Hold> hold = hold_by(service, {constraint}); hold && !cluster_.topology.labels_unknown)
-      return hold;
-  return hold_by(service, constraints);
+    if (std::optional<PinnedPlacement> pinning = pinning_by(service, {constraint});
+        pinning && !cluster_.topology.labels_unknown)
+      return pinning;
+  return pinning_by(service, constraints);
 }
 
 bool StateFinder::finds_other_node(const model::Service& service, const Part& part) {
@@ -133,7 +136,7 @@ bool StateFinder::finds_other_node(const model::Service& service, const Part& pa
     if (const model::Pool& pool = cluster_.topology.pools[run.pool];
         pool.availability == model::Availability::active && !pool.down)
       open += run.count;
-  for (const application::Group& group : part.groups)
+  for (const application::Group& group : part.members.groups)
     if (const std::optional<application::Room>& room = group.room)
       open = std::min(open, static_cast<int>(std::max(std::ssize(application_.sets[room->open]) - room->full,
                                                       std::ssize(application_.sets[room->safe]))));
@@ -146,32 +149,35 @@ void StateFinder::add_update_policy(const model::Service& service, const Part& p
   const bool planned = !cluster_.live && !cluster_.as_written;
   approved.checked = stackfile::has_health_check(service);
   approved.delay_s = stackfile::delay_of(planned ? stackfile::update_policy(service) : service.update);
-  const bool one_at_a_time = part.data.held || (part.store && part.data.reach != stackfile::Reach::none);
+  const bool one_at_a_time =
+      part.service.data.held || (part.service.store && part.service.data.reach != stackfile::Reach::none);
   approved.starts_first =
       approved.updatable && approved.replicas == 1 && service.update_order() == "start-first" && !one_at_a_time;
 }
 
 ApprovedService StateFinder::approve(const model::Service& service, const Part& part) {
   const model::DataQuorum* quorum = known_quorum(part);
-  const bool votes = quorum != nullptr && quorum->has_own_seats();
+  const bool votes = quorum != nullptr && quorum->counts_members();
   ApprovedService approved{
       .name = service.name, .replicas = service.is_global() ? 0 : service.count(), .global = service.is_global()};
   if (part.optional == model::Optional::job)
-    approved.need = Need::job;
+    approved.requirement = ServiceRequirement::job;
   else if ((quorum != nullptr && !part.required) || service.per_place)
-    approved.need = Need::member;
+    approved.requirement = ServiceRequirement::member;
   else if (part.optional == model::Optional::declared)
-    approved.need = Need::optional;
+    approved.requirement = ServiceRequirement::optional;
   approved.has_data = !service.listed && application::may_leave_data(part);
-  const bool keeps_vote = approved.replicas == 1 && part.data.reach != stackfile::Reach::none && !service.listed;
+  const bool keeps_vote =
+      approved.replicas == 1 && part.service.data.reach != stackfile::Reach::none && !service.listed;
   if (!approved.has_data && (!votes || keeps_vote))
     approved.mounts = writable_mounts(service);
   else
-    approved.hold = hold_of(service);
-  approved.interchangeable = approved.mounts && !votes && !approved.global && approved.need != Need::job &&
-                             !suspected_.contains(part.id) && !sealed_.contains(part.id);
+    approved.pinning = pinning_of(service);
+  approved.interchangeable = approved.mounts && !votes && !approved.global &&
+                             approved.requirement != ServiceRequirement::job && !suspected_.contains(part.id) &&
+                             !sealed_.contains(part.id);
   approved.updatable = approved.interchangeable && finds_other_node(service, part);
-  if (approved.global || approved.need == Need::job) return approved;
+  if (approved.global || approved.requirement == ServiceRequirement::job) return approved;
   add_update_policy(service, part, approved);
   approved.no_restarts = service.restart_condition() == "none";
   approved.few_restarts = approved.no_restarts || (service.restart && service.restart->max_attempts.value_or(0) > 0);
@@ -180,28 +186,30 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
 
 /// A member counts only where its data is. Where that is not known, it counts if it cannot have moved.
 void StateFinder::add_seats(const ApprovedService& service, const Part& part, bool split) {
-  std::vector<Seat>& seats = seats_[part.id];
-  const Seat unplaced{service.name, {}, !service.strays()};
+  std::vector<ApprovedMember>& members = seats_[part.id];
+  const ApprovedMember unplaced{service.name, {}, !service.strays()};
   if (split || service.mounts || !part.checked() || !application::is_determined(application_, part)) {
-    seats.insert(seats.end(), at(service.global ? std::max(part.members, 1) : service.replicas), unplaced);
+    members.insert(members.end(), at(service.global ? std::max(part.members.total, 1) : service.replicas), unplaced);
     return;
   }
-  for (const application::SpotIndex spot : application::member_spots(application_, part))
-    seats.push_back(application_.spots[spot].node ? Seat{service.name, application_.spots[spot].node} : unplaced);
+  for (const application::HostIndex host : application::member_hosts(application_, part))
+    members.push_back(application_.hosts[host].node ? ApprovedMember{service.name, application_.hosts[host].node}
+                                                    : unplaced);
 }
 
 /// If its settings leave a doubt, no member may stop.
 ApprovedQuorum StateFinder::approve(const Part& quorum) {
   const model::DataQuorum& declared = cluster_.quorums[*quorum.quorum];
-  ApprovedQuorum approved{quorum.id, (declared.doubt.empty() ? quorum.needs : quorum.members) - quorum.unseen};
+  ApprovedQuorum approved{
+      quorum.id, (declared.doubt.empty() ? quorum.members.needs : quorum.members.total) - quorum.members.unseen};
   for (const std::string& name : declared.services) {
-    std::ranges::copy(seats_[name], std::back_inserter(approved.seats));
+    std::ranges::copy(seats_[name], std::back_inserter(approved.members));
     approved.unwatched = approved.unwatched || sealed_.contains(name);
   }
   for (const model::OutsideMember& member : declared.members) {
     const model::Topology& topology = cluster_.topology;
     if (member.node && topology.pools[topology.nodes[*member.node].pool].in_swarm) {
-      approved.seats.push_back({"", member.node});
+      approved.members.push_back({"", member.node});
       approved.unwatched = true;
     } else {
       --approved.keep;
@@ -223,7 +231,7 @@ ApprovedState StateFinder::find() {
   }
   for (const Part& part : application_.parts)
     if (part.kind == application::Kind::quorum && known_quorum(part) != nullptr)
-      if (ApprovedQuorum quorum = approve(part); !quorum.seats.empty()) state.quorums.push_back(std::move(quorum));
+      if (ApprovedQuorum quorum = approve(part); !quorum.members.empty()) state.quorums.push_back(std::move(quorum));
   for (const std::string& name : split) state.quorums.push_back({name, 1, seats_[name]});
   return state;
 }

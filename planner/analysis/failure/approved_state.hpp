@@ -12,7 +12,7 @@
 namespace planner::failure {
 
 /// What a step must leave of a service.
-enum class Need {
+enum class ServiceRequirement {
   needed,    // a running replica, and all of them before and after
   member,    // all of its tasks before and after; its quorum says how many meanwhile
   job,       // a task that runs now
@@ -20,19 +20,19 @@ enum class Need {
 };
 
 /// Why the tasks of a service wait for their node: at most `nodes` nodes meet its settings, and these are full.
-struct Hold {
+struct PinnedPlacement {
   int nodes = 1;
   std::vector<std::string> settings;  // "node.labels.db==true", "max=1", "replicas=3"
 };
 
 struct ApprovedService {
   std::string name;  // in the stack
-  Need need = Need::needed;
+  ServiceRequirement requirement = ServiceRequirement::needed;
   int replicas = 0;  // 0 for a global service
   /// Its writable mounts, as "volume:/data", if a task may move with them. Nullopt if it would leave its data behind,
   /// or its place in a quorum.
   std::optional<std::vector<std::string>> mounts = {};
-  std::optional<Hold> hold = {};  // only if it may not move
+  std::optional<PinnedPlacement> pinning = {};  // only if it may not move
   bool global = false;
   bool has_data = false;         // that stays on its node, or may
   bool interchangeable = false;  // a forced update may replace its tasks
@@ -47,20 +47,21 @@ struct ApprovedService {
   bool waits_for_tasks() const { return checked || (delay_s > 0 && replicas > 1); }
 
   /// A drain may start a task on a node where it lacks something.
-  bool strays() const { return !mounts && !hold && !global; }
+  bool strays() const { return !mounts && !pinning && !global; }
 };
 
 /// Where a member counts.
-struct Seat {
+struct ApprovedMember {
   std::string service;                        // in the stack; empty: the member runs on the node itself
-  std::optional<model::NodeIndex> node = {};  // nullopt: see `anywhere`
-  bool anywhere = false;                      // false: it counts only on a node that is not known, and so never
+  std::optional<model::NodeIndex> node = {};  // it counts only there
+  /// Without `node`: whether it counts on any node. If not, it has one node that is not known, so it never counts.
+  bool anywhere = false;
 };
 
 struct ApprovedQuorum {
   std::string id;
-  int keep = 0;  // of the seats; members outside the Swarm are taken to be up
-  std::vector<Seat> seats = {};
+  int keep = 0;  // of `members`; members outside the Swarm are taken to be up
+  std::vector<ApprovedMember> members = {};
   bool unwatched = false;  // Swarm does not show when a member works again: it runs on a host, or starts sealed
 };
 

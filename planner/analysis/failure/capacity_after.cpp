@@ -10,15 +10,15 @@ namespace planner::failure {
 namespace {
 
 /// The lost nodes on which services may run. Other nodes do not affect capacity goals.
-struct Taken {
+struct LostCapacity {
   std::vector<model::NodeIndex> nodes;
   std::vector<model::PlaceIndex> places;  // of pools that scale by themselves
 };
 
-Taken taken_by(const model::Topology& topology, const capacity::CapacityModel& model,
-               const IndexedVector<model::NodeIndex, bool>& down,
-               const IndexedVector<model::PoolIndex, bool>& down_pools) {
-  Taken taken;
+LostCapacity taken_by(const model::Topology& topology, const capacity::CapacityModel& model,
+                      const IndexedVector<model::NodeIndex, bool>& down,
+                      const IndexedVector<model::PoolIndex, bool>& down_pools) {
+  LostCapacity taken;
   for (const capacity::NodeRun& run : model.runs) {
     const model::Pool& pool = topology.pools[run.pool];
     if (pool.scaling && pool.scaling->min > 0 && down_pools[run.pool]) taken.places.push_back(pool.place);
@@ -56,7 +56,7 @@ std::vector<CapacityGoalAfter> capacity_goals_after(const model::Cluster& cluste
   const std::optional<capacity::CapacityAfter> after =
       capacity::capacity_after(cluster, stack, down, failure.down_pools);
   if (!after || after->fits == capacity::Fits::unknown) return {};
-  const Taken taken = taken_by(cluster.topology, *model, down, failure.down_pools);
+  const LostCapacity taken = taken_by(cluster.topology, *model, down, failure.down_pools);
   std::vector<CapacityGoalAfter> goals;
   for (const model::CapacityGoal& goal : cluster.goals.capacity) {
     const model::SurvivalGoal loss{{{goal.level, goal.count}}, false, goal.where};

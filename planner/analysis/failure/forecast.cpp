@@ -230,7 +230,7 @@ const model::DataQuorum* quorum_of(const model::Cluster& cluster, const model::S
     const auto keeps_data = [&] {
       return stackfile::DataPlaces(cluster.objects.volumes, cluster.shared).of(service).may_stay_behind();
     };
-    return quorum.suspected ? !keeps_data() : quorum.has_own_seats();
+    return quorum.suspected ? !keeps_data() : quorum.counts_members();
   });
   return found == cluster.quorums.end() ? nullptr : &*found;
 }

@@ -51,10 +51,11 @@ struct ZoneBatches {
   bool takes_one_member_each(std::span<const model::NodeIndex> nodes) const {
     const application::Application& all = needs.application();
     if (application::find_part(all, application::Kind::quorum) == nullptr) return true;
-    const application::Loss loss = needs.loss_with(nodes);
+    const application::HostLoss loss = needs.loss_with(nodes);
     const application::LossJudge judge(all, loss);
     return std::ranges::none_of(all.parts, [&](const application::Part& part) {
-      return part.kind == application::Kind::quorum && part.checked() && judge.outcome_of(part).left < part.up - 1;
+      return part.kind == application::Kind::quorum && part.checked() &&
+             judge.outcome_of(part).left < part.members.up - 1;
     });
   }
 

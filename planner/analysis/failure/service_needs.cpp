@@ -6,8 +6,8 @@
 #include <set>
 #include <tuple>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_words.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/failure/promise.hpp"
 
@@ -29,8 +29,9 @@ State state_of(const application::Outcome& outcome) {
 
 /// True if it makes no difference on which of its nodes the one task runs.
 bool moves_freely(const Part& part) {
-  return part.members == 1 && part.groups.size() == 1 && !part.if_restarted && part.groups.front().restarts_on &&
-         !part.groups.front().room && part.groups.front().attempts == 0;
+  return part.members.total == 1 && part.members.groups.size() == 1 && !part.doubts.if_restarted &&
+         part.members.groups.front().restarts_on && !part.members.groups.front().room &&
+         part.members.groups.front().attempts == 0;
 }
 
 }  // namespace
@@ -72,24 +73,27 @@ void ServiceNeeds::expect_moves() {
 void ServiceNeeds::add_view(application::Placed placed) {
   const bool first = views_.empty();
   View& view = views_.emplace_back(View{find_application(cluster_, stack_, placed)});
-  for (Part& part : view.parts.parts) part.includes.clear();  // the proxies are needs of their own
-  const application::Loss before = loss_of(cluster_, view.parts, failed_);
+  for (Part& part : view.parts.parts) part.dependencies.includes.clear();  // the proxies are needs of their own
+  const application::HostLoss before = loss_of(cluster_, view.parts, failed_);
   if (first) lost_before_ = before;
   const std::vector<std::size_t> alike = application::first_alike(view.parts);
   std::map<std::tuple<std::size_t, bool, bool>, std::size_t> known;
   for (std::size_t index = 0; index < alike.size(); ++index) {
     const Part& part = view.parts.parts[index];
-    if (!part.is_guarded() || part.kind == Kind::swarm || (part.checked() && part.needs == 0)) continue;
+    if (!part.is_guarded() || part.kind == Kind::swarm || (part.checked() && part.members.needs == 0)) continue;
     // A task that Swarm cannot restart matters where it runs now.
-    if (!first && (!part.checked() || (part.members == 1 && part.tie != application::Tie::none))) continue;
-    const State now = part.gap == application::Gap::unknown ? State::works  // but it may be on any node
-                                                            : state_of(outcome_of(view.parts, part, before));
-    const bool may_pause = (part.kind == Kind::service && part.members == 1) || part.fails_over();
+    if (!first && (!part.checked() ||
+                   (part.members.total == 1 && part.service.restart_blocker != application::RestartBlocker::none)))
+      continue;
+    const State now = part.basis.coverage == application::Coverage::unknown
+                          ? State::works  // but it may be on any node
+                          : state_of(outcome_of(view.parts, part, before));
+    const bool may_pause = (part.kind == Kind::service && part.members.total == 1) || part.fails_over();
     const State wanted = may_pause ? State::recovers : State::works;
     if (now > wanted && first)
       missed_.push_back((part.kind == Kind::quorum ? "the quorum of " : "the availability of ") + part_name(part));
     if (now > State::unknown) continue;
-    const auto [found, fresh] = known.try_emplace({alike[index], part.assumed, part.required}, view.needs.size());
+    const auto [found, fresh] = known.try_emplace({alike[index], part.basis.assumed, part.required}, view.needs.size());
     if (fresh) view.needs.push_back({{}, std::max(now, wanted)});
     view.needs[found->second].parts.push_back(index);
     if (fresh && first) add_goals(view, before, view.needs.back());
@@ -97,7 +101,7 @@ void ServiceNeeds::add_view(application::Placed placed) {
   index_needs(view);
 }
 
-void ServiceNeeds::add_goals(const View& view, const application::Loss& before, Need& need) {
+void ServiceNeeds::add_goals(const View& view, const application::HostLoss& before, Need& need) {
   const Part& part = view.parts.parts[need.parts.front()];
   const auto add = [&](const model::SurvivalGoal& goal, const std::string& name) {
     if (application::outcome_of_any(view.parts, cluster_.topology, part, goal.losses, before).worst.promised())
@@ -106,45 +110,46 @@ void ServiceNeeds::add_goals(const View& view, const application::Loss& before, 
       add_once(missed_, name + " for " + part_name(part));
   };
   for (const model::SurvivalGoal& goal : cluster_.goals.survive)
-    if (part.kind == Kind::quorum && !part.assumed) add(goal, name_of(goal));
+    if (part.kind == Kind::quorum && !part.basis.assumed) add(goal, name_of(goal));
   for (const model::SurvivalGoal& goal : cluster_.goals.application)
     if (part.required) add(goal, application_goal_name(goal));
 }
 
-void ServiceNeeds::mark(const application::Spot& spot, int trait) {
-  if (spot.node) traits_[*spot.node].push_back(trait);
-  if (spot.node) concerned_.nodes[*spot.node] = true;
-  if (!spot.node && spot.pool) concerned_.pools[*spot.pool] = true;
+void ServiceNeeds::mark(const application::MemberHost& host, int trait) {
+  if (host.node) traits_[*host.node].push_back(trait);
+  if (host.node) concerned_.nodes[*host.node] = true;
+  if (!host.node && host.pool) concerned_.pools[*host.pool] = true;
 }
 
 void ServiceNeeds::index_needs(View& view) {
   const application::Application& all = view.parts;
-  std::set<const std::vector<application::SpotIndex>*> marked;
+  std::set<const std::vector<application::HostIndex>*> marked;
   for (std::size_t need = 0; need < view.needs.size(); ++need) {
     const Part& part = all.parts[view.needs[need].parts.front()];
     view.touched.add(all, part);
-    for (const std::vector<application::SpotIndex>* spots : application::spots_of(all, part)) {
-      if ((moves_freely(part) && spots == &part.groups.front().fixed) || !marked.insert(spots).second) continue;
-      for (const application::SpotIndex spot : *spots) mark(all.spots[spot], next_trait_);
+    for (const std::vector<application::HostIndex>* hosts : application::hosts_of(all, part)) {
+      if ((moves_freely(part) && hosts == &part.members.groups.front().fixed) || !marked.insert(hosts).second) continue;
+      for (const application::HostIndex host : *hosts) mark(all.hosts[host], next_trait_);
       ++next_trait_;
     }
-    if (part.gap != application::Gap::unknown) continue;
+    if (part.basis.coverage != application::Coverage::unknown) continue;
     concerned_.nodes.assign(concerned_.nodes.size(), true);
     concerned_.pools.assign(concerned_.pools.size(), true);
   }
   if (all.links && !view.needs.empty())
-    for (const application::SpotIndex relay : all.links->relays) mark(all.spots[relay], next_trait_++);
+    for (const application::HostIndex relay : all.links->relays) mark(all.hosts[relay], next_trait_++);
 }
 
 bool ServiceNeeds::concern(model::PlaceIndex place) const {
   const application::Application& all = application();
-  const auto is_inside = [&](const application::Spot& spot) {
-    return !spot.pool && place_inside(cluster_.topology, spot.place, place);
+  const auto is_inside = [&](const application::MemberHost& host) {
+    return !host.pool && place_inside(cluster_.topology, host.place, place);
   };
   return !views_.front().needs.empty() &&
-         (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.spots, is_inside) ||
-          std::ranges::any_of(
-              all.parts, [](const Part& part) { return part.unseen > 0 || (part.is_guarded() && !part.checked()); }));
+         (all.links || !all.maybe_in.empty() || std::ranges::any_of(all.hosts, is_inside) ||
+          std::ranges::any_of(all.parts, [](const Part& part) {
+            return part.members.unseen > 0 || (part.is_guarded() && !part.checked());
+          }));
 }
 
 std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::Stopped& stopped,
@@ -155,9 +160,9 @@ std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::S
   for (const Need& need : view.needs) {
     const Part& part = view.parts.parts[need.parts.front()];
     if (moves_freely(part) || !application::is_determined(view.parts, part)) continue;
-    spare.push_back(part.up - part.needs);
-    for (const auto& [spot, count] : application::most_on_spots(view.parts, part)) {
-      const std::optional<model::NodeIndex> node = view.parts.spots[spot].node;
+    spare.push_back(part.members.up - part.members.needs);
+    for (const auto& [host, count] : application::most_on_hosts(view.parts, part)) {
+      const std::optional<model::NodeIndex> node = view.parts.hosts[host].node;
       if (node) members[*node].emplace_back(spare.size() - 1, count);
       if (node && stopped.nodes[*node]) spare.back() -= count;
     }
@@ -172,7 +177,7 @@ std::vector<model::NodeIndex> ServiceNeeds::sparing_last_tasks(const capacity::S
 }
 
 /// Without `broken` it returns at the first part that does not.
-bool ServiceNeeds::parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const {
+bool ServiceNeeds::parts_hold(const View& view, const application::HostLoss& loss, NeedsBroken* broken) const {
   const application::LossJudge judge(view.parts, loss);
   for (const std::size_t i : view.touched.by(loss)) {
     const Need& need = view.needs[i];
@@ -191,7 +196,8 @@ bool ServiceNeeds::parts_hold(const View& view, const application::Loss& loss, N
 }
 
 /// Without `broken` it returns at the first goal that does not. A dump has no goals.
-bool ServiceNeeds::goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, NeedsBroken* broken) {
+bool ServiceNeeds::goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped,
+                              NeedsBroken* broken) {
   for (const model::CapacityGoal* goal : capacity_goals_) {
     if (room_.fits_after(stopped, *goal)) continue;
     if (broken == nullptr) return false;
@@ -209,11 +215,12 @@ bool ServiceNeeds::goals_hold(const application::Loss& loss, const capacity::Sto
   return true;
 }
 
-bool ServiceNeeds::parts_hold(const application::Loss& loss) const {
+bool ServiceNeeds::parts_hold(const application::HostLoss& loss) const {
   return std::ranges::all_of(views_, [&](const View& view) { return parts_hold(view, loss, nullptr); });
 }
 
-bool ServiceNeeds::room_and_goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, bool goals) {
+bool ServiceNeeds::room_and_goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped,
+                                       bool goals) {
   return (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
 }
 
@@ -226,20 +233,20 @@ bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
     if (stopped.pools[pool] && !before_.pools[pool]) failure.down_pools[pool] = true;
   failure.places = stopped.places;
   std::ranges::sort(failure.places);
-  const application::Loss loss = loss_of(cluster_, application(), failure);
+  const application::HostLoss loss = loss_of(cluster_, application(), failure);
   return parts_hold(loss) && room_and_goals_hold(loss, stopped, goals);
 }
 
-application::Loss ServiceNeeds::loss_with(std::span<const model::NodeIndex> nodes) const {
+application::HostLoss ServiceNeeds::loss_with(std::span<const model::NodeIndex> nodes) const {
   std::vector<application::Losable> more;
   for (const model::NodeIndex node : nodes)
-    if (!before_.nodes[node]) more.push_back({std::nullopt, application::spot_of(node)});
+    if (!before_.nodes[node]) more.push_back({std::nullopt, application::host_of(node)});
   return application::loss_of(application(), more, lost_before_);
 }
 
 bool ServiceNeeds::met_without(std::span<const model::NodeIndex> nodes, bool goals) {
   if (std::ranges::all_of(nodes, [&](model::NodeIndex node) { return before_.nodes[node]; })) return true;
-  const application::Loss loss = loss_with(nodes);
+  const application::HostLoss loss = loss_with(nodes);
   if (!parts_hold(loss)) return false;
   capacity::Stopped stopped = before_;
   for (const model::NodeIndex node : nodes) stopped.nodes[node] = true;
@@ -249,7 +256,7 @@ bool ServiceNeeds::met_without(std::span<const model::NodeIndex> nodes, bool goa
 NeedsBroken ServiceNeeds::broken(const Failure& failure) {
   NeedsBroken result;
   const capacity::Stopped stopped = without_tasks(failure);
-  const application::Loss loss = loss_of(cluster_, application(), failure);
+  const application::HostLoss loss = loss_of(cluster_, application(), failure);
   for (const View& view : views_) parts_hold(view, loss, &result);
   std::ranges::sort(result.parts, {}, &PartAtRisk::part);
   for (const PartAtRisk& each : result.parts) {
@@ -257,7 +264,7 @@ NeedsBroken ServiceNeeds::broken(const Failure& failure) {
     if (each.outcome.state == State::unknown) continue;
     result.traffic = result.traffic || part.kind == Kind::entry;
     if (part.kind == Kind::quorum) result.quorums.push_back(part.id);
-    if (part.kind == Kind::service && part.members > 1) add_once(result.interrupted, part.id);
+    if (part.kind == Kind::service && part.members.total > 1) add_once(result.interrupted, part.id);
   }
   result.room = asks_room_ && !room_.fits(stopped);
   goals_hold(loss, stopped, &result);

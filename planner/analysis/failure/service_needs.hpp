@@ -65,7 +65,7 @@ class ServiceNeeds {
   bool met(const capacity::Stopped& stopped, bool goals);
   /// The same for `before` and these nodes. If a part is the obstacle, it visits no other node.
   bool met_without(std::span<const model::NodeIndex> nodes, bool goals);
-  application::Loss loss_with(std::span<const model::NodeIndex> nodes) const;
+  application::HostLoss loss_with(std::span<const model::NodeIndex> nodes) const;
   NeedsBroken broken(const Failure& failure);
 
   const capacity::Stopped& before() const { return before_; }
@@ -91,13 +91,13 @@ class ServiceNeeds {
   };
 
   void add_view(application::Placed placed);
-  void add_goals(const View& view, const application::Loss& before, Need& need);
+  void add_goals(const View& view, const application::HostLoss& before, Need& need);
   void index_needs(View& view);
-  void mark(const application::Spot& spot, int trait);
-  bool parts_hold(const View& view, const application::Loss& loss, NeedsBroken* broken) const;
-  bool parts_hold(const application::Loss& loss) const;
-  bool room_and_goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, bool goals);
-  bool goals_hold(const application::Loss& loss, const capacity::Stopped& stopped, NeedsBroken* broken);
+  void mark(const application::MemberHost& host, int trait);
+  bool parts_hold(const View& view, const application::HostLoss& loss, NeedsBroken* broken) const;
+  bool parts_hold(const application::HostLoss& loss) const;
+  bool room_and_goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped, bool goals);
+  bool goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped, NeedsBroken* broken);
 
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
@@ -106,7 +106,7 @@ class ServiceNeeds {
   Failure failed_;
   capacity::Stopped before_, concerned_;
   std::vector<View> views_;
-  application::Loss lost_before_;  // all views have the same spots
+  application::HostLoss lost_before_;  // all views have the same hosts
   IndexedVector<model::NodeIndex, std::vector<int>> traits_;
   int next_trait_ = 0;
   std::vector<const model::CapacityGoal*> capacity_goals_;

@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
@@ -14,9 +14,9 @@
 namespace planner::fixes {
 namespace {
 
+using application::HostIndex;
 using application::Kind;
 using application::Part;
-using application::SpotIndex;
 
 constexpr std::size_t kMembersOfRecipe = 3;
 
@@ -29,17 +29,17 @@ void move_to_storage(model::Service& service) {
 }
 
 /// Three nodes that run tasks and share as few domains as they can; fewer if the layout lacks them.
-std::vector<SpotIndex> nodes_for_members(const model::Topology& topology, const application::Application& application) {
-  std::vector<SpotIndex> candidates, chosen;
+std::vector<HostIndex> nodes_for_members(const model::Topology& topology, const application::Application& application) {
+  std::vector<HostIndex> candidates, chosen;
   for (const model::NodeIndex node : topology.nodes.indices())
     if (const model::Pool& pool = topology.pools[topology.nodes[node].pool];
         pool.in_swarm && pool.availability == model::Availability::active)
-      candidates.push_back(application::spot_of(node));
+      candidates.push_back(application::host_of(node));
   std::map<model::DomainIndex, int> members_in;
-  const auto shared_domains = [&](SpotIndex spot) {
+  const auto shared_domains = [&](HostIndex host) {
     int shared = 0;
-    for (const model::DomainIndex domain : application.domains_of[spot]) shared += members_in[domain];
-    const bool is_worker = topology.pools[*application.spots[spot].pool].role == model::Role::worker;
+    for (const model::DomainIndex domain : application.domains_of[host]) shared += members_in[domain];
+    const bool is_worker = topology.pools[*application.hosts[host].pool].role == model::Role::worker;
     return std::pair(shared, !is_worker);
   };
   while (chosen.size() < kMembersOfRecipe && !candidates.empty()) {
@@ -52,29 +52,29 @@ std::vector<SpotIndex> nodes_for_members(const model::Topology& topology, const 
 }
 
 /// Keeps the name and the kind, by which its figure is looked up.
-void put_members_on(std::vector<SpotIndex> spots, const application::Application& application, Part& part) {
+void put_members_on(std::vector<HostIndex> hosts, const application::Application& application, Part& part) {
   Part placed = application::new_part(part.id, part.kind);
   placed.required = part.required;
-  application::add_fixed(application, std::move(spots), placed);
-  placed.needs = quorum::majority_of(placed.members);
+  application::add_fixed(application, std::move(hosts), placed);
+  placed.members.needs = quorum::majority_of(placed.members.total);
   part = std::move(placed);
 }
 
 /// Any machines of a zone stand for its managers. Empty if a zone has too few.
-std::vector<SpotIndex> nodes_for_managers(const model::Topology& topology, const distribution::ByZone& zones) {
-  std::map<std::string_view, std::vector<SpotIndex>> machines;  // by place; today's managers first
+std::vector<HostIndex> nodes_for_managers(const model::Topology& topology, const distribution::ByZone& zones) {
+  std::map<std::string_view, std::vector<HostIndex>> machines;  // by place; today's managers first
   for (const bool managers : {true, false})
     for (const model::NodeIndex node : topology.nodes.indices())
       if ((model::role_of(topology, node) == model::Role::manager) == managers)
         for (std::optional place = model::place_of(topology, node); place; place = topology.places[*place].parent)
-          machines[topology.places[*place].id].push_back(application::spot_of(node));
-  std::vector<SpotIndex> spots;
+          machines[topology.places[*place].id].push_back(application::host_of(node));
+  std::vector<HostIndex> hosts;
   for (const auto& [zone, count] : zones) {
-    const std::vector<SpotIndex>& own = machines[zone];
+    const std::vector<HostIndex>& own = machines[zone];
     if (std::ssize(own) < count) return {};
-    spots.insert(spots.end(), own.begin(), own.begin() + count);
+    hosts.insert(hosts.end(), own.begin(), own.begin() + count);
   }
-  return spots;
+  return hosts;
 }
 
 /// Holding a service to its data changes no figure, and the steps after it undo that.
@@ -115,10 +115,10 @@ std::optional<AvailabilityAfter> availability_after(const Judged& judged, const 
   if (same_network) application.links = judged.application.links;  // it knows the partitions already
   Part& swarm = application.parts.front();
   if (moves_managers)
-    if (std::vector<SpotIndex> spots = nodes_for_managers(cluster.topology, managers->best.zones); !spots.empty())
-      put_members_on(std::move(spots), application, swarm);
+    if (std::vector<HostIndex> hosts = nodes_for_managers(cluster.topology, managers->best.zones); !hosts.empty())
+      put_members_on(std::move(hosts), application, swarm);
 
-  const std::vector<SpotIndex> members = nodes_for_members(cluster.topology, application);
+  const std::vector<HostIndex> members = nodes_for_members(cluster.topology, application);
   for (Part& part : application.parts) {
     const auto fix = fixes.find(id_of(part));
     if (fix != fixes.end() && fix->second.replacement && members.size() == kMembersOfRecipe) {
@@ -127,8 +127,8 @@ std::optional<AvailabilityAfter> availability_after(const Judged& judged, const 
       cluster.quorums.emplace_back().has_primary = true;
       after.replicated.insert(fix->first);
     } else if (proxy && part.kind == Kind::service && part.id == cluster.services[proxy->service].name) {
-      put_members_on(application::member_spots(application, swarm), application, part);
-      part.needs = 1;
+      put_members_on(application::member_hosts(application, swarm), application, part);
+      part.members.needs = 1;
     }
   }
   after.availability = availability::find_availability(cluster, std::move(application));

@@ -35,22 +35,22 @@ std::string on_store(const Asked& asked, Fix& fix) {
 /// For a service that stops because its data stays behind; empty if its tasks may be a cluster.
 std::string on_data(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
-  if (part.hazard && part.data.staying.empty()) return "";  // the finding has the fix
-  if (part.members > 1 && part.needs == 1) return "";
-  if (!part.supplies.empty())
+  if (part.basis.hazard && part.service.data.staying.empty()) return "";  // the finding has the fix
+  if (part.members.total > 1 && part.members.needs == 1) return "";
+  if (!part.dependencies.supplies.empty())
     return fmt::format(
         "keep the images in a registry outside the Swarm. Until then, pull them on every node after each deploy, and "
         "declare {} optional if the application needs nothing else from it",
         part.id);
-  const std::string volume = part.data.unmounted && (part.held || part.members > 1)
+  const std::string volume = part.service.data.unmounted && (part.service.held || part.members.total > 1)
                                  ? fmt::format("give {} a named volume for its data", part.id)
                                  : "";
-  if (part.store && part.members > 1)
+  if (part.service.store && part.members.total > 1)
     return then(
         fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
                     part.id),
         then(volume, on_store(asked, fix)));
-  if (part.store) return then(volume, on_store(asked, fix));
+  if (part.service.store) return then(volume, on_store(asked, fix));
   fix.only_copy = fix.words.empty() && volume.empty();
   return then(volume, shared_storage_words(asked.cluster(), {part.id}));
 }
@@ -73,17 +73,17 @@ std::string on_held_volume(const Asked& asked, const stackfile::HeldVolume& volu
 std::string on_members(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::DataQuorum& quorum = asked.cluster().quorums[*part.quorum];
-  if (!part.needs_all.empty() && part.members == 1 && (quorum.has_primary || quorum.tolerates))
+  if (!part.members.needs_all.empty() && part.members.total == 1 && (quorum.has_primary || quorum.tolerates))
     return fmt::format("{}. Run a second member with the same role and a copy of the data on another node",
-                       part.needs_all);
-  if (!part.needs_all.empty())
+                       part.members.needs_all);
+  if (!part.members.needs_all.empty())
     return fmt::format(
         "it needs all its members, because {}. Give each of at least three members the same vote, and keep three "
         "copies of the data, of which a write needs two",
-        part.needs_all);
-  if (part.members <= part.needs)
+        part.members.needs_all);
+  if (part.members.total <= part.members.needs)
     return fmt::format("it needs all its members. Run it with {} members, each on a node of its own",
-                       text::number_word(std::max(3, part.needs + 1)));
+                       text::number_word(std::max(3, part.members.needs + 1)));
   const distribution::QuorumRoom room =
       distribution::room_of_quorum(asked.cluster(), asked.nodes, asked.now.application, part);
   if (room.pools.empty()) return "";
@@ -98,10 +98,10 @@ std::string on_members(const Asked& asked) {
   if (quorum.has_primary && quorum.may_be_spared)
     return "one loss may take its primary and all synchronous standbys. Run fewer members in one place, or raise "
            "synchronous_node_count";
-  const bool even = part.members % 2 == 0 && part.needs == part.members / 2 + 1;
+  const bool even = part.members.total % 2 == 0 && part.members.needs == part.members.total / 2 + 1;
   return then(distribution::obstacle_words(advised),
               even ? fmt::format("its {} members tolerate no more failures than {} would, so run an odd number",
-                                 part.members, part.members - 1)
+                                 part.members.total, part.members.total - 1)
                    : "");
 }
 
@@ -113,7 +113,7 @@ std::string reason_of(const Asked& asked) {
     return "it stops with the server of its storage. Use storage that does not depend on one node";
   if (asked.cause == Cause::volume)
     return "its members keep their cluster volumes on a lost node until you run `docker node rm --force NODE`";
-  if (part.kind == Kind::database && part.needs == 1)
+  if (part.kind == Kind::database && part.members.needs == 1)
     return "it is outside the Swarm. It needs a standby that the same loss does not take and that takes over by "
            "itself. "
            "In [database], `regions` must name its place, and `failover` must be \"automatic\"";
@@ -128,7 +128,7 @@ std::string reason_of(const Asked& asked) {
   if (part.kind == Kind::quorum) return on_members(asked);
   if (part.kind != Kind::service || part.is_hosts()) return "";
 
-  if (part.tie == application::Tie::sealed)
+  if (part.service.restart_blocker == application::RestartBlocker::sealed)
     return fmt::format("a new task of {} is sealed. Give it a seal block, so that it unseals itself, or run standbys",
                        name);
   return "";
@@ -138,29 +138,30 @@ std::string reason_of(const Asked& asked) {
 std::string open_question(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::Cluster& cluster = asked.cluster();
-  if (asked.service && part.up == 0 && !cluster.live && nodes_of(asked).empty())
+  if (asked.service && part.members.up == 0 && !cluster.live && nodes_of(asked).empty())
     return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
   const bool labels_guessed = !cluster.has_layout() || cluster.topology.labels_unknown;
-  if (asked.service && labels_guessed && asked.cause == Cause::pinned && !part.data.storage.empty())
+  if (asked.service && labels_guessed && asked.cause == Cause::pinned && !part.service.data.storage.empty())
     return fmt::format(
         "it is not known how many nodes meet the constraints of {}. Make sure that at least two do, and that they "
         "reach its "
         "storage. Then ask again with `swarmplan snapshot`, which shows their labels",
         part.id);
-  if (part.kind == Kind::quorum && part.up < part.members && cluster.live)
+  if (part.kind == Kind::quorum && part.members.up < part.members.total && cluster.live)
     return fmt::format(
         "first start the members of {0} that are down. If that is not possible, remove them from {0} "
         "before you add others",
         part.id);
-  if (part.kind == Kind::quorum && cluster.topology.labels_unknown && part.members > part.needs &&
-      part.needs_all.empty())
+  if (part.kind == Kind::quorum && cluster.topology.labels_unknown && part.members.total > part.members.needs &&
+      part.members.needs_all.empty())
     return fmt::format(
         "the list of nodes shows neither labels nor tasks, so it is not known where the members of {} are. "
         "They need {} nodes, spread over the zones. Ask again with `swarmplan snapshot`, which shows where they are",
-        part.id, text::number_word(part.members));
-  const bool lacks_attempts = asked.cause == Cause::attempts || part.tie == application::Tie::used_up;
+        part.id, text::number_word(part.members.total));
+  const bool lacks_attempts =
+      asked.cause == Cause::attempts || part.service.restart_blocker == application::RestartBlocker::used_up;
   if (asked.service && !keeps_running(asked) &&
-      (part.tie == application::Tie::no_restart ||
+      (part.service.restart_blocker == application::RestartBlocker::no_restart ||
        (lacks_attempts && cluster.services[*asked.service].restart_condition() == "on-failure")))
     return fmt::format(
         "it is not known whether {0} runs once. If it does, a restart would repeat it: {1}. If it is meant to "
@@ -178,7 +179,7 @@ std::string what_it_needs(const Asked& asked) {
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
   if (asked.cause == Cause::room)
     return "the nodes that are left may be full, so add more nodes, or lower the reservations";
-  if (asked.service && asked.part.data.may_stay_behind())
+  if (asked.service && asked.part.service.data.may_stay_behind())
     return "each of its tasks keeps its own data, so constrain them to nodes in different places. If they are a "
            "cluster, declare it with the label swarmplan.quorum";
   if (asked.cause == Cause::partition) return "it needs more links between its places and the managers";
@@ -201,15 +202,15 @@ std::string shared_storage_words(const model::Cluster& cluster, const std::vecto
 void say_what_is_left(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   const bool own_data =
-      asked.service && !part.is_member() && asked.cause != Cause::server && part.data.may_stay_behind();
+      asked.service && !part.is_member() && asked.cause != Cause::server && part.service.data.may_stay_behind();
   if (part.hindered()) {
-    fix.rest = fmt::format("fix for {}: {}", part.id, part.hazard->fix);
+    fix.rest = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);
     return;
   }
-  fix.rest =
-      asked.cause == Cause::volume && part.data.held ? on_held_volume(asked, *part.data.held) : open_question(asked);
+  fix.rest = asked.cause == Cause::volume && part.service.data.held ? on_held_volume(asked, *part.service.data.held)
+                                                                    : open_question(asked);
   if (fix.rest.empty() && own_data) fix.rest = on_data(asked, fix);
-  if (own_data && part.hazard) fix.finding = fmt::format("fix for {}: {}", part.id, part.hazard->fix);
+  if (own_data && part.basis.hazard) fix.finding = fmt::format("fix for {}: {}", part.id, part.basis.hazard->fix);
   if (!fix.rest.empty() || !fix.finding.empty()) return;
   const std::string name = application::part_name(part), further = fix.words.empty() ? "" : " any further";
   if (const std::string reason = reason_of(asked); !reason.empty())

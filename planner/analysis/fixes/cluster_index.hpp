@@ -9,7 +9,7 @@
 #include <string_view>
 #include <vector>
 
-#include "planner/analysis/fixes/standing.hpp"
+#include "planner/analysis/fixes/trial.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 

@@ -67,10 +67,10 @@ const std::vector<Recipe>& recipes() {
 /// A judged cluster with the look-ups that proposals need.
 class Base {
  public:
-  explicit Base(const Judged& judged) : Base(judged, std::make_shared<const Standing>(standing_of(judged))) {}
-  Base(const Judged& judged, std::shared_ptr<const Standing> standing)
+  explicit Base(const Judged& judged) : Base(judged, std::make_shared<const VerdictSummary>(summary_of(judged))) {}
+  Base(const Judged& judged, std::shared_ptr<const VerdictSummary> summary)
       : judged_(judged),
-        standing_(std::move(standing)),
+        summary_(std::move(summary)),
         nodes_(stackfile::swarm_nodes(judged.cluster.topology)),
         index_(judged) {
     for (const application::Part& part : judged.application.parts) parts_.emplace(id_of(part), &part);
@@ -81,9 +81,9 @@ class Base {
   }
 
   const Judged& judged() const { return judged_; }
-  const Standing& standing() const { return *standing_; }
+  const VerdictSummary& summary() const { return *summary_; }
 
-  const std::set<std::string>& losses_of(const PartId& id) const { return standing_->own_losses(id); }
+  const std::set<std::string>& losses_of(const PartId& id) const { return summary_->own_losses(id); }
 
   Asked ask(const PartId& id) const {
     const application::Part& part = *parts_.at(id);
@@ -99,7 +99,7 @@ class Base {
 
  private:
   Judged judged_;
-  std::shared_ptr<const Standing> standing_;
+  std::shared_ptr<const VerdictSummary> summary_;
   stackfile::SwarmNodes nodes_;
   ClusterIndex index_;
   std::map<PartId, const application::Part*> parts_;
@@ -119,7 +119,7 @@ class FixSearch {
   FixSearch(const Judged& judged, MakeUpNodes make_up_nodes) : first_(judged), make_up_nodes_(make_up_nodes) {
     const std::size_t size = judged.cluster.topology.nodes.size() + kSizeOfService * judged.stack.services.size();
     trials_ = std::clamp(kSizeOfAllTrials / (size + 1), kFewestTrials, kMostTrials);
-    for (const auto& [id, part] : first_.standing().parts)
+    for (const auto& [id, part] : first_.summary().parts)
       if (!part.own.empty()) fixes_[id] = {};
   }
 
@@ -130,7 +130,7 @@ class FixSearch {
     for (auto& [id, fix] : fixes_) finish(id, fix);
     // If no change helps such a part, the error of `lint` says more than the search.
     std::erase_if(fixes_, [&](const auto& each) {
-      return first_.standing().idle.contains(each.first) && each.second.gain.empty();
+      return first_.summary().idle.contains(each.first) && each.second.gain.empty();
     });
     hold_data();
     return std::move(fixes_);
@@ -139,15 +139,15 @@ class FixSearch {
   /// For an application that survives every single loss.
   Fixes shorten_outages() {
     std::vector<Proposed> batch;
-    for (const PartId& id : first_.standing().interrupted)
+    for (const PartId& id : first_.summary().interrupted)
       if (Fix fix; batch.size() < kMostPartsInTrial &&
                    (spread_over_zones(first_.ask(id), fix) || add_replica(first_.ask(id), fix)))
         batch.emplace_back(id, std::move(fix));
     Fixes fixes;
     while (!batch.empty() && fixes.empty()) {
       const std::unique_ptr<Trial> trial = trial_of(edit_of(batch));
-      const Standing after = standing_of(trial->judged());
-      if (!what_gets_worse(first_.standing(), after).empty()) break;
+      const VerdictSummary after = summary_of(trial->judged());
+      if (!what_gets_worse(first_.summary(), after).empty()) break;
       if (std::erase_if(batch, [&](const Proposed& each) { return after.interrupted.contains(each.first); }) > 0)
         continue;
       for (auto& [id, fix] : batch) {
@@ -160,10 +160,10 @@ class FixSearch {
 
  private:
   /// Many parts ask for the same new nodes. Null unless that change was judged since the last one was kept.
-  std::shared_ptr<const Standing> standing_if_tried(const Edit& edit) const {
+  std::shared_ptr<const VerdictSummary> standing_if_tried(const Edit& edit) const {
     if (!only_adds_nodes(edit)) return nullptr;
-    for (const auto& [nodes, standing] : tried_nodes_)
-      if (std::ranges::equal(nodes, edit.nodes, is_same_node)) return standing;
+    for (const auto& [nodes, summary] : tried_nodes_)
+      if (std::ranges::equal(nodes, edit.nodes, is_same_node)) return summary;
     return nullptr;
   }
 
@@ -181,7 +181,7 @@ class FixSearch {
     for (const application::Weakness& weak : base().judged().verdict.weaknesses) {
       const PartId id = id_of(*weak.hit.part);
       if (!fixes_.contains(id)) continue;
-      if (batch.size() == kMostPartsInTrial && weak.hit.part->restarts_empty) {
+      if (batch.size() == kMostPartsInTrial && weak.hit.part->service.restarts_empty) {
         batch.back().second.words =
             then(batch.back().second.words, "more services come back empty, and the next report has their constraints");
         batch.back().second.only_holds = false;
@@ -193,9 +193,9 @@ class FixSearch {
     if (batch.empty()) return;
     const std::unique_ptr<Trial> trial = trial_of(edit_of(batch));
     const Base after(trial->judged());
-    if (!what_gets_worse(base().standing(), after.standing()).empty()) return;
+    if (!what_gets_worse(base().summary(), after.summary()).empty()) return;
     for (const auto& [id, held] : batch) {
-      if (!after.ask(id).part.held) continue;
+      if (!after.ask(id).part.service.held) continue;
       Fix& fix = fixes_[id];
       fix.only_holds = held.only_holds && fix.words.empty();
       fix.only_copy = fix.only_copy && fix.only_holds;
@@ -213,7 +213,7 @@ class FixSearch {
       std::vector<Proposed> batch;
       for (const auto& [id, known] : fixes_) {
         if (base().losses_of(id).empty() || (!whole && futile_.contains({&recipe, id}))) continue;
-        if (!recipe.for_idle && first_.standing().idle.contains(id)) continue;
+        if (!recipe.for_idle && first_.summary().idle.contains(id)) continue;
         if (trials_ == 0 || batch.size() == kMostPartsInTrial) {
           untried_.insert(id);
           continue;
@@ -240,13 +240,13 @@ class FixSearch {
     --trials_;
     const Edit edit = edit_of(batch);
     std::unique_ptr<Trial> trial;
-    std::shared_ptr<const Standing> after = standing_if_tried(edit);
+    std::shared_ptr<const VerdictSummary> after = standing_if_tried(edit);
     if (!after) {
       trial = trial_of(edit);
-      after = std::make_shared<const Standing>(standing_of(trial->judged()));
+      after = std::make_shared<const VerdictSummary>(summary_of(trial->judged()));
       if (only_adds_nodes(edit)) tried_nodes_.emplace_back(edit.nodes, after);
     }
-    if (!what_gets_worse(base().standing(), *after).empty()) {
+    if (!what_gets_worse(base().summary(), *after).empty()) {
       if (batch.size() == 1) futile_.emplace(&recipe, batch.front().first);
       if (batch.size() == 1) return;
       const auto middle = batch.begin() + std::ssize(batch) / 2;
@@ -282,12 +282,12 @@ class FixSearch {
     if (fix.words.empty() && !gained.empty()) fix.words = kAsOtherParts;
     const std::size_t stopped = gained.size();
     if (!job)
-      std::erase_if(gained, [&](const auto& loss) { return base().standing().parts.at(id).unknown.contains(loss); });
+      std::erase_if(gained, [&](const auto& loss) { return base().summary().parts.at(id).unknown.contains(loss); });
     if (gained.size() < stopped)
       fix.rest =
           fmt::format("even so it is not known whether {} survives; the next report says what would settle that", name);
     if (!gained.empty() && !job) {
-      const bool needs_managers = base().standing().parts.at(id).stops != base().losses_of(id);
+      const bool needs_managers = base().summary().parts.at(id).stops != base().losses_of(id);
       fix.gain = fmt::format("{} survives the loss of {}{}", name, text::join(gained, " or "),
                              needs_managers && id.first != application::Kind::entry ? ", if the managers do" : "");
     }
@@ -304,7 +304,7 @@ class FixSearch {
   Fixes fixes_;
   std::set<std::pair<const Recipe*, PartId>> futile_;
   std::set<PartId> untried_;
-  std::vector<std::pair<std::vector<NewNode>, std::shared_ptr<const Standing>>> tried_nodes_;
+  std::vector<std::pair<std::vector<NewNode>, std::shared_ptr<const VerdictSummary>>> tried_nodes_;
   std::size_t trials_ = 0, kept_ = 0;
 };
 
@@ -326,10 +326,12 @@ std::string Fix::advice(const model::Cluster& cluster) const {
 
 Fixes find_fixes(const Judged& judged, MakeUpNodes make_up_nodes) {
   const auto is_at_risk = [](const application::Part& part) {
-    return part.kind == application::Kind::quorum && (!part.fatal.empty() || !part.fatal_nodes.empty());
+    return part.kind == application::Kind::quorum && (!part.fatal.domains.empty() || !part.fatal.nodes.empty());
   };
   const application::Verdict& verdict = judged.verdict;
-  const auto is_idle = [](const application::Part* part) { return part->gap == application::Gap::idle; };
+  const auto is_idle = [](const application::Part* part) {
+    return part->basis.coverage == application::Coverage::idle;
+  };
   if (std::ranges::none_of(verdict.stopped, is_idle) && verdict.weaknesses.empty() && verdict.missed_survival.empty() &&
       verdict.missed_application.empty() && std::ranges::none_of(judged.application.parts, is_at_risk)) {
     const auto is_interrupted = [](const auto& level) { return level.second == application::State::recovers; };

@@ -7,7 +7,7 @@
 
 #include "planner/analysis/fixes/edit.hpp"
 #include "planner/analysis/fixes/replacement.hpp"
-#include "planner/analysis/fixes/standing.hpp"
+#include "planner/analysis/fixes/trial.hpp"
 
 namespace planner::fixes {
 

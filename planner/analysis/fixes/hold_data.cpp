@@ -12,7 +12,7 @@ namespace {
 
 /// The node of its task if the input shows that, else the first that may run it.
 std::optional<model::NodeIndex> node_with_data(const Asked& asked) {
-  const std::vector<model::NodeIndex> nodes = asked.tasks_seen() ? asked.part.fatal_nodes : nodes_of(asked);
+  const std::vector<model::NodeIndex> nodes = asked.tasks_seen() ? asked.part.fatal.nodes : nodes_of(asked);
   const auto is_worker = [&](model::NodeIndex node) {
     return model::role_of(asked.topology(), node) == model::Role::worker;
   };
@@ -39,8 +39,8 @@ std::vector<std::string> readers_of_volumes(const Asked& asked, const model::Ser
 
 bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, Fix& fix) {
   const application::Part& part = asked.part;
-  if (!asked.service || !part.restarts_empty || part.held || part.members != 1 || part.is_member() ||
-      (part.data.staying.empty() && !part.data.unmounted && part.hazard))
+  if (!asked.service || !part.service.restarts_empty || part.service.held || part.members.total != 1 ||
+      part.is_member() || (part.service.data.staying.empty() && !part.service.data.unmounted && part.basis.hazard))
     return false;
   const model::Service& service = asked.cluster().services[*asked.service];
   const std::optional<model::NodeIndex> node = node_with_data(asked);
@@ -51,10 +51,10 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
     const auto found = labels.find(mount.name);
     return found != labels.end() && (!asked.tasks_seen() || found->second.nodes.front() == host);
   };
-  const auto shared = std::ranges::find_if(part.data.staying, is_labelled);
-  const bool fresh = shared == part.data.staying.end();
+  const auto shared = std::ranges::find_if(part.service.data.staying, is_labelled);
+  const bool fresh = shared == part.service.data.staying.end();
   const NodeLabel label = fresh ? NodeLabel{free_label(asked, service), "true", {host}, true} : labels.at(shared->name);
-  for (const stackfile::MountData& mount : part.data.staying)
+  for (const stackfile::MountData& mount : part.service.data.staying)
     if (mount.name != stackfile::kAnonymousVolume) labels.emplace(mount.name, label);
 
   const std::string constraint = fmt::format("node.labels.{} == true", label.key);
@@ -68,11 +68,11 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
   if (!readers.empty())
     fix.words = then(fix.words, fmt::format("give {} the same constraint, because on another node the volume is empty",
                                             text::enumerate(readers)));
-  if (part.data.unmounted)
+  if (part.service.data.unmounted)
     fix.words =
         fmt::format("give {} a named volume for its data, because each new task starts empty without one. Then {}",
                     part.id, fix.words);
-  fix.only_holds = readers.empty() && !part.data.unmounted;
+  fix.only_holds = readers.empty() && !part.service.data.unmounted;
   return true;
 }
 

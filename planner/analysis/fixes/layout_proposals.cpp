@@ -5,7 +5,7 @@
 #include <iterator>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/fixes/proposals.hpp"
 #include "planner/analysis/links/sides.hpp"
 #include "planner/analysis/links/site_map.hpp"
@@ -21,8 +21,9 @@ constexpr std::size_t kMostNewNodes = 3;
 /// Null if more machines cannot help the part, or if its machines are made up.
 const model::Pool* pool_to_copy(const Asked& asked) {
   const application::Part& part = asked.part;
-  const bool runs_anywhere = asked.service && !part.is_member() && part.tie != application::Tie::data &&
-                             part.data.reach <= stackfile::Reach::all && asked.cause != application::Cause::partition;
+  const bool runs_anywhere =
+      asked.service && !part.is_member() && part.service.restart_blocker != application::RestartBlocker::data &&
+      part.service.data.reach <= stackfile::Reach::all && asked.cause != application::Cause::partition;
   if (!asked.cluster().has_layout() || !(runs_anywhere || part.is_hosts() || part.kind == application::Kind::entry))
     return nullptr;
   const bool worker_will_do =
@@ -69,21 +70,21 @@ model::Labels labels_of_place(const model::Topology& topology, const model::Pool
 
 std::vector<model::NodeIndex> nodes_of(const Asked& asked) {
   const application::Application& all = asked.now.application;
-  std::vector<application::SpotIndex> spots;
-  const auto add = [&](const std::vector<application::SpotIndex>& more) {
-    std::vector<application::SpotIndex> both;
-    std::ranges::set_union(spots, more, std::back_inserter(both));
-    spots = std::move(both);
+  std::vector<application::HostIndex> hosts;
+  const auto add = [&](const std::vector<application::HostIndex>& more) {
+    std::vector<application::HostIndex> both;
+    std::ranges::set_union(hosts, more, std::back_inserter(both));
+    hosts = std::move(both);
   };
-  for (const application::Group& group : asked.part.groups) {
+  for (const application::Group& group : asked.part.members.groups) {
     add(group.fixed);
-    for (const application::Branch& branch : group.branches) add(all.sets[branch.spots]);
+    for (const application::Branch& branch : group.branches) add(all.sets[branch.hosts]);
     if (group.restarts_on) add(all.sets[*group.restarts_on]);
   }
-  spots.erase(std::unique(spots.begin(), spots.end()), spots.end());
+  hosts.erase(std::unique(hosts.begin(), hosts.end()), hosts.end());
   std::vector<model::NodeIndex> nodes;
-  for (const application::SpotIndex spot : spots)
-    if (const auto node = all.spots[spot].node) nodes.push_back(*node);
+  for (const application::HostIndex host : hosts)
+    if (const auto node = all.hosts[host].node) nodes.push_back(*node);
   return nodes;
 }
 
@@ -92,15 +93,15 @@ std::vector<model::NodeIndex> furthest_from(const Asked& asked, const std::vecto
   const application::Application& all = asked.now.application;
   const auto holding = [&](std::vector<model::DomainIndex> domains, model::NodeIndex node) {
     std::erase_if(domains,
-                  [&](auto each) { return !application::contains(all.in_domain[each], application::spot_of(node)); });
+                  [&](auto each) { return !application::contains(all.in_domain[each], application::host_of(node)); });
     return domains;
   };
   if (present.empty() || others.empty()) return {};
-  std::vector<model::DomainIndex> shared = all.domains_of[application::spot_of(present.front())];
+  std::vector<model::DomainIndex> shared = all.domains_of[application::host_of(present.front())];
   for (const model::NodeIndex node : present) shared = holding(std::move(shared), node);
   std::vector<model::NodeIndex> chosen;
   const auto count_shared = [&](model::NodeIndex node) {
-    const std::vector<model::DomainIndex>& own = all.domains_of[application::spot_of(node)];
+    const std::vector<model::DomainIndex>& own = all.domains_of[application::host_of(node)];
     return std::ranges::count_if(shared, [&](auto domain) { return std::ranges::binary_search(own, domain); });
   };
   while (chosen.size() < kMostNewNodes) {
@@ -128,7 +129,7 @@ std::string add_node(const Asked& asked, model::PlaceIndex place, const model::P
         model::set_label(pool.labels, key, value);
   for (const model::DomainIndex domain : where.node_count == 0
                                              ? std::vector<model::DomainIndex>()
-                                             : asked.now.application.domains_of[application::spot_of(where.first_node)])
+                                             : asked.now.application.domains_of[application::host_of(where.first_node)])
     if (!topology.domains[domain].place) node.domains.push_back(domain);
   std::set<std::string> taken;
   for (const model::Node& each : topology.nodes) taken.insert(each.id);
@@ -176,12 +177,12 @@ bool add_links(const Asked& asked, Fix& fix) {
   const auto cuts = [&](model::DomainIndex domain) {
     return application::loss_of(asked.now.application, domain).partition != nullptr;
   };
-  if (std::ranges::none_of(asked.part.fatal, cuts)) return false;
+  if (std::ranges::none_of(asked.part.fatal.domains, cuts)) return false;
   model::Cluster linked;
   linked.topology = asked.topology();
   linked.links = asked.cluster().links;
   std::vector<std::string> words;
-  for (const model::DomainIndex domain : asked.part.fatal) {
+  for (const model::DomainIndex domain : asked.part.fatal.domains) {
     if (!cuts(domain)) continue;
     const links::SiteMap map = links::map_sites(linked, {});
     links::RoutingLoss loss{std::vector<bool>(map.part_places.size(), false), {}};

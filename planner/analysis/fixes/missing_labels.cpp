@@ -63,9 +63,9 @@ std::vector<std::string> nodes_without(const model::Topology& topology, const st
 
 bool give_missing_labels(const Asked& asked, Fix& fix) {
   if (!asked.cluster().has_layout() || asked.topology().labels_unknown || asked.tasks_seen() ||
-      (asked.part.checked() && asked.part.up == asked.part.members))
+      (asked.part.checked() && asked.part.members.up == asked.part.members.total))
     return false;
-  const bool moves = asked.service && !asked.part.data.may_stay_behind();
+  const bool moves = asked.service && !asked.part.service.data.may_stay_behind();
   std::size_t next = 0;  // members take different nodes
   std::vector<std::string> words;
   for (const model::Service* service : services_of_part(asked)) {

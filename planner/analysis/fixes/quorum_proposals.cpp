@@ -30,8 +30,8 @@ struct MemberService {
 
 bool can_be_placed(const Asked& asked) {
   const application::Part& part = asked.part;
-  return part.kind == application::Kind::quorum && part.members > part.needs && !part.suspected &&
-         (part.up == part.members || !asked.cluster().live);
+  return part.kind == application::Kind::quorum && part.members.total > part.members.needs && !part.doubts.suspected &&
+         (part.members.up == part.members.total || !asked.cluster().live);
 }
 
 std::optional<QuorumAdvice> advise_in(const Asked& asked, const QuorumRoom& room) {
@@ -71,7 +71,7 @@ std::vector<std::string> choose_nodes(const Asked& asked, const QuorumRoom& room
   const std::set<model::NodeIndex> in_use = distribution::nodes_in_use(asked.now.application);
   const std::vector<model::NodeIndex> eligible = nodes_of(asked);
   const auto holds = [&](model::NodeIndex node) {
-    return std::ranges::count(room.members, application::SpotIndex(node.value())) > 0;
+    return std::ranges::count(room.members, application::HostIndex(node.value())) > 0;
   };
   std::vector<std::string> names;
   for (std::size_t seat = 0; seat < seats.seating.places.size(); ++seat) {
@@ -102,8 +102,8 @@ std::vector<MemberService> member_services(const Asked& asked) {
     if (service.per_zone || service.strict_zone || service.listed) return {};
     MemberService& member = members.emplace_back(MemberService{index, &part});
     if (part.checked() && application::is_determined(all, part))
-      for (const application::SpotIndex spot : application::member_spots(all, part))
-        if (const auto node = all.spots[spot].node) member.now.push_back(asked.topology().nodes[*node].id);
+      for (const application::HostIndex host : application::member_hosts(all, part))
+        if (const auto node = all.hosts[host].node) member.now.push_back(asked.topology().nodes[*node].id);
   }
   return members;
 }
@@ -115,7 +115,7 @@ void hand_out(std::vector<std::string> free, std::vector<MemberService>& members
       if (std::erase(free, node) > 0) member.nodes.push_back(node);
   auto next = free.begin();
   for (MemberService& member : members)
-    while (std::ssize(member.nodes) < member.part->members && next != free.end()) member.nodes.push_back(*next++);
+    while (std::ssize(member.nodes) < member.part->members.total && next != free.end()) member.nodes.push_back(*next++);
 }
 
 /// True for a constraint on a label that all these nodes meet. Without a layout, the user chooses such nodes.
@@ -135,9 +135,9 @@ bool can_stay(const Asked& asked, const model::Text& text, const std::vector<std
 bool pin(const Asked& asked, const MemberService& member, bool by_name, Edit& edit) {
   const model::Service& service = asked.cluster().services[member.index];
   const bool picked = std::ranges::any_of(service.constraints, stackfile::picks_nodes);
-  const bool apart = service.is_global() || member.part->members == 1 || service.max_per_node == 1;
+  const bool apart = service.is_global() || member.part->members.total == 1 || service.max_per_node == 1;
   if (picked && apart && !member.crowded && std::ranges::is_permutation(member.now, member.nodes) &&
-      !member.part->leaves_data)
+      !member.part->service.leaves_data)
     return false;
   ServiceEdit& change = edit.services[member.index];
   for (const model::Text& each : service.constraints)
@@ -170,7 +170,7 @@ std::string data_words(const Asked& asked, const std::vector<MemberService>& mem
         left.erase(stays);
       else
         reached.push_back(node);
-    unknown = unknown || (member.now.empty() && member.part->data.may_stay_behind());
+    unknown = unknown || (member.now.empty() && member.part->service.data.may_stay_behind());
     if (left.empty()) continue;
     moves.push_back(!asked.cluster().has_layout() ? member.part->id + " to another node"
                                                   : fmt::format("{} from {} to {}", member.part->id,
@@ -211,8 +211,8 @@ bool pin_members(const Asked& asked, Fix& fix) {
   if (!seats) return false;
   hand_out(choose_nodes(asked, room, *seats, fix.edit), members);
   // Without labels in the input, only host names let the judge see the zones.
-  const bool by_name =
-      cluster.topology.labels_unknown && members.size() == at(asked.part.members) && !asked.now.verdict.levels.empty();
+  const bool by_name = cluster.topology.labels_unknown && members.size() == at(asked.part.members.total) &&
+                       !asked.now.verdict.levels.empty();
   std::vector<std::string> held, staying;
   for (const MemberService& member : members)
     if (pin(asked, member, by_name, fix.edit))
@@ -223,7 +223,7 @@ bool pin_members(const Asked& asked, Fix& fix) {
   const std::string words =
       cluster.has_layout()
           ? fmt::format("keep the members of {} apart: constrain {}", asked.part.id,
-                        text::join(held, members.size() == at(asked.part.members) ? " and " : ", and "))
+                        text::join(held, members.size() == at(asked.part.members.total) ? " and " : ", and "))
           : fmt::format("give each member of {} a node of its own", asked.part.id);
   std::set<std::string> dropped;
   for (const auto& [index, change] : fix.edit.services)
@@ -250,11 +250,11 @@ bool move_outside_members(const Asked& asked, Fix& fix) {
   const bool on_nodes = std::ranges::all_of(quorum.members, [](const auto& each) { return each.node.has_value(); });
   distribution::Counts open = seats->advice.best.counts;
   std::vector<std::string>&names = fix.edit.members[*asked.part.quorum], left, reached;
-  for (const application::SpotIndex index : room.members) {
-    const application::Spot& spot = asked.now.application.spots[index];
-    const std::string& name = spot.node ? topology.nodes[*spot.node].id : topology.places[spot.place].id;
-    int& free = open[at(spot.node ? seats->seating.seat_of[*spot.node] : seats->seating.seat_outside.at(spot.place))];
-    const bool stays = free > 0 && !(spot.node && std::ranges::count(names, name) > 0);
+  for (const application::HostIndex index : room.members) {
+    const application::MemberHost& host = asked.now.application.hosts[index];
+    const std::string& name = host.node ? topology.nodes[*host.node].id : topology.places[host.place].id;
+    int& free = open[at(host.node ? seats->seating.seat_of[*host.node] : seats->seating.seat_outside.at(host.place))];
+    const bool stays = free > 0 && !(host.node && std::ranges::count(names, name) > 0);
     (stays ? names : left).push_back(name);
     free -= stays ? 1 : 0;
   }

@@ -10,23 +10,11 @@
 #include "planner/base/catalogue/database_engines.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/input/stackfile/database_product.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 
 namespace planner::fixes {
 namespace {
-
-/// For the databases without a recipe.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 3> kOwnReplication{{
-    {"MySQL", " with group replication"},
-    {"MariaDB", " with Galera"},
-    {"MongoDB", " as a replica set"},
-}};
-
-std::string_view own_replication(std::string_view product) {
-  for (const auto& [known, words] : kOwnReplication)
-    if (known == product) return words;
-  return "";
-}
 
 std::string_view engine_of(std::string_view product) {
   for (const catalogue::DatabaseEngine& engine : catalogue::database_engines())
@@ -62,7 +50,7 @@ std::string weakness_of_proxy(const Judged& judged, const application::Part& par
   const auto has_rule = [&](std::string_view rule) {
     return std::ranges::any_of(judged.cluster.hazards, [&](const auto& each) { return each.rule == rule; });
   };
-  const bool stops = !part.fatal_nodes.empty() && !part.hindered();
+  const bool stops = !part.fatal.nodes.empty() && !part.hindered();
   if (has_rule("proxy-sees-one-node")) return "sees only the containers of its own node";
   if (has_rule("docker-socket-unpinned") && std::ranges::any_of(judged.cluster.hazards, is_fixed))
     return "runs on one node, which may not be a manager";
@@ -111,7 +99,7 @@ Replacement replacement_of_store(const model::Cluster& cluster, const ClusterInd
   Replacement replacement{.service = service, .engine = engine_of(product), .recipe = recipe};
   replacement.one_of_several = index.services_for(recipe) > 1;
   const std::string otherwise = recipe == nullptr
-                                    ? fmt::format("replicate it{} on three nodes", own_replication(product))
+                                    ? fmt::format("replicate it{} on three nodes", stackfile::own_replication(product))
                                     : fmt::format("replace it with a tested {} for three nodes", recipe->product);
   replacement.words = fmt::format("use a managed {}, or {}", database ? "database" : "service", otherwise);
   return replacement;

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "planner/analysis/fixes/cluster_index.hpp"
-#include "planner/analysis/fixes/standing.hpp"
+#include "planner/analysis/fixes/trial.hpp"
 #include "planner/input/stackfile/fitting_recipe.hpp"
 
 namespace planner::fixes {

@@ -26,8 +26,9 @@ const model::Service* own_service(const Asked& asked) {
 
 /// Null also if a task on another node may lack its data.
 const model::Service* movable_service(const Asked& asked) {
-  const bool bound = asked.part.data.reach > stackfile::Reach::all || asked.part.tie == application::Tie::sealed;
-  return bound || asked.part.suspected ? nullptr : own_service(asked);
+  const bool bound = asked.part.service.data.reach > stackfile::Reach::all ||
+                     asked.part.service.restart_blocker == application::RestartBlocker::sealed;
+  return bound || asked.part.doubts.suspected ? nullptr : own_service(asked);
 }
 
 /// The node label that gives the level; empty if there is none.
@@ -85,7 +86,8 @@ bool drop(const Asked& asked, Fix& fix, bool only_places) {
   const bool labels_guessed =
       (asked.topology().labels_unknown || !asked.cluster().has_layout()) &&
       !std::ranges::all_of(dropped, [&](const model::Text& each) { return names_a_place(asked, each); });
-  if (labels_guessed && !asked.part.data.storage.empty()) return false;  // the label may say which nodes have the mount
+  if (labels_guessed && !asked.part.service.data.storage.empty())
+    return false;  // the label may say which nodes have the mount
   fix.words = then(fix.words, fmt::format("remove the constraint{} {} of {}{}, if it can run on other nodes",
                                           dropped.size() == 1 ? "" : "s", text::enumerate(written), service->name,
                                           asked.cluster().compose.size() > 1 ? " from every file" : ""));
@@ -219,14 +221,14 @@ bool keep_apart(const Asked& asked, Fix& fix) {
   }
   if (names.empty()) return false;
   fix.words = fmt::format("run at most one task of {} on each node", text::enumerate(names));
-  if (quorum || asked.part.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(asked.part.id));
+  if (quorum || asked.part.service.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(asked.part.id));
   return true;
 }
 
 /// With as many nodes as members, none can move to a node without its data.
 bool keep_apart_in_place(const Asked& asked, Fix& fix) {
-  return asked.part.kind == application::Kind::quorum && asked.part.groups.size() == 1 &&
-         std::ssize(nodes_of(asked)) == asked.part.members && keep_apart(asked, fix);
+  return asked.part.kind == application::Kind::quorum && asked.part.members.groups.size() == 1 &&
+         std::ssize(nodes_of(asked)) == asked.part.members.total && keep_apart(asked, fix);
 }
 
 /// Only for what serves requests and keeps nothing: a worker or a scheduler may have to run alone.
@@ -237,7 +239,7 @@ bool add_replica(const Asked& asked, Fix& fix) {
       std::ranges::any_of(service->ports, &model::PortMapping::is_host))
     return false;
   const model::ServiceRole& role = asked.cluster().roles[*asked.service];
-  const stackfile::KeptData& data = asked.part.data;
+  const stackfile::KeptData& data = asked.part.service.data;
   if (!serves_http(asked, *service) || role.store || role.server || role.optional != model::Optional::no ||
       data.reach != stackfile::Reach::none || (role.proxy && may_request_certificates(*service)))
     return false;
@@ -257,20 +259,21 @@ bool spread_over_zones(const Asked& asked, Fix& fix) {
     return false;
   fix.edit.services[*asked.service].spread = label;
   fix.words = fmt::format("spread the tasks of {} over the label {}", service->name, label);
-  if (asked.part.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(service->name));
+  if (asked.part.service.data.may_stay_behind()) fix.words = then(fix.words, if_it_has_data(service->name));
   return true;
 }
 
 bool keep_near_data(const Asked& asked, Fix& fix) {
   const model::Service* service = own_service(asked);
-  const stackfile::Reach reach = asked.part.data.reach;
-  if (service == nullptr || service->count() != 1 || service->is_global() || asked.part.tie != application::Tie::data ||
+  const stackfile::Reach reach = asked.part.service.data.reach;
+  if (service == nullptr || service->count() != 1 || service->is_global() ||
+      asked.part.service.restart_blocker != application::RestartBlocker::data ||
       (reach != stackfile::Reach::zone && reach != stackfile::Reach::region))
     return false;
   const std::string level = reach == stackfile::Reach::zone ? "zone" : "region", label = label_of_level(asked, level);
   const model::Topology& topology = asked.topology();
   std::map<std::string, int> nodes_with;
-  for (const model::NodeIndex node : asked.tasks_seen() ? asked.part.fatal_nodes : nodes_of(asked))
+  for (const model::NodeIndex node : asked.tasks_seen() ? asked.part.fatal.nodes : nodes_of(asked))
     ++nodes_with[std::string(
         docker::label_of(model::labels_of_pool(topology, topology.nodes[node].pool, asked.nodes.levels), label))];
   if (nodes_with.empty()) return false;

@@ -50,12 +50,12 @@ std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& judged
   std::set<std::size_t> suspected;
   for (const application::Weakness& each : judged.verdict.weaknesses) {
     weak.insert(each.hit.part);
-    if (each.hit.part->suspected) suspected.insert(*each.hit.part->suspected);
+    if (each.hit.part->doubts.suspected) suspected.insert(*each.hit.part->doubts.suspected);
   }
   std::vector<std::string> paths;
   for (const application::Part& part : judged.application.parts) {
     if (part.is_member() ? !suspected.contains(*part.quorum) : !weak.contains(&part)) continue;
-    for (const stackfile::MountData& mount : part.data.staying) {
+    for (const stackfile::MountData& mount : part.service.data.staying) {
       const bool plain = mount.path.starts_with('/') && mount.path.find('$') == std::string::npos &&
                          mount.path.find("/../") == std::string::npos && !mount.path.starts_with("//") &&
                          !catalogue::lies_under(mount.path, "/var/lib/docker");
@@ -67,7 +67,7 @@ std::optional<std::vector<std::string>> paths_of_weak_parts(const Judged& judged
 }
 
 bool writes_below(const application::Part& part, const std::vector<std::string>& directories) {
-  return std::ranges::any_of(part.data.staying, [&](const stackfile::MountData& mount) {
+  return std::ranges::any_of(part.service.data.staying, [&](const stackfile::MountData& mount) {
     return std::ranges::any_of(directories,
                                [&](const std::string& each) { return catalogue::lies_under(mount.path, each); });
   });
@@ -102,7 +102,7 @@ SharedFolders find_shared_folders(const Judged& judged) {
   if (!paths || paths->empty()) return {};
   SharedFolders shared{common_directories(*paths), 0, {}};
   const auto is_held_there = [&](const application::Part& part) {
-    return part.held && writes_below(part, shared.paths);
+    return part.service.held && writes_below(part, shared.paths);
   };
   if (std::ranges::any_of(judged.application.parts, is_held_there)) return {};
   const Trial trial(with_shared(judged, shared.paths));

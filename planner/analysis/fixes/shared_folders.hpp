@@ -3,7 +3,7 @@
 #include <string>
 #include <vector>
 
-#include "planner/analysis/fixes/standing.hpp"
+#include "planner/analysis/fixes/trial.hpp"
 
 namespace planner::fixes {
 

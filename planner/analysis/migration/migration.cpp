@@ -106,7 +106,7 @@ class StepList {
     result_.stages.push_back({std::move(members), std::move(fatal), std::move(exposed), too_few});
   }
 
-  void add(Step step, NodeState next) {
+  void add(MigrationStep step, NodeState next) {
     step.stage = result_.stages.size() - 1;
     step.effect = workload_.effect(step.host, next);
     workload_.apply(step.host, std::move(next));
@@ -124,7 +124,7 @@ class StepList {
   void add_join(std::size_t host) {
     NodeState joined = target_.of(*hosts()[host].to);
     joined.attributes.role = "worker";
-    Step label{.action = Action::label, .host = host, .add = joined.attributes.labels};
+    MigrationStep label{.action = Action::label, .host = host, .add = joined.attributes.labels};
     if (hosts()[host].down || joined.availability != model::Availability::drain)
       label.availability = joined.availability;
     add({.action = Action::join, .host = host}, workload_.state(host));
@@ -134,10 +134,10 @@ class StepList {
 
   /// The step that gives a node of both layouts its labels, and what the node is like then. Keeps labels whose keys the
   /// target gives to no node, and those whose value a spec cannot state.
-  std::pair<Step, NodeState> relabelling(std::size_t host) const {
+  std::pair<MigrationStep, NodeState> relabelling(std::size_t host) const {
     const NodeState wanted = target_.of(*hosts()[host].to);
     NodeState next = workload_.state(host);
-    Step step{.action = Action::label, .host = host};
+    MigrationStep step{.action = Action::label, .host = host};
     model::Labels labels = wanted.attributes.labels;
     for (const auto& label : labels)
       if (!std::ranges::binary_search(next.attributes.labels, label)) step.add.push_back(label);
@@ -155,7 +155,9 @@ class StepList {
     return {std::move(step), std::move(next)};
   }
 
-  static bool changes_node(const Step& step) { return !step.add.empty() || !step.remove.empty() || step.availability; }
+  static bool changes_node(const MigrationStep& step) {
+    return !step.add.empty() || !step.remove.empty() || step.availability;
+  }
 
   /// Returns false if the node has to give up tasks.
   bool add_harmless_label(std::size_t host) {
@@ -169,7 +171,7 @@ class StepList {
   }
 
   /// Returns false if the step is held back.
-  bool add_if_safe(Step step, NodeState next) {
+  bool add_if_safe(MigrationStep step, NodeState next) {
     Effect effect = workload_.effect(step.host, next);
     const bool safe = !effect.stops_a_part();
     if (safe)
@@ -214,7 +216,7 @@ int Migration::exposed_states() const { return static_cast<int>(std::ranges::cou
 Migration plan_migration(const Side& from, const Side& to) {
   Migration all = StepList(from, to, {}).finish();
   std::vector<HeldBack> unsafe;
-  for (const Step& step : all.steps)
+  for (const MigrationStep& step : all.steps)
     if (step.changes_role() && step.effect.stops_a_part()) unsafe.push_back({step.host, step.action, step.effect});
   return unsafe.empty() ? std::move(all) : StepList(from, to, std::move(unsafe)).finish();
 }

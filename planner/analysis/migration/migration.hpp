@@ -31,7 +31,7 @@ struct Stage {
   bool is_exposed() const { return too_few || !exposed.empty(); }
 };
 
-struct Step {
+struct MigrationStep {
   Action action = Action::join;
   std::size_t host = 0;
   std::size_t stage = 0;                                 // after the step
@@ -55,7 +55,7 @@ struct Migration {
   Hosts all;
   Stage now = {};                  // the start, by its own domains
   std::vector<Stage> stages = {};  // the first is the start
-  std::vector<Step> steps = {};
+  std::vector<MigrationStep> steps = {};
   std::vector<HeldBack> held_back = {};
   roles::Proved proved = roles::Proved::fewest_changes;
   failure::ApprovedState approved = {};   // of the start

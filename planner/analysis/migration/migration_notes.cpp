@@ -51,7 +51,7 @@ class Notes {
 
   void on_labels() {
     std::set<std::string> derived;
-    for (const Step& step : migration_.steps)
+    for (const MigrationStep& step : migration_.steps)
       for (const auto& [key, value] : step.add)
         if (hosts_[step.host].from) derived.insert(key);
     std::vector<std::string> keys = stackfile::derived_spread_labels(to_.cluster.topology, to_.stack);
@@ -68,10 +68,11 @@ class Notes {
     add(lost,
         "No role has to change, but the Swarm cannot reach {}. Start each such manager. If one is permanently lost, "
         "run `docker node demote` and `docker node rm` for it, and plan again from a new snapshot.");
-    const auto leader = std::ranges::find_if(migration_.steps, [&](const Step& step) {
+    const auto leader = std::ranges::find_if(migration_.steps, [&](const MigrationStep& step) {
       return step.action == Action::demote && migration_.all.machines[step.host].leader;
     });
-    if (leader != migration_.steps.end() && std::any_of(leader + 1, migration_.steps.end(), [&](const Step& step) {
+    if (leader != migration_.steps.end() &&
+        std::any_of(leader + 1, migration_.steps.end(), [&](const MigrationStep& step) {
           return step.action == Action::demote && migration_.all.machines[step.host].before;
         }))
       add({hosts_[leader->host].name},
@@ -84,12 +85,14 @@ class Notes {
   /// Of the services whose tasks a drain stops.
   void on_updates() {
     std::set<std::string> drained;
-    for (const Step& step : migration_.steps)
+    for (const MigrationStep& step : migration_.steps)
       if (step.action == Action::drain) drained.insert(step.effect.stopped.begin(), step.effect.stopped.end());
     std::vector<std::string> limited, unchecked;
     for (const failure::ApprovedService& service : migration_.approved.services) {
       const std::string name = stackfile::deployed_name(from_.stack.name, service.name);
-      if (!drained.contains(name) || service.waits_for_tasks() || service.need != failure::Need::needed) continue;
+      if (!drained.contains(name) || service.waits_for_tasks() ||
+          service.requirement != failure::ServiceRequirement::needed)
+        continue;
       if (service.updatable && service.few_restarts && service.replicas > 1) limited.push_back(name);
       if (service.starts_first) unchecked.push_back(name);
     }
@@ -147,7 +150,7 @@ class Notes {
   std::vector<std::string> notes;
 
  private:
-  bool has(Action action) const { return std::ranges::count(migration_.steps, action, &Step::action) > 0; }
+  bool has(Action action) const { return std::ranges::count(migration_.steps, action, &MigrationStep::action) > 0; }
 
   std::vector<std::string> names_of(const std::vector<std::size_t>& hosts) const {
     std::vector<std::string> names;

@@ -6,19 +6,19 @@
 #include <utility>
 
 #include "planner/analysis/application/find_parts.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_words.hpp"
-#include "planner/analysis/application/spots.hpp"
 
 namespace planner::migration {
 namespace {
 
 using application::Cause;
-using application::Hit;
 using application::Kind;
 using application::Part;
+using application::PartOutcome;
+using application::RestartBlocker;
 using application::State;
-using application::Tie;
 
 bool has_tasks(const model::Service& service) {
   return !service.placeholder && !service.is_job() && (service.is_global() || service.count() > 0);
@@ -32,15 +32,15 @@ bool allows(const std::vector<docker::Constraint>& constraints, const NodeState&
 bool stays_at_start(const Part& part, bool sealed) {
   if (!part.checked()) return false;
   if (part.kind == Kind::quorum)
-    return std::ranges::any_of(part.groups,
+    return std::ranges::any_of(part.members.groups,
                                [](const auto& each) { return !each.services.empty() && !each.restarts_on; });
-  if (part.tie == Tie::global) return sealed || part.data.may_stay_behind();
-  return part.kind == Kind::service && part.tie != Tie::none;
+  if (part.service.restart_blocker == RestartBlocker::global) return sealed || part.service.data.may_stay_behind();
+  return part.kind == Kind::service && part.service.restart_blocker != RestartBlocker::none;
 }
 
 /// As in `simulate`, a tool counts only if it is certain to stop. So does a member of a quorum that holds: its node
 /// never comes back. The order of the roles keeps the quorum of the managers, and the script spares restart attempts.
-bool holds_back(const Hit& hit) {
+bool holds_back(const PartOutcome& hit) {
   const Part& part = *hit.part;
   if (hit.outcome.cause == Cause::no_managers || hit.outcome.cause == Cause::attempts) return false;
   if (part.required) return hit.outcome.stops();
@@ -48,18 +48,18 @@ bool holds_back(const Hit& hit) {
   return wanted && hit.outcome.state == State::stops;
 }
 
-std::string clause_of(const Hit& hit, const std::string& name) {
+std::string clause_of(const PartOutcome& hit, const std::string& name) {
   const Part& part = *hit.part;
   const application::Outcome& outcome = hit.outcome;
   if (outcome.state == State::unknown)
     return fmt::format("it is not known whether {} keeps working: {}", name, application::why_it_stops(hit));
   if (part.kind == Kind::quorum && outcome.cause == Cause::too_few)
     return fmt::format("{} {} keep only {} of its {} members and needs {}", name,
-                       outcome.by_choice() ? "might" : "would", outcome.left, part.members, part.needs);
+                       outcome.by_choice() ? "might" : "would", outcome.left, part.members.total, part.members.needs);
   return fmt::format("{} {} stop: {}", name, outcome.by_choice() ? "may" : "would", application::why_it_stops(hit));
 }
 
-void add_hit(const Hit& hit, const std::string& name, Effect& effect) {
+void add_hit(const PartOutcome& hit, const std::string& name, Effect& effect) {
   if (hit.outcome.promised() || hit.outcome.cause == Cause::no_managers) return;
   const bool held = holds_back(hit);
   const bool stranded = held && hit.outcome.cause == Cause::pinned && !hit.outcome.by_choice();
@@ -116,8 +116,9 @@ void Workload::add_services() {
 void Workload::learn_data_of_target() {
   std::map<std::string, std::string> data;
   for (const Part& part : application::find_parts(to_.cluster, to_.stack).parts)
-    if (part.kind == Kind::service && part.tie == Tie::data && part.optional == model::Optional::no)
-      data.emplace(stackfile::deployed_name(to_.stack.name, part.id), part.data.what);
+    if (part.kind == Kind::service && part.service.restart_blocker == RestartBlocker::data &&
+        part.optional == model::Optional::no)
+      data.emplace(stackfile::deployed_name(to_.stack.name, part.id), part.service.data.what);
   for (Running& running : services_)
     if (running.service->listed && data.contains(running.name)) running.data_in_target = data.at(running.name);
 }
@@ -144,39 +145,41 @@ const application::Application& Workload::now() const {
   return *now_;
 }
 
-application::SpotRuns Workload::runs_of(std::size_t host) const {
-  const application::SpotIndex spot = application::spot_of(swarm_.node_of(host));
-  return {{spot, spot + 1}};
+application::HostRuns Workload::runs_of(std::size_t host) const {
+  const application::HostIndex index = application::host_of(swarm_.node_of(host));
+  return {{index, index + 1}};
 }
 
 /// What happens to the part if the host loses its tasks, after all that has happened to it so far.
-Hit Workload::hit_on(std::size_t part, std::size_t host) const {
+PartOutcome Workload::hit_on(std::size_t part, std::size_t host) const {
   const auto lost = lost_.find(part);
   const bool at_start = lost != lost_.end();
   const application::Application& application = at_start ? start_ : now();
-  const application::SpotRuns& before = at_start ? lost->second : drained_;
+  const application::HostRuns& before = at_start ? lost->second : drained_;
   const bool is_there = !at_start || hosts_[host].from;
-  const application::Loss loss{{}, is_there ? application::united(before, runs_of(host)) : before};
+  const application::HostLoss loss{{}, is_there ? application::united(before, runs_of(host)) : before};
   return {&application.parts[part], application::outcome_of(application, application.parts[part], loss)};
 }
 
 void Workload::add_service(const Running& running, std::size_t host, Effect& effect) const {
   effect.stopped.push_back(running.name);
   if (running.quorum) {
-    const Hit quorum = hit_on(*running.quorum, host);
+    const PartOutcome quorum = hit_on(*running.quorum, host);
     add_hit(quorum, quorum.part->id, effect);
   }
-  const Hit hit = hit_on(running.part, host);
+  const PartOutcome hit = hit_on(running.part, host);
   const Part& part = *hit.part;
   if (!running.data_in_target.empty() && running.seen && hit.outcome.left == 0) {
     effect.stops.push_back(
         fmt::format("{} would lose its data: {} says that {}", running.name, to_.file, running.data_in_target));
     return;
   }
-  if (hit.outcome.cause == Cause::settings && part.required && part.if_restarted) effect.sealed.push_back(running.name);
+  if (hit.outcome.cause == Cause::settings && part.required && part.doubts.if_restarted)
+    effect.sealed.push_back(running.name);
   const bool leaves_data = application::may_leave_data(part);
   if (leaves_data) effect.data.push_back(running.name);
-  if (!leaves_data && !part.is_member() && !running.service->is_global() && part.members == 1 && part.is_guarded())
+  if (!leaves_data && !part.is_member() && !running.service->is_global() && part.members.total == 1 &&
+      part.is_guarded())
     effect.single.push_back(running.name);
   if (part.is_member() && !holds_back(hit)) return;    // its quorum speaks for it
   if (running.service->listed && leaves_data) return;  // nothing else is known of it
@@ -188,9 +191,9 @@ void Workload::add_entry(std::size_t host, Effect& effect) const {
   if (model::count_roles(to_.cluster.topology).loadbalancer == 0) return;
   if (docker::label_of(nodes_[host].attributes.labels, "role") != "loadbalancer") return;
   Part entry = *application::find_part(now(), Kind::entry);
-  entry.includes.clear();
-  const application::Loss loss{{}, application::united(drained_, runs_of(host))};
-  if (const Hit hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
+  entry.dependencies.includes.clear();
+  const application::HostLoss loss{{}, application::united(drained_, runs_of(host))};
+  if (const PartOutcome hit{&entry, application::outcome_of(now(), entry, loss)}; hit.outcome.stops())
     add_hit(hit, application::part_name(entry), effect);
 }
 
@@ -201,7 +204,8 @@ void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
   if (&base_ != &from_ || pool.availability != model::Availability::drain) return;
   for (const Running& running : services_) {
     const Part& part = start_.parts[running.part];
-    if (part.up >= part.members || running.service->listed || !application::may_leave_data(part)) continue;
+    if (part.members.up >= part.members.total || running.service->listed || !application::may_leave_data(part))
+      continue;
     if (running.constraints.empty() || !docker::may_run(nodes_[host].attributes, running.constraints)) continue;
     (part.optional == model::Optional::declared ? effect.cautions : effect.stops)
         .push_back(fmt::format("a task of {} waits for a node, and its data may be on this one", running.name));
@@ -210,12 +214,12 @@ void Workload::add_waiting_data(std::size_t host, Effect& effect) const {
 
 /// The parts that stop when the machine is switched off, although none of their tasks is on it.
 void Workload::add_storage_users(std::size_t host, Effect& effect) const {
-  const application::Loss loss{runs_of(host), runs_of(host)};
+  const application::HostLoss loss{runs_of(host), runs_of(host)};
   const auto is_served = [&](const application::Group& group) {
     return application::count_in(group.servers, loss.down) > 0;
   };
   for (const Part& part : start_.parts) {
-    if (std::ranges::none_of(part.groups, is_served)) continue;
+    if (std::ranges::none_of(part.members.groups, is_served)) continue;
     const bool of_service = part.kind == Kind::service;
     add_hit({&part, application::outcome_of(start_, part, loss)},
             of_service ? stackfile::deployed_name(base_.stack.name, part.id) : part.id, effect);
@@ -260,14 +264,15 @@ failure::ApprovedState Workload::approved() const {
   if (&base_ != &from_) return {};
   failure::ApprovedState state = failure::approved_state(from_.cluster, from_.stack, start_);
   for (failure::ApprovedService& service : state.services) {
-    service.hold.reset();  // no node comes back
+    service.pinning.reset();  // no node comes back
     if (!service.has_data && !keeping_data_.contains(stackfile::deployed_name(from_.stack.name, service.name)))
       continue;
     service.mounts.reset();
     service.interchangeable = service.updatable = service.starts_first = false;
   }
   for (failure::ApprovedQuorum& quorum : state.quorums)  // no step stops a host
-    quorum.keep -= static_cast<int>(std::erase_if(quorum.seats, [](const auto& seat) { return seat.service.empty(); }));
+    quorum.keep -=
+        static_cast<int>(std::erase_if(quorum.members, [](const auto& member) { return member.service.empty(); }));
   return state;
 }
 

@@ -62,8 +62,8 @@ class Workload {
   void add_tasks(const Hosts& hosts);
   bool stops(const Running& running, std::size_t host, const NodeState& next) const;
   const application::Application& now() const;
-  application::SpotRuns runs_of(std::size_t host) const;
-  application::Hit hit_on(std::size_t part, std::size_t host) const;
+  application::HostRuns runs_of(std::size_t host) const;
+  application::PartOutcome hit_on(std::size_t part, std::size_t host) const;
   void add_service(const Running& running, std::size_t host, Effect& effect) const;
   void add_entry(std::size_t host, Effect& effect) const;
   void add_waiting_data(std::size_t host, Effect& effect) const;
@@ -78,10 +78,10 @@ class Workload {
 
   mutable SwarmBetween swarm_;
   application::Application start_;
-  std::map<std::size_t, application::SpotRuns> lost_;  // by each part that is judged at the start
+  std::map<std::size_t, application::HostRuns> lost_;  // by each part that is judged at the start
   /// After the last change other than a drain; `drained_` has the nodes that were drained since.
   mutable std::optional<application::Application> now_;
-  application::SpotRuns drained_;
+  application::HostRuns drained_;
 };
 
 }  // namespace planner::migration

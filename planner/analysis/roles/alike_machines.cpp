@@ -35,7 +35,7 @@ std::set<int> outermost_domains(std::span<const Machine> machines, const Standar
 
 std::vector<Alike> group_alike(std::span<const Machine> machines, const Standard& standard) {
   const std::set<int> deciding = outermost_domains(machines, standard);
-  std::map<std::tuple<std::vector<int>, Part, bool>, std::size_t> known;
+  std::map<std::tuple<std::vector<int>, WantedRole, bool>, std::size_t> known;
   std::vector<Alike> groups;
   for (const bool managers : {true, false}) {
     for (std::size_t i = 0; i < machines.size(); ++i) {
@@ -43,15 +43,17 @@ std::vector<Alike> group_alike(std::span<const Machine> machines, const Standard
       if (!may_vote(machine) || votes_now(machine) != managers) continue;
       std::vector<int> domains = machine.domains;
       std::erase_if(domains, [&](int domain) { return !deciding.contains(domain); });
-      const Part part = machine.after ? Part::wanted : managers ? Part::leaving : Part::spare;
+      const WantedRole wanted_role = machine.after ? WantedRole::wanted
+                                     : managers    ? WantedRole::leaving
+                                                   : WantedRole::spare;
       const bool leader = managers && machine.leader;
-      const auto [found, fresh] = known.try_emplace({domains, part, leader}, groups.size());
-      if (fresh) groups.push_back({std::move(domains), part, leader, {}, 0});
+      const auto [found, fresh] = known.try_emplace({domains, wanted_role, leader}, groups.size());
+      if (fresh) groups.push_back({std::move(domains), wanted_role, leader, {}, 0});
       groups[found->second].machines.push_back(i);
       groups[found->second].managers += managers ? 1 : 0;
     }
   }
-  std::ranges::stable_sort(groups, {}, &Alike::part);
+  std::ranges::stable_sort(groups, {}, &Alike::wanted_role);
   return groups;
 }
 

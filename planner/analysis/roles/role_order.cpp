@@ -59,7 +59,7 @@ class StateGraph {
   StateGraph(const std::vector<Alike>& alike, int least) : groups(alike), least_(least) {
     for (char32_t group = 0; group < groups.size(); ++group) {
       start.append(at(groups[group].managers), group);
-      if (groups[group].part == Part::wanted) end.append(groups[group].machines.size(), group);
+      if (groups[group].wanted_role == WantedRole::wanted) end.append(groups[group].machines.size(), group);
       for (const int domain : groups[group].domains) votes_.resize(std::max(votes_.size(), at(domain) + 1));
     }
   }
@@ -79,20 +79,21 @@ class StateGraph {
     std::vector<Move> found;
     for (char32_t group = 0; group < groups.size(); ++group) {
       const std::size_t present = at(std::ranges::upper_bound(state, group) - std::ranges::lower_bound(state, group));
-      const bool promote = (groups[group].part == Part::wanted) == towards;
+      const bool promote = (groups[group].wanted_role == WantedRole::wanted) == towards;
       if (promote ? present < groups[group].machines.size() : present > 0 && state.size() > 1)
         found.push_back({group, promote});
     }
     return found;
   }
 
-  int count(const State& state, Part part) const {
-    return static_cast<int>(std::ranges::count(state, part, [&](char32_t group) { return groups[group].part; }));
+  int count(const State& state, WantedRole wanted_role) const {
+    return static_cast<int>(
+        std::ranges::count(state, wanted_role, [&](char32_t group) { return groups[group].wanted_role; }));
   }
 
   /// The fewest changes to the end.
   int distance(const State& state) const {
-    return static_cast<int>(state.size() + end.size()) - 2 * count(state, Part::wanted);
+    return static_cast<int>(state.size() + end.size()) - 2 * count(state, WantedRole::wanted);
   }
 
   /// The states that reach the end without an exposed one; empty if there are many.
@@ -158,7 +159,7 @@ class PathSearch {
     next.cost[0] += exposed ? 1 : 0;
     next.cost[1] += 1;
     if (const Alike& group = graph_.groups[move.group]; group.leader && !move.promote)
-      next.cost[2] += graph_.count(next.state, Part::leaving) + (group.part == Part::wanted ? 1 : 0);
+      next.cost[2] += graph_.count(next.state, WantedRole::leaving) + (group.wanted_role == WantedRole::wanted ? 1 : 0);
     visit(std::move(next), exposed);
   }
 

@@ -65,7 +65,7 @@ struct DataQuorum {
     return std::max({needs.value_or(count / 2 + 1), at_least.value_or(1), count - tolerates.value_or(count)});
   }
   /// False for ordinary services, of which any one is enough.
-  bool has_own_seats() const { return needs != 1 || has_primary || tolerates; }
+  bool counts_members() const { return needs != 1 || has_primary || tolerates; }
 };
 
 }  // namespace planner::model

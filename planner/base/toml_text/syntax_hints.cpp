@@ -1,5 +1,5 @@
-// The tokens before an error tell which spot of a statement it is in. The first hint for that spot whose pattern fits
-// the text gives the message.
+// The tokens before an error tell which context of a statement it is in. The first hint for that context whose pattern
+// fits the text gives the message.
 #include "planner/base/toml_text/syntax_hints.hpp"
 
 #include <fmt/format.h>
@@ -19,8 +19,8 @@
 namespace planner::toml_text {
 namespace {
 
-// A bit for each spot, so that one hint can serve several.
-enum Spot : unsigned {
+// A bit for each context, so that one hint can serve several.
+enum SyntaxContext : unsigned {
   kLineStart = 1U << 0U,
   kHeaderStart = 1U << 1U,
   kAfterHeaderName = 1U << 2U,
@@ -41,7 +41,7 @@ enum Spot : unsigned {
 enum class Underline { here, key, token, bracket, statement };
 
 struct Hint {
-  unsigned spots;
+  unsigned contexts;
   // For fnmatch, with alternatives between bars. It sees a word in lower case, and otherwise the rest of the line.
   std::string_view patterns;
   std::string_view message;
@@ -116,7 +116,7 @@ bool fits_pattern(std::string_view patterns, const std::string& text) {
   return false;
 }
 
-Spot spot_after(const TokenScan& scan) {
+SyntaxContext context_after(const TokenScan& scan) {
   const char bracket = open_bracket(scan);
   switch (scan.last) {
     case Token::none: return kLineStart;
@@ -146,11 +146,11 @@ Stretch underlined(const TokenScan& scan, Underline underline, Stretch here) {
 }
 
 // The user did not write the braces of a one-line zone, so the messages call its closing brace the end of the line.
-text::Mistake hinted(const Notation& notation, const TokenScan& scan, Spot spot, std::size_t at) {
+text::Mistake hinted(const Notation& notation, const TokenScan& scan, SyntaxContext context, std::size_t at) {
   const std::string_view word = text_in(scan, scan.token);
-  const std::string seen = spot == kWord ? text::lower_case(word) : rest_of_line(scan.text, at);
+  const std::string seen = context == kWord ? text::lower_case(word) : rest_of_line(scan.text, at);
   const Hint& hint = *std::ranges::find_if(
-      kHints, [&](const Hint& it) { return (it.spots & spot) != 0 && fits_pattern(it.patterns, seen); });
+      kHints, [&](const Hint& it) { return (it.contexts & context) != 0 && fits_pattern(it.patterns, seen); });
   const auto zone = std::ranges::lower_bound(notation.zone_ends, at);
   const bool in_zone = zone != notation.zone_ends.end() && *zone < scan.text.find('\n', at);
   const std::string found = in_zone && *zone == at ? "the end of the line" : describe_character(scan.text, at);
@@ -162,7 +162,7 @@ text::Mistake hinted(const Notation& notation, const TokenScan& scan, Spot spot,
                        fmt::arg("key", text_in(scan, scan.key)), fmt::arg("close", close),
                        fmt::arg("next", describe_character(scan.text, at + 1)));
   };
-  const std::size_t length = spot == kWord ? word.size() : spot == kEscape ? 2 : 1;
+  const std::size_t length = context == kWord ? word.size() : context == kEscape ? 2 : 1;
   const Stretch where = underlined(scan, hint.underline, {at, at + length});
   return {where.begin, where.end - where.begin, filled(hint.message), filled(hint.help)};
 }
@@ -247,9 +247,9 @@ text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std
   if (std::optional<text::Mistake> it = string_mistake(notation, scan, at, description)) return *it;
   if (std::optional<text::Mistake> it = open_list(scan, at)) return *it;
   if (std::optional<text::Mistake> it = odd_character(toml, at)) return *it;
-  if ((spot_after(scan) & (kAfterEquals | kBeforeItem)) != 0 && end_of_bare_value(toml, at) > at) scan_next(scan);
+  if ((context_after(scan) & (kAfterEquals | kBeforeItem)) != 0 && end_of_bare_value(toml, at) > at) scan_next(scan);
   if (std::optional<text::Mistake> it = word_mistake(notation, scan, description)) return *it;
-  return hinted(notation, scan, spot_after(scan), past_blanks(toml, std::max(at, scan.token.end)));
+  return hinted(notation, scan, context_after(scan), past_blanks(toml, std::max(at, scan.token.end)));
 }
 
 }  // namespace planner::toml_text

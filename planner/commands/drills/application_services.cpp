@@ -76,9 +76,10 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
     const application::Part& part = *found->second;
     own.needed = part.required && service.part_of.empty();  // one zone's share of a service may be lost
     own.to_hit = application::counts_for_verdict(part, quorums);
-    own.may_hold_writes = own.may_hold_writes || part.store || part.is_member();
+    own.may_hold_writes = own.may_hold_writes || part.service.store || part.is_member();
     own.is_job = own.is_job || part.optional == model::Optional::job;
-    const bool runs_store = part.store && service.command.empty() && service.entrypoint.empty();  // not its client
+    const bool runs_store =
+        part.service.store && service.command.empty() && service.entrypoint.empty();  // not its client
     own.is_server = !own.is_job && (runs_store || !service.ports.empty());
   }
   return services;

@@ -1,5 +1,8 @@
 #pragma once
 // Which rules `lint` applies to which files, and with which severity.
+// [lint] of the only spec applies to all files. With several specs, it applies to the spec, its compose files, and the
+// files in its folder and below, unless another spec is as near. [lint] in other files of a folder (ruff.toml, a second
+// swarmplan.toml) is read only if the file is named, and then applies to its folder and below.
 #include <functional>
 #include <optional>
 #include <span>

@@ -224,12 +224,12 @@ void assume_global_tasks(std::vector<model::Service>& services) {
     if (!service.is_global() || wish_of(service).values.empty()) continue;
     const std::optional<systems::Server> server = systems::server_of(service);
     const std::string hostname = systems::with_hostname(service, service.other_keys).hostname;
-    const bool member = server && !server->seat.sign.empty() && !server->seat.by_file;
+    const bool member = server && !server->config.sign.empty() && !server->config.by_file;
     const bool one =
         (server || systems::is_store(service)) &&
         (!member || images[*service.image] > 1 || (!hostname.empty() && hostname.find("{{") == hostname.npos));
     service.replicas =
-        one ? 1 : std::max({kPlainNodes, member ? server->seat.listed : 0, member ? server->seat.expected : 0});
+        one ? 1 : std::max({kPlainNodes, member ? server->config.listed : 0, member ? server->config.expected : 0});
   }
 }
 

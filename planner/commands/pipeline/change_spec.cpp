@@ -54,8 +54,7 @@ std::set<std::string> fatal_ids(const rules::Facts& facts) {
 }
 
 void add_harm(const fixes::Judged& before, const fixes::Judged& after, report::Suggestion& suggestion) {
-  const std::vector<std::string> clauses =
-      fixes::what_gets_worse(fixes::standing_of(before), fixes::standing_of(after));
+  const std::vector<std::string> clauses = fixes::what_gets_worse(fixes::summary_of(before), fixes::summary_of(after));
   suggestion.worse.insert(suggestion.worse.end(), clauses.begin(), clauses.end());
   suggestion.harm += clauses.size();
 }

@@ -19,12 +19,12 @@ namespace {
 
 constexpr std::size_t kMostLookedAt = 400;  // bytes of a line: one line may have thousands of errors
 
-struct Cause {
+struct PasteCause {
   text::SourceRange where;
   toml_text::Pasted character;
 };
 
-std::optional<Cause> cause_in(std::string_view line, int number, bool blanks_only) {
+std::optional<PasteCause> cause_in(std::string_view line, int number, bool blanks_only) {
   line = line.substr(0, kMostLookedAt);
   char before = ',';  // the last character that is not a blank
   bool quoted = false;
@@ -35,7 +35,7 @@ std::optional<Cause> cause_in(std::string_view line, int number, bool blanks_onl
       const bool at_start = std::string_view(":-[{,").find(before) != std::string_view::npos;
       const bool at_end = blank && trimmed(line.substr(at + pasted->bytes)).empty();
       if ((at_start || at_end) && (blank || !blanks_only))
-        return Cause{{number, text::column_of(line, at)}, std::move(*pasted)};
+        return PasteCause{{number, text::column_of(line, at)}, std::move(*pasted)};
     }
     if (line[at] != ' ' && line[at] != '\t') before = line[at];
   }
@@ -52,7 +52,7 @@ void reword_syntax(text::Finding& finding, const text::TextIndex& index) {
   }
   if (finding.file.ends_with(".toml") || finding.message.find("pasted from") != std::string::npos)
     return;  // TOML names them
-  std::optional<Cause> cause;
+  std::optional<PasteCause> cause;
   for (int number = 1; number <= finding.where.line && !cause; ++number)
     if (const std::string_view each = text::line_at(index, number); has_pasted_indentation(each))
       cause = cause_in(each, number, true);
@@ -67,7 +67,7 @@ void reword_syntax(text::Finding& finding, const text::TextIndex& index) {
 }
 
 void reword_value(text::Finding& finding, const text::TextIndex& index) {
-  const std::optional<Cause> cause = cause_in(text::line_at(index, finding.where.line), finding.where.line, false);
+  const std::optional<PasteCause> cause = cause_in(text::line_at(index, finding.where.line), finding.where.line, false);
   if (!cause || finding.file.ends_with(".toml") || finding.message.find("pasted from") != std::string::npos) return;
   finding.message += fmt::format("; column {} has a {}", cause->where.column, cause->character.described);
   finding.help = cause->character.help;

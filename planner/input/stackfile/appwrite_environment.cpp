@@ -23,7 +23,7 @@ namespace {
 constexpr std::string_view kStoragePrefix = "_APP_STORAGE_";
 constexpr std::string_view kExecutorUrl = "OPR_EXECUTOR_CONNECTION_STORAGE";
 
-struct Setting {
+struct AppwriteSetting {
   std::string name, value;
 };
 
@@ -51,7 +51,7 @@ void put_variable(model::Service& service, const std::string& name, const std::s
 
 /// Whether the service's own value gives way: it only passes a variable on, or it is a default for one machine and the
 /// spec has a value.
-bool gives_way(const model::Text& own, const Setting& setting) {
+bool gives_way(const model::Text& own, const AppwriteSetting& setting) {
   if (setting.name == kExecutorUrl && own && (own->empty() || own->starts_with("local:"))) return true;
   const std::optional<docker::TemplatePart> variable = sole_variable(own);
   if (!variable) return false;
@@ -59,8 +59,9 @@ bool gives_way(const model::Text& own, const Setting& setting) {
 }
 
 /// Adds the names that the service sets to another value itself to `kept`.
-void apply_settings(model::Service& service, const std::vector<Setting>& settings, std::vector<std::string>& kept) {
-  for (const Setting& setting : settings) {
+void apply_settings(model::Service& service, const std::vector<AppwriteSetting>& settings,
+                    std::vector<std::string>& kept) {
+  for (const AppwriteSetting& setting : settings) {
     const model::Text* own = variable_of(service, setting.name);
     if (own == nullptr || gives_way(*own, setting))
       put_variable(service, setting.name, setting.value);
@@ -86,8 +87,8 @@ struct Bucket {
   }
 };
 
-std::vector<Setting> storage_settings(const Bucket& bucket, std::string_view prefix) {
-  std::vector<Setting> settings{{fmt::format("{}DEVICE", prefix), std::string(bucket.driver.device)}};
+std::vector<AppwriteSetting> storage_settings(const Bucket& bucket, std::string_view prefix) {
+  std::vector<AppwriteSetting> settings{{fmt::format("{}DEVICE", prefix), std::string(bucket.driver.device)}};
   if (bucket.driver.local) return settings;
   const auto add = [&](std::string_view key, std::string value) {
     settings.push_back({fmt::format("{}{}_{}", prefix, bucket.driver.variables, key), std::move(value)});
@@ -116,12 +117,12 @@ std::string in_url(std::string_view part) {
 ///
 /// A secret with / or + changes the URL, so it comes from a variable of its own. Those of R2 are hexadecimal. Docker
 /// checks only the last required variable of a text, so each is required by an entry of its own.
-std::vector<Setting> executor_url_settings(const Bucket& bucket) {
+std::vector<AppwriteSetting> executor_url_settings(const Bucket& bucket) {
   if (bucket.driver.local) return {{std::string(kExecutorUrl), "local://localhost"}};
   const std::string key = bucket.name_of("ACCESS_KEY");
   const bool as_it_is = bucket.driver.name == "r2";
   const std::string secret = bucket.name_of(as_it_is ? "SECRET" : "SECRET_IN_URL");
-  std::vector<Setting> settings{
+  std::vector<AppwriteSetting> settings{
       {key, deploy_variable(key)},
       {secret, as_it_is
                    ? deploy_variable(secret)

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "planner/base/catalogue/database_engines.hpp"
@@ -20,20 +19,36 @@ namespace {
 /// Lists have a space on both sides of each word.
 struct DatabaseSigns {
   std::string_view product;
-  std::string_view words;      // in the name of an image
-  std::string_view variables;  // that its public image reads at the first start
-  std::string_view folder;     // of its data
+  std::string_view images = {};       // whole last names of public images that are built on it
+  std::string_view words;             // in the name of an image
+  std::string_view variables;         // that its public image reads at the first start
+  std::string_view folder;            // of its data
+  std::string_view replication = {};  // as own_replication returns it
 };
 
 constexpr DatabaseSigns kDatabaseSigns[] = {
-    {"PostgreSQL", " postgres postgresql postgis pgvector timescaledb patroni ",
-     " POSTGRES_PASSWORD POSTGRES_PASSWORD_FILE POSTGRES_HOST_AUTH_METHOD PGDATA ", "/var/lib/postgresql"},
-    {"MariaDB", " mariadb ", " MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_FILE MARIADB_RANDOM_ROOT_PASSWORD ",
-     "/var/lib/mysql"},
-    {"MySQL", " mysql percona ",
-     " MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_RANDOM_ROOT_PASSWORD MYSQL_ALLOW_EMPTY_PASSWORD ",
-     "/var/lib/mysql"},
-    {"MongoDB", " mongo mongodb ", " MONGO_INITDB_ROOT_PASSWORD MONGO_INITDB_ROOT_PASSWORD_FILE ", "/data/db"},
+    {.product = "PostgreSQL",
+     .images = " pgvector postgis timescaledb timescaledb-ha patroni postgresql-repmgr ",
+     .words = " postgres postgresql postgis pgvector timescaledb patroni ",
+     .variables = " POSTGRES_PASSWORD POSTGRES_PASSWORD_FILE POSTGRES_HOST_AUTH_METHOD PGDATA ",
+     .folder = "/var/lib/postgresql"},
+    {.product = "MariaDB",
+     .words = " mariadb ",
+     .variables = " MARIADB_ROOT_PASSWORD MARIADB_ROOT_PASSWORD_FILE MARIADB_RANDOM_ROOT_PASSWORD ",
+     .folder = "/var/lib/mysql",
+     .replication = " with Galera"},
+    {.product = "MySQL",
+     .images = " percona percona-server mysql-server ",
+     .words = " mysql percona ",
+     .variables =
+         " MYSQL_ROOT_PASSWORD MYSQL_ROOT_PASSWORD_FILE MYSQL_RANDOM_ROOT_PASSWORD MYSQL_ALLOW_EMPTY_PASSWORD ",
+     .folder = "/var/lib/mysql",
+     .replication = " with group replication"},
+    {.product = "MongoDB",
+     .words = " mongo mongodb ",
+     .variables = " MONGO_INITDB_ROOT_PASSWORD MONGO_INITDB_ROOT_PASSWORD_FILE ",
+     .folder = "/data/db",
+     .replication = " as a replica set"},
 };
 
 /// Programs that work beside a database, some of them on its files.
@@ -59,16 +74,9 @@ bool any_among(const NameWords& words, std::string_view list) {
 }
 
 std::string_view of_public_image(std::string_view name) {
-  constexpr std::pair<std::string_view, std::string_view> kDerived[] = {{"percona", "MySQL"},
-                                                                        {"percona-server", "MySQL"},
-                                                                        {"mysql-server", "MySQL"},
-                                                                        {"pgvector", "PostgreSQL"},
-                                                                        {"postgis", "PostgreSQL"},
-                                                                        {"timescaledb", "PostgreSQL"},
-                                                                        {"timescaledb-ha", "PostgreSQL"}};
-  for (const auto& [derived, product] : kDerived)
-    if (name == derived) return product;
-  if (name.starts_with("spilo") || name == "patroni" || name == "postgresql-repmgr") return "PostgreSQL";
+  for (const DatabaseSigns& signs : kDatabaseSigns)
+    if (text::is_listed(name, signs.images)) return signs.product;
+  if (name.starts_with("spilo")) return "PostgreSQL";
   const catalogue::DatabaseEngine* engine = catalogue::find_database_image(name);
   return engine == nullptr ? std::string_view() : engine->product;
 }
@@ -120,6 +128,12 @@ std::string_view database_in_image(const model::Service& service) {
   for (const DatabaseSigns& signs : kDatabaseSigns)
     if (keeps_files_of(signs, service, image) || (is_named_after(signs, image) && !looks_like_application(service)))
       return works_beside_database(service, image) ? std::string_view() : signs.product;
+  return {};
+}
+
+std::string_view own_replication(std::string_view product) {
+  for (const DatabaseSigns& signs : kDatabaseSigns)
+    if (signs.product == product) return signs.replication;
   return {};
 }
 

@@ -10,4 +10,7 @@ namespace planner::stackfile {
 /// command of the service may still start a client: see database_served.
 std::string_view database_in_image(const model::Service& service);
 
+/// How a database without a recipe is replicated: " with Galera" for MariaDB. Empty if that is not known.
+std::string_view own_replication(std::string_view product);
+
 }  // namespace planner::stackfile

@@ -25,10 +25,10 @@ struct Stated {
 Stated stated_by(const std::vector<Member>& group) {
   Stated stated;
   for (const Member& member : group) {
-    const Seat& seat = member.seat;
-    if (seat.copies > 0) stated.copies = stated.copies == 0 ? seat.copies : std::min(stated.copies, seat.copies);
-    stated.needed = std::max(stated.needed, seat.copies_needed);
-    stated.own_data.insert(stated.own_data.end(), seat.own_data.begin(), seat.own_data.end());
+    const MemberConfig& config = member.config;
+    if (config.copies > 0) stated.copies = stated.copies == 0 ? config.copies : std::min(stated.copies, config.copies);
+    stated.needed = std::max(stated.needed, config.copies_needed);
+    stated.own_data.insert(stated.own_data.end(), config.own_data.begin(), config.own_data.end());
   }
   return stated;
 }
@@ -71,15 +71,15 @@ int limit_losses(const Copies& rule, const Stated& stated, const Tally& holders,
 /// The servers of each tier, by its name. A server without tiers is in all of them.
 std::map<std::string, Tally> tiers_of(const std::vector<Member>& group) {
   std::set<std::string> names;
-  for (const Member& member : group) names.insert(member.seat.tiers.begin(), member.seat.tiers.end());
-  const bool general =
-      std::ranges::any_of(group, [](const Member& each) { return each.seat.holds_data && each.seat.tiers.empty(); });
+  for (const Member& member : group) names.insert(member.config.tiers.begin(), member.config.tiers.end());
+  const bool general = std::ranges::any_of(
+      group, [](const Member& each) { return each.config.holds_data && each.config.tiers.empty(); });
   if (general && !(names.contains("content") && names.contains("hot"))) names.insert("");  // new data goes to these two
   std::map<std::string, Tally> tiers;
   std::set<std::vector<std::string>> seen;
   for (const std::string& name : names) {
     Tally holders = tally_of(group, [&](const Member& each) {
-      return each.seat.holds_data && (each.seat.tiers.empty() || std::ranges::count(each.seat.tiers, name) > 0);
+      return each.config.holds_data && (each.config.tiers.empty() || std::ranges::count(each.config.tiers, name) > 0);
     });
     if (!holders.empty() && seen.insert(holders.quorum.services).second) tiers.emplace(name, std::move(holders));
   }
@@ -94,8 +94,8 @@ std::vector<Locality> three_localities(const std::vector<Member>& group) {
   std::map<std::string, Locality> by_name;
   for (const Member& member : group) {
     const Tally alone = tally_of({member}, [](const Member&) { return true; });
-    if (member.seat.locality.empty() || alone.open || alone.tasks() != 1) return {};
-    by_name[member.seat.locality].push_back(&member);
+    if (member.config.locality.empty() || alone.open || alone.tasks() != 1) return {};
+    by_name[member.config.locality].push_back(&member);
   }
   std::vector<Locality> localities;
   for (auto& [name, members] : by_name) {

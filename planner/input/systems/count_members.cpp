@@ -37,16 +37,16 @@ int enough_of(std::vector<int> weights, long given) {
 void add_heavy_member(const std::vector<Member>& group, Tally& voters, std::vector<Counted>& counted) {
   const long total = std::accumulate(voters.weights.begin(), voters.weights.end(), 0L);
   const auto heavy = std::ranges::find_if(group, [&](const Member& each) {
-    return each.seat.weight > 1 && 2L * each.seat.weight >= total && each.named->service->count() == 1;
+    return each.config.weight > 1 && 2L * each.config.weight >= total && each.named->service->count() == 1;
   });
   if (heavy == group.end() || voters.open || voters.quorum.unseen > 0) return;
   model::DataQuorum& alone = counted.emplace_back().quorum;
   alone.services = {heavy->named->service->name};
   alone.where = heavy->named->service->where;
-  alone.needs_all = fmt::format("it has {} of the {} votes of its cluster", heavy->seat.weight, total);
+  alone.needs_all = fmt::format("it has {} of the {} votes of its cluster", heavy->config.weight, total);
   std::vector<int> others = voters.weights;
-  others.erase(std::ranges::find(others, heavy->seat.weight));
-  voters.quorum.needs = 1 + enough_of(others, heavy->seat.weight);
+  others.erase(std::ranges::find(others, heavy->config.weight));
+  voters.quorum.needs = 1 + enough_of(others, heavy->config.weight);
   voters.quorum.tolerates = voters.tasks() - *voters.quorum.needs;
 }
 
@@ -77,9 +77,9 @@ void tolerate_at_most(int losses, model::DataQuorum& quorum) {
 void count_votes(const System& system, const std::vector<Member>& group, Voting voting, Tally& voters) {
   model::DataQuorum& quorum = voters.quorum;
   for (const Member& member : group) {
-    if (member.seat.at_least > quorum.at_least.value_or(0)) quorum.at_least = member.seat.at_least;
-    if (member.seat.tolerates) tolerate_at_most(*member.seat.tolerates, quorum);
-    if (member.seat.beside_server) quorum.has_primary = true;
+    if (member.config.at_least > quorum.at_least.value_or(0)) quorum.at_least = member.config.at_least;
+    if (member.config.tolerates) tolerate_at_most(*member.config.tolerates, quorum);
+    if (member.config.beside_server) quorum.has_primary = true;
   }
   if (voting == Voting::majority) return count_majority(system, voters);
   if (voting == Voting::half) return count_half(voters);
@@ -92,9 +92,9 @@ void count_votes(const System& system, const std::vector<Member>& group, Voting 
 /// The primary and its synchronous standbys may be any of the members, and no other member takes over from them.
 /// Returns false if no member is in synchronous mode.
 bool count_synchronous(const std::vector<Member>& group, Tally& voters) {
-  const Seat* fewest = nullptr;
-  for (const auto& [named, seat] : group)
-    if (seat.synchronous && (fewest == nullptr || seat.synchronous < fewest->synchronous)) fewest = &seat;
+  const MemberConfig* fewest = nullptr;
+  for (const auto& [named, config] : group)
+    if (config.synchronous && (fewest == nullptr || config.synchronous < fewest->synchronous)) fewest = &config;
   if (fewest == nullptr) return false;
   model::DataQuorum& quorum = voters.quorum;
   quorum.assumption = fewest->assumption;
@@ -102,8 +102,8 @@ bool count_synchronous(const std::vector<Member>& group, Tally& voters) {
   if (quorum.needs) quorum.needs = std::max(*quorum.needs, quorum.at_least.value_or(1));
   quorum.may_be_spared = voters.open || voters.members() - *fewest->synchronous > quorum.needed_of(voters.members());
   tolerate_at_most(*fewest->synchronous, quorum);
-  for (const auto& [named, seat] : group)
-    if (!seat.may_lead && seat.may_confirm)
+  for (const auto& [named, config] : group)
+    if (!config.may_lead && config.may_confirm)
       quorum.doubt =
           "a member with the tag nofailover and without nosync may become the synchronous standby, and then none "
           "takes over";
@@ -120,7 +120,7 @@ bool are_always_among(const Tally& some, int count, const Tally& voters) {
 /// all voters if the others are more than that, and else for one copy.
 std::optional<Counted> count_beside_arbiters(const System& system, const std::vector<Member>& group,
                                              const Tally& voters) {
-  Tally holders = tally_of(group, [](const Member& each) { return each.seat.weight > 0 && each.seat.holds_data; });
+  Tally holders = tally_of(group, [](const Member& each) { return each.config.weight > 0 && each.config.holds_data; });
   const int majority = voters.members() / 2 + 1;
   const int needs = system.majority_confirms && !holders.open && holders.tasks() > majority ? majority : 1;
   if (holders.empty() || are_always_among(holders, needs, voters)) return {};
@@ -139,7 +139,7 @@ std::optional<Counted> count_beside_arbiters(const System& system, const std::ve
 
 /// For voters of which any majority has the data. A client can still ask for more copies than that majority has.
 void assume_no_majority_writes(const std::vector<Member>& group, Tally& voters) {
-  const auto is_arbiter = [](const Member& each) { return each.seat.weight > 0 && !each.seat.holds_data; };
+  const auto is_arbiter = [](const Member& each) { return each.config.weight > 0 && !each.config.holds_data; };
   if (std::ranges::none_of(group, is_arbiter)) return;
   voters.quorum.assumption = "no client asks for the write concern majority, which an arbiter does not confirm";
   voters.quorum.rests_on_it = true;
@@ -149,12 +149,12 @@ void assume_no_majority_writes(const std::vector<Member>& group, Tally& voters) 
 std::optional<Counted> count_leaders(const System& system, const std::vector<Member>& group, bool synchronous,
                                      Tally& voters) {
   const auto follows = [&](const Member& each) {
-    return each.seat.weight > 0 && (!each.seat.may_lead || (synchronous && !each.seat.may_confirm));
+    return each.config.weight > 0 && (!each.config.may_lead || (synchronous && !each.config.may_confirm));
   };
   if (std::ranges::none_of(group, follows)) return {};
   Tally leaders = tally_of(group, [&](const Member& each) {
-    const bool arbiter = !each.seat.holds_data && system.copies.of.empty();
-    return each.seat.weight > 0 && !arbiter && !follows(each);
+    const bool arbiter = !each.config.holds_data && system.copies.of.empty();
+    return each.config.weight > 0 && !arbiter && !follows(each);
   });
   if (leaders.empty()) {
     voters.quorum.tolerates = 0;
@@ -173,8 +173,8 @@ std::optional<Counted> count_leaders(const System& system, const std::vector<Mem
 }
 
 Voting voting_of(const System& system, const std::vector<Member>& group) {
-  const std::optional<Voting>& first = group.front().seat.voting;
-  const bool agreed = std::ranges::all_of(group, [&](const Member& each) { return each.seat.voting == first; });
+  const std::optional<Voting>& first = group.front().config.voting;
+  const bool agreed = std::ranges::all_of(group, [&](const Member& each) { return each.config.voting == first; });
   return agreed ? first.value_or(system.voting) : system.voting;
 }
 
@@ -184,7 +184,7 @@ std::vector<Counted> count_members(const System& system, const std::vector<Membe
   Tally voters = tally_of_voters(group);
   const Voting voting = voting_of(system, group);
   const bool copied = !system.copies.of.empty();
-  const auto holds_data = [](const Member& each) { return each.seat.holds_data; };
+  const auto holds_data = [](const Member& each) { return each.config.holds_data; };
   if (!voters.several() && !(copied && tally_of(group, holds_data).several())) return {};
   std::vector<Counted> counted, others;
   if (!voters.empty()) count_votes(system, group, voting, voters);
@@ -209,17 +209,17 @@ std::vector<Counted> count_members(const System& system, const std::vector<Membe
 
 void add_replication(const System& system, const std::vector<Member>& group, model::DataQuorum& quorum) {
   const auto replication_of = [&](const Member& member) {
-    const model::Replication own = member.seat.replication.value_or(system.replication);
-    const bool beside_data = own == model::Replication::no_data && member.seat.beside_server;
-    return std::pair(beside_data ? model::Replication::asynchronous : own, member.seat.synchronous_standbys);
+    const model::Replication own = member.config.replication.value_or(system.replication);
+    const bool beside_data = own == model::Replication::no_data && member.config.beside_server;
+    return std::pair(beside_data ? model::Replication::asynchronous : own, member.config.synchronous_standbys);
   };
   std::tie(quorum.replication, quorum.synchronous_standbys) =
       replication_of(*std::ranges::min_element(group, {}, replication_of));
-  const auto may_confirm = [](const Member& each) { return each.seat.may_confirm; };
+  const auto may_confirm = [](const Member& each) { return each.config.may_confirm; };
   if (!std::ranges::all_of(group, may_confirm))  // the primary may be one of those that confirm
     quorum.synchronous_standbys = std::clamp(tally_of(group, may_confirm).tasks() - 1, 0, quorum.synchronous_standbys);
-  for (const auto& [named, seat] : group)
-    if (!seat.holds_data && system.copies.of.empty()) quorum.arbiters.push_back(named->service->name);
+  for (const auto& [named, config] : group)
+    if (!config.holds_data && system.copies.of.empty()) quorum.arbiters.push_back(named->service->name);
   // The settings of a declared quorum are not counted, so its number of copies is not known.
   if (!quorum.assumed && !system.copies.of.empty()) quorum.replication = model::Replication::unknown;
 }

@@ -1,5 +1,6 @@
-// Finds the row of the table of systems that a service belongs to, and reads its settings by the columns of that row.
+// Finds the known system that a service belongs to, and reads its settings by the description of that system.
 #include <algorithm>
+#include <set>
 
 #include "planner/base/text/ascii.hpp"
 #include "planner/input/stackfile/database_server.hpp"
@@ -29,9 +30,9 @@ bool names_another_program(std::string_view image, const System& system) {
 }
 
 /// For a service that may be no server: its image alone then shows no cluster.
-void ask_for_settings(Seat& seat) {
-  seat.plain = false;
-  if (seat.by_image) seat.sign.clear();
+void ask_for_settings(MemberConfig& config) {
+  config.plain = false;
+  if (config.by_image) config.sign.clear();
 }
 
 bool runs_one_of(const ProgramSettings& settings, std::string_view list) {
@@ -49,35 +50,43 @@ bool may_set(const model::Service& service, std::string_view keys) {
                              [&](const model::Pair& each) { return has_stem(*each.name) || has_stem(*each.value); });
 }
 
-void read_columns(const System& system, const ProgramSettings& settings, Seat& seat) {
+void read_columns(const System& system, const ProgramSettings& settings, MemberConfig& config) {
   for (const std::string& key : split_at(system.peers, " "))
-    for (std::string& address : addresses_in(settings.all({key}))) seat.peers.push_back(std::move(address));
+    for (std::string& address : addresses_in(settings.all({key}))) config.peers.push_back(std::move(address));
   const Setting* sign = settings.find_listed(system.peers);
   if (sign == nullptr) sign = settings.find_listed(system.signs);
-  if (sign != nullptr && seat.sign.empty()) seat.sign = sign->written;
-  if (const Setting* name = settings.find_listed(system.cluster); name != nullptr && seat.cluster.empty())
-    seat.cluster = name->value;
+  if (sign != nullptr && config.sign.empty()) config.sign = sign->written;
+  if (const Setting* name = settings.find_listed(system.cluster); name != nullptr && config.cluster.empty())
+    config.cluster = name->value;
   const std::vector<std::string> keys = split_at(system.copies.keys, " ");
   for (const std::string& key : keys) {
     const Setting* setting = settings.find({key});
     const int copies = setting == nullptr ? 0 : number_in(setting->value);
     if (key == keys.front())
-      seat.copies = copies;
+      config.copies = copies;
     else
-      seat.own_data.push_back({copies > 0 ? copies : system.copies.assumed});
+      config.own_data.push_back({copies > 0 ? copies : system.copies.assumed});
   }
+}
+
+bool is_image_of_store(const std::string& name) {
+  constexpr std::string_view kOfOtherSystems =
+      "keydb dragonfly redis-stack-server garage clickhouse-server clickhouse couchdb couchbase neo4j arangodb "
+      "rethinkdb yugabyte tikv influxdb solr qdrant hazelcast emqx vernemq rqlite crate";
+  static const std::set<std::string> kNames = [&] {
+    std::string names(kOfOtherSystems);
+    for (const System& system : known_systems()) names += " " + std::string(system.store_images);
+    const std::vector<std::string> words = split_at(names, " ");
+    return std::set(words.begin(), words.end());
+  }();
+  return kNames.contains(name);
 }
 
 }  // namespace
 
 bool is_store(const model::Service& service) {
-  constexpr std::string_view kStores =
-      " redis valkey keydb dragonfly redis-cluster redis-stack-server elasticsearch elasticsearch-oss opensearch minio "
-      "garage cassandra scylla spilo patroni stolon postgresql-repmgr clickhouse-server clickhouse kafka cp-kafka "
-      "redpanda rabbitmq couchdb couchbase neo4j arangodb rethinkdb yugabyte tikv influxdb solr qdrant hazelcast emqx "
-      "vernemq rqlite crate mariadb-galera ";
   return !stackfile::database_served(service).empty() ||
-         (kStores.find(" " + image_word(service) + " ") != std::string_view::npos &&
+         (is_image_of_store(image_word(service)) &&
           !settings_of(service).runs(
               {"redis-cli", "valkey-cli", "cqlsh", "gateway", "stolon-proxy", "stolon-sentinel"}));
 }
@@ -86,20 +95,6 @@ bool must_write_alone(const model::Service& service) {
   return is_store(service) || server_of(service) ||
          has_word(image_word(service),
                   {"dovecot", "mailserver", "gitea", "gitlab", "jenkins", "vaultwarden", "prometheus"});
-}
-
-/// Without a command the images start a server for development, which unseals itself.
-model::Sealed sealed_of(const model::Service& service) {
-  const std::string image = image_word(service);
-  if (image != "vault" && image != "vault-enterprise" && image != "hashicorp-vault" && image != "openbao")
-    return model::Sealed::no;
-  const ProgramSettings settings = settings_of(service);
-  if (!settings.runs({"server"}) || settings.runs({"-dev"}) || settings.find({"seal_type"}) != nullptr ||
-      has_word(settings.text, {"\"seal\"", "seal \"", "unseal", "autounseal"}))
-    return model::Sealed::no;
-  const bool shown =
-      !settings.value({"local_config"}).empty() && !has_word(settings.files, {"config", "configs", ".hcl"});
-  return shown ? model::Sealed::yes : model::Sealed::maybe;
 }
 
 std::optional<Server> server_of(const model::Service& service) {
@@ -123,15 +118,15 @@ std::optional<Server> server_of(const model::Service& service) {
     // In an image of another name, only the first word of the command counts, and only if it names the system.
     const bool first = !settings->words.empty() && has_listed_word(settings->words.front(), system.images);
     const bool unmistakable =
-        settings->runs({"mongod", "garbd", "stolon-keeper", "zkserver.sh", "zookeeper-server-start.sh"}) ||
-        (system.name == "etcd" && settings->find({"initial_cluster"}) != nullptr);
+        runs_one_of(*settings, system.own_programs) || settings->find_listed(system.server_keys) != nullptr;
     if (!by_image && !own_key && !first && !unmistakable) continue;
-    std::optional<Seat> seat = system.read == nullptr ? Seat() : system.read(*settings, by_image ? image : "", name);
-    if (!seat) continue;
-    read_columns(system, *settings, *seat);
+    std::optional<MemberConfig> config =
+        system.read == nullptr ? MemberConfig() : system.read(*settings, by_image ? image : "", name);
+    if (!config) continue;
+    read_columns(system, *settings, *config);
     if (!started && !image.starts_with('$') && names_another_program(image_word(service), system))
-      ask_for_settings(*seat);
-    return Server{&system, std::move(*seat)};
+      ask_for_settings(*config);
+    return Server{&system, std::move(*config)};
   }
   return {};
 }

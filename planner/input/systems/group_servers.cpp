@@ -13,9 +13,9 @@
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/input/systems/known/replica_set_script.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 #include "planner/input/systems/nested_settings.hpp"
-#include "planner/input/systems/replica_set_script.hpp"
 
 namespace planner::systems {
 namespace {
@@ -46,24 +46,24 @@ class Groups {
   explicit Groups(std::vector<Member> servers)
       : servers_(std::move(servers)), parent_(servers_.size()), names_(named_of(servers_)) {
     std::iota(parent_.begin(), parent_.end(), std::size_t{0});
-    for (const Member& server : servers_) clusters_.push_back(server.seat.cluster);
+    for (const Member& server : servers_) clusters_.push_back(server.config.cluster);
   }
 
   /// Joins each server with those that it names, and with those that name the same address.
   void follow_peers() {
     std::map<std::pair<const std::size_t*, std::string>, std::size_t> followed;
     for (std::size_t i = 0; i < servers_.size(); ++i)
-      for (const std::string& address : servers_[i].seat.peers) {
+      for (const std::string& address : servers_[i].config.peers) {
         const std::string& stack = servers_[i].named->stack;
         const std::span<const std::size_t> named = names_.resolve(address, stack);
         // All servers may share one alias: it is followed once.
-        const auto [first, fresh] = followed.emplace(std::pair(named.data(), servers_[i].seat.cluster), i);
+        const auto [first, fresh] = followed.emplace(std::pair(named.data(), servers_[i].config.cluster), i);
         for (const std::size_t other : fresh || named.empty() ? named : std::span<const std::size_t>(&first->second, 1))
           join(i, other);
         if (!named.empty()) placed_.insert(i);
         const bool itself = has_word(address, {"0.0.0.0", "localhost", "127.0.0.1", "{{"});
         const bool everywhere = contains_any(address, {"."}) && !address.starts_with("tasks.");
-        if (named.empty() && !itself && (!is_replicated(i) || servers_[i].seat.weight == 0))
+        if (named.empty() && !itself && (!is_replicated(i) || servers_[i].config.weight == 0))
           meet((everywhere ? "" : stack) + " at " + address, i);
       }
   }
@@ -79,7 +79,7 @@ class Groups {
         if (script && !contains_any(address, {":"}) && address != settings.value({"host"})) continue;
         const std::span<const std::size_t> named = names_.resolve(address, stack);
         for (const std::size_t i : named.first(std::min(named.size(), kMostInReplicaSet))) {
-          add_member_settings(settings, servers_[i].seat);
+          add_member_settings(settings, servers_[i].config);
           if (first && *first != i) join_listed(*first, i, replica_set);
           if (!first) first = i;
           listed_.insert(i);
@@ -93,7 +93,7 @@ class Groups {
   void doubt_named(std::string_view text, const std::string& stack, std::string_view change) {
     for (const std::string& address : addresses_in(text))
       for (const std::size_t i : names_.resolve(address, stack))
-        servers_[i].seat.doubt =
+        servers_[i].config.doubt =
             fmt::format("a script sets {}, and swarmplan does not know how that changes what MongoDB survives", change);
   }
 
@@ -102,15 +102,15 @@ class Groups {
     std::map<std::string, std::vector<std::size_t>> namesakes;  // by the name of their cluster
     for (std::size_t i = 0; i < servers_.size(); ++i) {
       const Member& server = servers_[i];
-      if (placed_.contains(i) || server.seat.listed == 1 || server.seat.sign.empty()) continue;
-      if (server.seat.by_file && met_.contains(i)) continue;
-      if (by_name && !server.seat.cluster.empty()) meet(server.named->stack + " named", i);
-      if (is_replicated(i) && server.seat.cluster.empty() && !server.seat.by_file) continue;
-      const std::string cluster = server.named->stack + " " + server.seat.cluster;
+      if (placed_.contains(i) || server.config.listed == 1 || server.config.sign.empty()) continue;
+      if (server.config.by_file && met_.contains(i)) continue;
+      if (by_name && !server.config.cluster.empty()) meet(server.named->stack + " named", i);
+      if (is_replicated(i) && server.config.cluster.empty() && !server.config.by_file) continue;
+      const std::string cluster = server.named->stack + " " + server.config.cluster;
       // Sentinels that watch different hosts, or etcd members that list different ones, are not siblings.
-      if (!server.seat.peers.empty() && (met_.contains(i) || is_replicated(i))) continue;
+      if (!server.config.peers.empty() && (met_.contains(i) || is_replicated(i))) continue;
       meet(cluster + " like " + stem_of(short_name(*server.named)), i);
-      if (!server.seat.cluster.empty()) namesakes[cluster].push_back(i);
+      if (!server.config.cluster.empty()) namesakes[cluster].push_back(i);
     }
     for (const auto& [cluster, servers] : namesakes) join_namesakes(servers);
   }
@@ -122,10 +122,11 @@ class Groups {
       return servers_[i].named->stack + " " + stem_of(short_name(*servers_[i].named));
     };
     for (std::size_t i = 0; i < servers_.size(); ++i)
-      if (const Seat& seat = servers_[i].seat; !seat.sign.empty() && seat.listed == 0) clusters[key(i)].insert(root(i));
+      if (const MemberConfig& config = servers_[i].config; !config.sign.empty() && config.listed == 0)
+        clusters[key(i)].insert(root(i));
     for (std::size_t i = 0; i < servers_.size(); ++i) {
       const std::string name = short_name(*servers_[i].named);
-      if (!servers_[i].seat.sign.empty() || met_.contains(i) || !is_scripted(i) || stem_of(name) == name) continue;
+      if (!servers_[i].config.sign.empty() || met_.contains(i) || !is_scripted(i) || stem_of(name) == name) continue;
       if (const std::set<std::size_t>& found = clusters[key(i)]; found.size() == 1) join(*found.begin(), i);
     }
   }
@@ -134,8 +135,8 @@ class Groups {
   void join_plain() {
     const std::set<std::size_t> joined = met_;
     for (std::size_t i = 0; i < servers_.size(); ++i)
-      if (const auto& [named, seat] = servers_[i];
-          seat.plain && seat.sign.empty() && !joined.contains(i) && !is_replicated(i))
+      if (const auto& [named, config] = servers_[i];
+          config.plain && config.sign.empty() && !joined.contains(i) && !is_replicated(i))
         meet(named->stack + " plain " + stem_of(short_name(*named)), i);
   }
 
@@ -166,7 +167,7 @@ class Groups {
     }
     if (clusters.size() > 1 || (clusters.empty() && strays.size() < 3)) return;
     const bool complete = !clusters.empty() && clusters.begin()->second % 2 == 1;
-    if (complete && is_name_from_manual(servers_[servers.front()].seat.cluster)) return;
+    if (complete && is_name_from_manual(servers_[servers.front()].config.cluster)) return;
     for (const std::size_t i : strays) join(clusters.empty() ? strays.front() : clusters.begin()->first, i);
   }
 
@@ -178,8 +179,8 @@ class Groups {
   /// The list shows a replica set even if the settings of its members are in files.
   void join_listed(std::size_t one, std::size_t other, bool replica_set) {
     join(one, other);
-    if (servers_[one].seat.sign.empty() && replica_set)
-      servers_[one].seat.sign = "a list of the members of its replica set";
+    if (servers_[one].config.sign.empty() && replica_set)
+      servers_[one].config.sign = "a list of the members of its replica set";
   }
 
   std::size_t root(std::size_t i) {
@@ -197,7 +198,7 @@ class Groups {
 
   /// Joins all servers that come with the same key.
   void meet(const std::string& key, std::size_t i) {
-    join(first_with_.emplace(servers_[i].seat.cluster + " " + key, i).first->second, i);
+    join(first_with_.emplace(servers_[i].config.cluster + " " + key, i).first->second, i);
   }
 
   std::vector<Member> servers_;

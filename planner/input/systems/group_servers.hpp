@@ -20,7 +20,7 @@ struct NamedService {
 
 struct Member {
   const NamedService* named = nullptr;
-  Seat seat = {};
+  MemberConfig config = {};
 };
 
 /// `servers` are of one system, `all` are all services. Each server is in one group; the order is kept. With

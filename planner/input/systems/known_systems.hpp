@@ -29,7 +29,7 @@ struct OwnData {
 };
 
 /// What the settings of one server say about its cluster.
-struct Seat {
+struct MemberConfig {
   std::string sign = {};                // the setting that makes it part of a cluster; empty: another may name it
   std::string cluster = {};             // the name of the cluster; servers with different names are never together
   std::vector<std::string> peers = {};  // addresses that it joins or watches: "etcd2:2380"
@@ -71,6 +71,8 @@ struct Copies {
   std::string_view keys = {};   // the setting with the number, then those for the data of the system itself
   bool majority = false;        // a piece needs more than half of its copies; otherwise one
   bool by_default = false;      // the system keeps `assumed` copies unless it is told otherwise
+  /// The number that the command of any service gives when it creates the cluster; 0 if that is not such a command.
+  int (*created)(const ProgramSettings& settings) = nullptr;
 };
 
 /// Which settings touch replication or votes: see unread_settings.hpp. `read` and `harmless` list keys. "KEY=VALUE" is
@@ -83,31 +85,39 @@ struct SettingWords {
   std::string_view alike = {};     // keys that are harmless only if all members have the same value
 };
 
-/// One row of the table. Lists have spaces between their words. A key is the end of the name of a variable or a flag,
-/// in lower case and with underscores: "seed_hosts" is discovery.seed_hosts, --seed-hosts and ES_SEED_HOSTS.
+/// One system, as its file in known/ describes it. Lists have spaces between their words. A key is the end of the name
+/// of a variable or a flag, in lower case and with underscores: "seed_hosts" is discovery.seed_hosts, --seed-hosts and
+/// ES_SEED_HOSTS.
 struct System {
-  std::string_view name;          // "ZooKeeper"
-  std::string_view images;        // words, one of which is in the name of its image
-  std::string_view servers = {};  // programs that start a server
-  std::string_view clients = {};  // programs in the same image that do not
-  std::string_view rule;          // who votes, and how many are needed
-  std::string_view without;       // what happens without a quorum: "takes no writes"
-  std::string_view source;        // of the rule
+  std::string_view name;               // "ZooKeeper"
+  std::string_view images;             // words, one of which is in the name of its image
+  std::string_view servers = {};       // programs that start a server
+  std::string_view clients = {};       // programs in the same image that do not
+  std::string_view store_images = {};  // whole last names of images that hold data, also as a single server
+  std::string_view own_programs = {};  // of `servers`: these start a server in an image of any name
+  std::string_view rule;               // who votes, and how many are needed
+  std::string_view without;            // what happens without a quorum: "takes no writes"
+  std::string_view source;             // of the rule
 
-  std::string_view peers = {};     // keys with the addresses of other members; each shows that it is in a cluster
-  std::string_view signs = {};     // further keys that show this
-  std::string_view cluster = {};   // keys with the name of its cluster
-  std::string_view own_keys = {};  // that only a server has, whatever its image; all have the same first word
-  /// For settings that these columns cannot describe: see read_settings.hpp. The columns fill in what it leaves empty.
-  std::optional<Seat> (*read)(const ProgramSettings& settings, std::string_view image, std::string_view name) = nullptr;
+  std::string_view peers = {};        // keys with the addresses of other members; each shows that it is in a cluster
+  std::string_view signs = {};        // further keys that show this
+  std::string_view cluster = {};      // keys with the name of its cluster
+  std::string_view own_keys = {};     // that only a server has, whatever its image; all have the same first word
+  std::string_view server_keys = {};  // with one of these, each of `servers` counts as one of `own_programs`
+  /// For settings that these fields cannot describe: see known/readers.hpp. The fields fill in what it leaves empty.
+  std::optional<MemberConfig> (*read)(const ProgramSettings& settings, std::string_view image,
+                                      std::string_view name) = nullptr;
 
   Voting voting = Voting::majority;
   int most_voters = 0;             // of any number of servers, only this many vote; 0: all
   bool majority_confirms = false;  // a write waits for a majority of the voters, and arbiters confirm none
   Copies copies = {};
   model::Replication replication = model::Replication::unknown;
-  bool clients_learn = false;  // a client that is given one member learns the others from it
-  std::string_view uses = {};  // the systems in which it elects its primary, with commas between them
+  bool clients_learn = false;     // a client that is given one member learns the others from it
+  std::string_view uses = {};     // the systems in which it elects its primary, with commas between them
+  bool promoted_by_uses = false;  // those watch its servers and promote one; without them it is not a cluster
+  bool binds_other_stores =
+      false;  // a member of another cluster that names only one of its servers stops with that one
   SettingWords settings = {};
 
   // What keeps the cluster from forming on Swarm: see traps.hpp.
@@ -124,13 +134,13 @@ const System* find_system(std::string_view name);
 
 struct Server {
   const System* system = nullptr;
-  Seat seat = {};
+  MemberConfig config = {};
 };
 
 /// Nullopt for a service that is no server of a known system: a client, an exporter, a job, anything else.
 std::optional<Server> server_of(const model::Service& service);
 
-/// True for the server of a database, a cache or a queue, also if the table does not have its system.
+/// True for the server of a database, a cache or a queue, also if its system is not known.
 bool is_store(const model::Service& service);
 
 /// True for a program that is known to damage files that another task writes too.

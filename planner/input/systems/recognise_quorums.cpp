@@ -24,15 +24,15 @@ namespace {
 /// The server that shows that the group is a cluster; null if none does. Two services without settings show nothing.
 const Member* proof_of(const std::vector<Member>& group) {
   for (const Member& member : group)
-    if (!member.seat.sign.empty()) return &member;
-  return group.front().seat.plain && group.size() != 2 ? &group.front() : nullptr;
+    if (!member.config.sign.empty()) return &member;
+  return group.front().config.plain && group.size() != 2 ? &group.front() : nullptr;
 }
 
 std::string evidence_of(const Member& member) {
-  const std::string image = image_word(*member.named->service), &sign = member.seat.sign;
+  const std::string image = image_word(*member.named->service), &sign = member.config.sign;
   const std::string first = image.empty() || image.starts_with('$') ? "the name " + member.named->service->name
                                                                     : "the image " + text::shortened(image);
-  if (sign.empty() || member.seat.by_image) return first;
+  if (sign.empty() || member.config.by_image) return first;
   return fmt::format("{} and {}{}", first, contains_any(sign, {" "}) ? "" : "its setting ", text::shortened(sign));
 }
 
@@ -55,7 +55,7 @@ std::string free_id(std::string id, const std::vector<Member>& group, std::strin
                     const std::set<std::string>& taken) {
   if (taken.contains(id) && !suffix.empty()) id += fmt::format("-{}", suffix);
   std::string cluster;  // the servers that name it agree
-  for (const Member& member : group) cluster = std::max(cluster, member.seat.cluster);
+  for (const Member& member : group) cluster = std::max(cluster, member.config.cluster);
   const auto is_plain = [](char c) { return text::is_ascii_alnum(c) || c == '-' || c == '_'; };
   if (taken.contains(id) && !cluster.empty() && std::ranges::all_of(cluster, is_plain))
     id += "-" + text::shortened(cluster);
@@ -83,13 +83,13 @@ std::map<const System*, std::vector<Member>> servers_among(std::span<const Named
   std::map<const System*, std::vector<Member>> servers;
   for (const NamedService& named : services)
     if (std::optional<Server> server = server_of(*named.service))
-      servers[server->system].push_back({&named, std::move(server->seat)});
+      servers[server->system].push_back({&named, std::move(server->config)});
   for (auto& [system, members] : servers) {
     std::set<std::string> sure;  // stacks in which some server is known to vote
     for (const Member& member : members)
-      if (!member.seat.guessed && member.seat.weight > 0) sure.insert(member.named->stack);
+      if (!member.config.guessed && member.config.weight > 0) sure.insert(member.named->stack);
     for (Member& member : members)
-      if (member.seat.guessed && sure.contains(member.named->stack)) member.seat.weight = 0;
+      if (member.config.guessed && sure.contains(member.named->stack)) member.config.weight = 0;
   }
   return servers;
 }
@@ -102,7 +102,7 @@ bool is_declared(const std::vector<Member>& group, const System& system,
     for (auto [at, end] = declared.equal_range(member.named->service->declared_name()); at != end; ++at) {
       at->second->system = system.name;
       add_replication(system, group, *at->second);
-      if (member.seat.beside_server) at->second->has_primary = true;
+      if (member.config.beside_server) at->second->has_primary = true;
       found = true;
     }
   return found;
@@ -149,14 +149,14 @@ class Recogniser {
   std::multimap<const NamedService*, model::DataQuorum> take() { return std::move(assumed_); }
 
  private:
-  struct Cluster {
+  struct RecognisedCluster {
     std::string id;
     std::vector<Member> group;
   };
 
   std::vector<std::string> used_by(const System& system, const std::vector<Member>& group) const;
   bool watches(const std::vector<Member>& sentinels, const std::vector<Member>& servers) const;
-  int shard_copies(const std::string& stack);
+  int created_copies(const System& system, const std::string& stack);
   std::string new_id(const model::DataQuorum& quorum, const std::vector<Member>& group, std::string_view suffix);
 
   std::span<const NamedService> services_;
@@ -164,16 +164,16 @@ class Recogniser {
   std::set<std::string> ids_;
   std::set<std::string_view> service_names_;
   std::set<std::string> watched_;  // the Sentinels that have servers already
-  std::map<std::pair<std::string_view, std::string>, std::vector<Cluster>> clusters_;  // by system and stack
-  std::map<std::string, int> shard_copies_;                                            // by stack
-  std::multimap<const NamedService*, model::DataQuorum> assumed_;                      // by the first service
+  std::map<std::pair<std::string_view, std::string>, std::vector<RecognisedCluster>> clusters_;  // by system and stack
+  std::map<std::pair<std::string_view, std::string>, int> created_copies_;                       // the same
+  std::multimap<const NamedService*, model::DataQuorum> assumed_;                                // by the first service
 };
 
 /// Sentinels whose settings name no service of the stack may watch any.
 bool Recogniser::watches(const std::vector<Member>& sentinels, const std::vector<Member>& servers) const {
   bool names_any = false;
   for (const Member& sentinel : sentinels)
-    for (const std::string& host : sentinel.seat.peers)
+    for (const std::string& host : sentinel.config.peers)
       for (const std::size_t watched : names_.resolve(host, sentinel.named->stack)) {
         if (std::ranges::count(servers, &services_[watched], &Member::named) > 0) return true;
         names_any = true;
@@ -186,19 +186,16 @@ std::vector<std::string> Recogniser::used_by(const System& system, const std::ve
   std::vector<std::string> ids;
   for (const std::string& name : split_at(system.uses, ","))
     if (const auto found = clusters_.find({name, group.front().named->stack}); found != clusters_.end())
-      for (const Cluster& cluster : found->second)
-        if (system.name != "Redis" || watches(cluster.group, group)) ids.push_back(cluster.id);
+      for (const RecognisedCluster& cluster : found->second)
+        if (!system.promoted_by_uses || watches(cluster.group, group)) ids.push_back(cluster.id);
   return ids.size() == 1 ? ids : std::vector<std::string>();
 }
 
-/// The command that creates a Redis Cluster is often in another service. 0 if none shows the number.
-int Recogniser::shard_copies(const std::string& stack) {
-  const auto [found, fresh] = shard_copies_.try_emplace(stack, 0);
+/// The command that creates a cluster is often in another service. 0 if none shows the number.
+int Recogniser::created_copies(const System& system, const std::string& stack) {
+  const auto [found, fresh] = created_copies_.try_emplace({system.name, stack}, 0);
   for (const NamedService& named : fresh ? services_ : std::span<const NamedService>()) {
-    const ProgramSettings settings = named.stack == stack ? settings_of(*named.service) : ProgramSettings();
-    const bool creates = has_word(settings.command, {"--cluster create"});  // by default without replicas
-    const Setting* replicas = settings.find({"cluster_replicas"});
-    const int copies = replicas == nullptr ? static_cast<int>(creates) : number_in(replicas->value, -1) + 1;
+    const int copies = named.stack == stack ? system.copies.created(settings_of(*named.service)) : 0;
     if (copies > 0 && (found->second == 0 || copies < found->second)) found->second = copies;
   }
   return found->second;
@@ -217,18 +214,19 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
   const Member* shown = proof_of(group);
   if (shown == nullptr) return;
   const std::vector<std::string> used = used_by(system, group);
-  const bool sentinels = std::ranges::count(declared, "Redis Sentinel", &model::DataQuorum::system) > 0;
-  if (system.name == "Redis" && used.empty() && !sentinels) return;  // nothing promotes a replica
-  if (system.copies.of == "shard") group.front().seat.copies = shard_copies(group.front().named->stack);
+  const bool sentinels = std::ranges::count(declared, system.uses, &model::DataQuorum::system) > 0;
+  if (system.promoted_by_uses && used.empty() && !sentinels) return;  // nothing promotes a replica
+  if (system.copies.created != nullptr)
+    group.front().config.copies = created_copies(system, group.front().named->stack);
   std::vector<Counted> counted = count_members(system, group);
   if (counted.empty()) return;
   std::string doubt = why_it_may_not_form(system, group, services_, names_);
-  if (system.name == "Redis" && !used.empty() && !watched_.insert(used.front()).second && doubt.empty())
+  if (system.promoted_by_uses && !used.empty() && !watched_.insert(used.front()).second && doubt.empty())
     doubt = fmt::format("the input does not show whether {} watches it too", used.front());
   if (doubt.empty()) doubt = setting_not_understood(system, group);
-  const bool votes = std::ranges::any_of(group, [](const Member& each) { return each.seat.weight > 0; });
+  const bool votes = std::ranges::any_of(group, [](const Member& each) { return each.config.weight > 0; });
   if (model::DataQuorum& first = counted.front().quorum;
-      used.empty() && !system.uses.empty() && system.name != "Redis" && (first.has_primary || !votes))
+      used.empty() && !system.uses.empty() && !system.promoted_by_uses && (first.has_primary || !votes))
     first.assumption += fmt::format("{}the {} that it uses stays up", first.assumption.empty() ? "" : ", and ",
                                     text::join(split_at(system.uses, ","), " or "));
   for (auto& [quorum, suffix] : counted) {

@@ -204,13 +204,15 @@ void RoleFinder::add_bonds(std::size_t user, const std::set<std::size_t>& named)
     if (const auto member = members_.find(services_[other].service->name); member != members_.end())
       known[member->second].push_back(services_[other].service);
   const auto own = members_.find(services_[user].service->name);
-  const bool asks_sentinels =
-      std::ranges::any_of(known, [](const auto& each) { return each.first->system == "Redis Sentinel"; });
+  const auto asks_sentinels = [&](const System& system) {
+    return system.promoted_by_uses &&
+           std::ranges::any_of(known, [&](const auto& each) { return each.first->system == system.uses; });
+  };
   for (const auto& [quorum, members] : known) {
     const System* system = find_system(quorum->system);
     if (system == nullptr || system->clients_learn || members.size() > 1 || quorum->services.size() < 2 ||
-        members.front()->count() > 1 || (asks_sentinels && system->name == "Redis") ||
-        (own != members_.end() && (own->second == quorum || system->name != "ZooKeeper")))
+        members.front()->count() > 1 || asks_sentinels(*system) ||
+        (own != members_.end() && (own->second == quorum || !system->binds_other_stores)))
       continue;
     roles_.of[user].bound_to.push_back(members.front()->declared_name());
   }

@@ -1,5 +1,7 @@
 // A service that is wrongly taken for a job or a tool hides a real stop. So one sign is never enough, except a known
 // image, and any sign of a server outweighs the others.
+// A CI runner, or an own build of a tool, is a tool only if another service of the user's own gets requests. A store is
+// never a tool or a job.
 #include "planner/input/systems/side_services.hpp"
 
 #include <algorithm>
@@ -114,7 +116,7 @@ bool is_own_build_of_tool(const NamedService& named) {
 
 bool is_clustered_server(const model::Service& service) {
   const std::optional<Server> server = service.restart ? server_of(service) : std::nullopt;
-  return server && !server->seat.sign.empty();
+  return server && !server->config.sign.empty();
 }
 
 /// True if a service that is no tool, store or proxy gets requests, itself or through a proxy.

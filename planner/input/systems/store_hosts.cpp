@@ -32,7 +32,7 @@ std::vector<HostWord> StoreHosts::of(const NamedService& store) {
   const std::optional<Server> server = alone.env.size() < service.env.size() ? server_of(service) : std::nullopt;
   if (!server) return words;
   std::set<const std::size_t*> peers;
-  for (const std::string& peer : server->seat.peers) peers.insert(names_.resolve(peer, store.stack).data());
+  for (const std::string& peer : server->config.peers) peers.insert(names_.resolve(peer, store.stack).data());
   const std::vector<std::string> electors = split_at(server->system->uses, ",");
   for (HostWord& word : host_words_of(settings_of(service))) {
     const std::span<const std::size_t> named = names_.resolve(word.name, store.stack);

@@ -10,8 +10,8 @@ Tally tally_of(const std::vector<Member>& group, const std::function<bool(const 
   model::DataQuorum& quorum = tally.quorum;
   for (const Member& member : group) {
     const model::Service& service = *member.named->service;
-    if (quorum.assumption.empty()) quorum.assumption = member.seat.assumption;
-    if (quorum.doubt.empty()) quorum.doubt = member.seat.doubt;
+    if (quorum.assumption.empty()) quorum.assumption = member.config.assumption;
+    if (quorum.doubt.empty()) quorum.doubt = member.config.doubt;
     if (!counts(member)) continue;
     if (!service.is_global() && service.count() == 0) {
       ++tally.stopped;
@@ -23,17 +23,17 @@ Tally tally_of(const std::vector<Member>& group, const std::function<bool(const 
         service.count() > kMostTasks)
       tally.open = true;
     else
-      tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), member.seat.weight);
+      tally.weights.insert(tally.weights.end(), static_cast<std::size_t>(service.count()), member.config.weight);
   }
   return tally;
 }
 
 Tally tally_of_voters(const std::vector<Member>& group) {
-  Tally voters = tally_of(group, [](const Member& each) { return each.seat.weight > 0; });
+  Tally voters = tally_of(group, [](const Member& each) { return each.config.weight > 0; });
   int named = 0;
   for (const Member& member : group) {
-    voters.listed = std::max(voters.listed, member.seat.listed);
-    named = std::max({named, member.seat.listed, member.seat.expected});
+    voters.listed = std::max(voters.listed, member.config.listed);
+    named = std::max({named, member.config.listed, member.config.expected});
   }
   if (!voters.open) voters.quorum.unseen = std::max(0, named - voters.tasks() - voters.stopped);
   return voters;

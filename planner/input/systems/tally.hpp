@@ -13,7 +13,7 @@ struct Tally {
   std::vector<int> weights;  // of each task whose number is known
   bool open = false;         // the number of tasks depends on the nodes or on a variable
   int stopped = 0;           // services with no replicas
-  int listed = 0;            // as in Seat; only of the voters
+  int listed = 0;            // as in MemberConfig; only of the voters
 
   int tasks() const { return static_cast<int>(weights.size()); }
   int members() const { return tasks() + quorum.unseen; }

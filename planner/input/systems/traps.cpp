@@ -31,19 +31,18 @@ bool is_new_with_each_task(std::string_view name) { return has_word(name, {".tas
 
 std::string check_that_needs_peers(const System& system, const Member& member, const ServiceNames& names) {
   const model::Service& service = *member.named->service;
-  if (!service.healthcheck || member.named->on_host_network || !member.seat.needs_names) return "";
+  if (!service.healthcheck || member.named->on_host_network || !member.config.needs_names) return "";
   if (const yaml::YamlValue* health = service.other_keys.get("healthcheck");
       health != nullptr && health->get("disable"))
     return "";
   const auto is_service = [&](const std::string& peer) { return !names.resolve(peer, member.named->stack).empty(); };
-  if (!member.seat.peers.empty() && std::ranges::none_of(member.seat.peers, is_service)) return "";
-  if (system.name == "Kafka" && member.seat.weight == 0) return "";  // a broker needs the controllers, not its peers
+  if (!member.config.peers.empty() && std::ranges::none_of(member.config.peers, is_service)) return "";
   std::string check;
   for (const model::Text& word : service.healthcheck->test) check += plain_text(word) + " ";
   if (has_word(check, {"|| true", "|| exit 0", "catch"})) return "";
   const bool asks_only_itself =
       passes_on_any_answer(check) || has_word(check, {"serializable=true", "local=true", "-only=true", "-only=1"});
-  const bool silent = member.seat.silent_alone && !has_word(check, {":2380"});  // etcd's port for peers does answer
+  const bool silent = member.config.silent_alone && !has_word(check, {":2380"});  // etcd's port for peers does answer
   if (asks_only_itself && !silent) return "";
   for (const std::string& part : split_at(system.peer_checks, ","))
     if (has_word(check, {part})) return part;
@@ -74,7 +73,7 @@ std::string changing_identity(const System& system, const Member& member) {
     const bool of_host = own->value == "$hostname" || own->value == "${hostname}" || own->value == "$(hostname)";
     return is_new_with_each_task(own->value) || (of_host && host_changes) ? "its setting " + own->written : "";
   }
-  return member.seat.named_by_host && host_changes && !has_settings_elsewhere(settings) ? "its host name" : "";
+  return member.config.named_by_host && host_changes && !has_settings_elsewhere(settings) ? "its host name" : "";
 }
 
 const model::Service* primary_behind_virtual_ip(const NamedService& replica, std::span<const NamedService> services,
@@ -105,7 +104,7 @@ std::string why_it_may_not_form(const System& system, const std::vector<Member>&
     if (!check_that_needs_peers(system, member, names).empty())
       return fmt::format("the health check of {} needs its peers, whose names resolve only once they are healthy",
                          name);
-    if (system.name == "Redis" && primary_behind_virtual_ip(*member.named, services, names) != nullptr)
+    if (system.promoted_by_uses && primary_behind_virtual_ip(*member.named, services, names) != nullptr)
       return fmt::format("{} reaches its primary through a virtual IP, so Sentinel cannot promote it", name);
   }
   return "";

@@ -167,7 +167,8 @@ void add_note(const std::vector<std::string>& names, std::string_view words, std
 }
 
 bool is_interrupted(const failure::ApprovedService& service) {
-  return service.replicas == 1 && service.need == failure::Need::needed && !service.strays() && !service.starts_first;
+  return service.replicas == 1 && service.requirement == failure::ServiceRequirement::needed && !service.strays() &&
+         !service.starts_first;
 }
 
 /// Each with its node, if that is known: "shop_db (on wrk-1)".
@@ -258,7 +259,7 @@ std::vector<std::string> maintenance_notes(const Maintained& maintained) {
     notes.emplace_back("Autoscaled nodes and machines outside the Swarm are not in this order.");
   std::vector<std::string> quorums;
   for (const model::DataQuorum& quorum : cluster.quorums)
-    if (quorum.has_own_seats()) quorums.push_back(quorum.id);
+    if (quorum.counts_members()) quorums.push_back(quorum.id);
   add_note(quorums,
            "Swarm sees that a member of {} runs, but not that it has caught up. Give the script a command in --check "
            "that tests this.",

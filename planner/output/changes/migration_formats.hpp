@@ -24,7 +24,7 @@ JsonText emit_migration_json(const Migrated& migrated);
 Shell emit_migration_script(const Migrated& migrated);
 
 /// "Promote nbg1-2 (eu.nbg1) for a while"
-std::string title_of(const migration::Migration& plan, const migration::Step& step);
+std::string title_of(const migration::Migration& plan, const migration::MigrationStep& step);
 
 /// What the Swarm tolerates at this stage, in whole sentences.
 std::string tolerance_of(const migration::Migration& plan, const migration::Stage& stage);

@@ -13,7 +13,7 @@ Json stage_json(const migration::Migration& plan, const migration::Stage& stage)
           {"fatal", domain_ids(plan, stage.fatal)}};
 }
 
-Json step_json(const migration::Migration& plan, const migration::Step& step) {
+Json step_json(const migration::Migration& plan, const migration::MigrationStep& step) {
   const migration::Stage& stage = plan.stages[step.stage];
   Json json{{"action", name_of(step.action)}, {"node", plan.all.hosts[step.host].name}};
   json.update(stage_json(plan, stage));
@@ -37,7 +37,7 @@ Json step_json(const migration::Migration& plan, const migration::Step& step) {
 JsonText emit_migration_json(const Migrated& migrated) {
   const migration::Migration& plan = migrated.plan;
   Json steps = Json::array(), held_back = Json::array();
-  for (const migration::Step& step : plan.steps) steps.push_back(step_json(plan, step));
+  for (const migration::MigrationStep& step : plan.steps) steps.push_back(step_json(plan, step));
   for (const migration::HeldBack& held : plan.held_back)
     held_back.push_back(
         {{"action", name_of(held.action)}, {"node", plan.all.hosts[held.host].name}, {"why", reason_of(plan, held)}});

@@ -54,7 +54,7 @@ Shell stages_of(const migration::Migration& plan) {
 }
 
 /// The words after the title: a function of migrate.sh, the node, and what that function takes.
-std::vector<std::string> step_words(const migration::Migration& plan, const migration::Step& step) {
+std::vector<std::string> step_words(const migration::Migration& plan, const migration::MigrationStep& step) {
   std::vector<std::string> words{std::string(name_of(step.action)), plan.all.hosts[step.host].known_as};
   if (step.action == migration::Action::label) {
     words.emplace_back(step.availability ? model::name_of(*step.availability) : "");
@@ -66,7 +66,7 @@ std::vector<std::string> step_words(const migration::Migration& plan, const migr
 
 Shell script_steps(const migration::Migration& plan) {
   Shell lines("\ntotal={}\nsteps() {{\n  :\n", plan.steps.size());
-  for (const migration::Step& step : plan.steps) {
+  for (const migration::MigrationStep& step : plan.steps) {
     lines += Shell("  step {} \\\n    {}\n", title_of(plan, step), Shell::join(step_words(plan, step), " "));
     if (!step.changes_role()) continue;
     const migration::Stage& stage = plan.stages[step.stage];
@@ -79,7 +79,7 @@ Shell script_steps(const migration::Migration& plan) {
 /// What the judge does not know of a step, and the script cannot see in the tasks.
 Shell risks_of(const migration::Migration& plan) {
   Shell lines;
-  for (const migration::Step& step : plan.steps)
+  for (const migration::MigrationStep& step : plan.steps)
     for (const std::string& name : step.effect.sealed)
       lines += Shell("  risk {} {} {}\n", plan.all.hosts[step.host].known_as, name,
                      fmt::format("a new task of {} may stay sealed: first see that one on another node serves", name));
@@ -95,8 +95,8 @@ Shell services_of(const Migrated& migrated) {
       failure::approved_state(to.cluster, to.stack, application::find_parts(to.cluster, to.stack));
   state.services.clear();
   for (failure::ApprovedQuorum& quorum : state.quorums) {
-    std::erase_if(quorum.seats, [](const failure::Seat& seat) { return seat.service.empty(); });
-    for (failure::Seat& seat : quorum.seats) seat = {seat.service};
+    std::erase_if(quorum.members, [](const failure::ApprovedMember& member) { return member.service.empty(); });
+    for (failure::ApprovedMember& member : quorum.members) member = {member.service};
   }
   return service_lines(to, state);
 }

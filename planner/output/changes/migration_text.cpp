@@ -14,8 +14,8 @@ namespace {
 
 using migration::Action;
 using migration::Migration;
+using migration::MigrationStep;
 using migration::Stage;
-using migration::Step;
 using report::Paragraph;
 using report::plain;
 using report::Section;
@@ -35,7 +35,7 @@ std::vector<std::string> safe_levels(const Migration& plan, const Stage& stage) 
   return levels;
 }
 
-std::string label_title(const Step& step, const migration::Host& host, const std::string& node) {
+std::string label_title(const MigrationStep& step, const migration::Host& host, const std::string& node) {
   std::vector<std::string> parts;
   if (host.from && !host.down) {
     for (const auto& [key, value] : step.add) parts.push_back(fmt::format("set {}={}", key, value));
@@ -57,7 +57,7 @@ std::set<std::string> moved_first(const Migrated& migrated) {
   return names;
 }
 
-std::vector<Paragraph> cautions_of(const Step& step, const std::set<std::string>& moved_first) {
+std::vector<Paragraph> cautions_of(const MigrationStep& step, const std::set<std::string>& moved_first) {
   std::vector<Paragraph> cautions;
   const auto add = [&](const std::vector<std::string>& names, std::string_view sentence, const char* lead) {
     if (!names.empty()) cautions.push_back({fmt::format(fmt::runtime(sentence), text::enumerate(names)), lead, "", 1});
@@ -122,7 +122,7 @@ Section steps_of(const Migrated& migrated, bool only_warnings) {
   Section section{"Steps", {}};
   std::size_t first = 0;
   for (std::size_t i = 0; i < plan.steps.size(); ++i) {
-    const Step& step = plan.steps[i];
+    const MigrationStep& step = plan.steps[i];
     const bool exposed = step.changes_role() && plan.stages[step.stage].is_exposed();
     const std::vector<Paragraph> cautions = cautions_of(step, moved);
     if (only_warnings && !exposed && cautions.empty()) continue;
@@ -172,7 +172,7 @@ std::vector<std::string> domain_ids(const Migration& plan, const std::vector<int
   return ids;
 }
 
-std::string title_of(const Migration& plan, const Step& step) {
+std::string title_of(const Migration& plan, const MigrationStep& step) {
   const migration::Host& host = plan.all.hosts[step.host];
   const std::string node = host.place.empty() ? host.name : fmt::format("{} ({})", host.name, host.place);
   const std::string_view meanwhile = step.temporary ? " for a while" : "";

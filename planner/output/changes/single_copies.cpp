@@ -37,22 +37,24 @@ struct OnNode {
 /// Other nodes may have a label that the input does not show.
 bool is_pinned(const failure::ApprovedService& service, const model::Topology& topology) {
   const auto is_label = [](const std::string& setting) { return setting.starts_with("node.labels."); };
-  return service.hold && !(topology.labels_unknown && std::ranges::any_of(service.hold->settings, is_label));
+  return service.pinning && !(topology.labels_unknown && std::ranges::any_of(service.pinning->settings, is_label));
 }
 
 /// Databases first.
 std::vector<SingleCopy> single_copies(const Maintained& maintained) {
   std::map<std::string_view, const Part*> parts;
   for (const Part& part : maintained.application.parts)
-    if (part.kind == application::Kind::service && part.checked() && part.members == 1) parts.emplace(part.id, &part);
+    if (part.kind == application::Kind::service && part.checked() && part.members.total == 1)
+      parts.emplace(part.id, &part);
   std::set<std::string_view> listed;
   for (const model::Service& service : maintained.layout.stack.services)
     if (service.listed) listed.insert(service.name);
   std::vector<SingleCopy> copies;
   for (const failure::ApprovedService& service : maintained.approved.services) {
     const auto found = parts.find(service.name);
-    if (found == parts.end() || service.replicas != 1 || service.need != failure::Need::needed) continue;
-    const bool guessed = listed.contains(service.name) && found->second->store;
+    if (found == parts.end() || service.replicas != 1 || service.requirement != failure::ServiceRequirement::needed)
+      continue;
+    const bool guessed = listed.contains(service.name) && found->second->service.store;
     if (!service.has_data && !guessed) continue;
     copies.push_back({found->second, stackfile::deployed_name(maintained.layout.stack.name, service.name),
                       is_pinned(service, maintained.layout.cluster.topology), guessed, !service.few_restarts});
@@ -152,9 +154,9 @@ void add_way(const Maintained& maintained, const application::Users& users, cons
 
 std::string only_node_of(const Maintained& maintained, const Part& part) {
   const application::Application& application = maintained.application;
-  if (!maintained.layout.cluster.has_layout() || part.up != 1 || !part.checked()) return "";
+  if (!maintained.layout.cluster.has_layout() || part.members.up != 1 || !part.checked()) return "";
   if (!application::is_determined(application, part)) return "";
-  const std::optional<model::NodeIndex> node = application.spots[application::member_spots(application, part)[0]].node;
+  const std::optional<model::NodeIndex> node = application.hosts[application::member_hosts(application, part)[0]].node;
   return node ? maintained.layout.cluster.topology.nodes[*node].id : "";
 }
 

@@ -21,7 +21,7 @@ Shell line_of(const Shell& start, const std::vector<std::string>& words) {
 std::vector<std::string> occasions_of(const failure::ApprovedService& service, bool spread) {
   std::vector<std::string> words;
   if (service.starts_first) words.emplace_back("start-first");
-  if (service.updatable && service.replicas > 1 && service.need != failure::Need::optional)
+  if (service.updatable && service.replicas > 1 && service.requirement != failure::ServiceRequirement::optional)
     words.emplace_back("gathered");
   if (service.updatable && service.few_restarts) words.emplace_back("drain");
   if (service.updatable && spread) words.emplace_back("spread");
@@ -31,9 +31,9 @@ std::vector<std::string> occasions_of(const failure::ApprovedService& service, b
   return words;
 }
 
-Shell seat_word(const migration::Side& layout, const failure::Seat& seat) {
-  const std::string node = seat.node ? layout.cluster.topology.nodes[*seat.node].id : seat.anywhere ? "*" : "?";
-  return seat.service.empty() ? Shell::of("@" + node) : name_in_swarm(layout, seat.service + "@" + node);
+Shell seat_word(const migration::Side& layout, const failure::ApprovedMember& member) {
+  const std::string node = member.node ? layout.cluster.topology.nodes[*member.node].id : member.anywhere ? "*" : "?";
+  return member.service.empty() ? Shell::of("@" + node) : name_in_swarm(layout, member.service + "@" + node);
 }
 
 }  // namespace
@@ -78,9 +78,11 @@ Shell service_lines(const migration::Side& layout, const failure::ApprovedState&
   Shell lines;
   for (const failure::ApprovedService& service : state.services) {
     const Shell name = name_in_swarm(layout, service.name);
-    lines += Shell("  service {} {} {}\n", name, kNeeds[static_cast<std::size_t>(service.need)], service.replicas);
+    lines +=
+        Shell("  service {} {} {}\n", name, kNeeds[static_cast<std::size_t>(service.requirement)], service.replicas);
     if (service.mounts) lines += line_of("moves " + name, *service.mounts);
-    if (service.hold) lines += line_of(Shell("stays {} {}", name, service.hold->nodes), service.hold->settings);
+    if (service.pinning)
+      lines += line_of(Shell("stays {} {}", name, service.pinning->nodes), service.pinning->settings);
     if (service.checked) lines += Shell("  checked {}\n", name);
     if (service.delay_s > 0) lines += Shell("  delayed {} {}\n", name, service.delay_s);
     const bool again = spread.contains(stackfile::deployed_name(layout.stack.name, service.name));
@@ -89,7 +91,7 @@ Shell service_lines(const migration::Side& layout, const failure::ApprovedState&
   }
   for (const failure::ApprovedQuorum& quorum : state.quorums) {
     lines += Shell("  quorum {} {}", quorum.id, quorum.keep);
-    for (const failure::Seat& seat : quorum.seats) lines += " " + seat_word(layout, seat);
+    for (const failure::ApprovedMember& member : quorum.members) lines += " " + seat_word(layout, member);
     lines += "\n";
   }
   return lines;

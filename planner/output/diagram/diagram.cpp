@@ -103,7 +103,7 @@ std::string stopped_words(const application::Application& application, std::span
 
 void add_parts(const application::Application& application, const failure::Failure& failure, Diagram& diagram) {
   if (application.parts.empty()) return;
-  const application::Loss loss = failure::loss_of(diagram.cluster, application, failure);
+  const application::HostLoss loss = failure::loss_of(diagram.cluster, application, failure);
   std::vector<application::Outcome> outcomes;
   for (const application::Part& part : application.parts)
     outcomes.push_back(application::outcome_of(application, part, loss));

@@ -154,9 +154,9 @@ void draw_dot_graph(DotDrawing& drawing) {
   drawing.text += "  }\n";
   for (const PartArrow& arrow : graph.arrows)
     drawing.text += Dot("  part{} -> part{} [{}]\n", arrow.from, arrow.to,
-                        arrow.need == Need::uses     ? Dot()
-                        : arrow.need == Need::routes ? Dot("style=dashed label=\"routes\"")
-                                                     : Dot("style=dashed label=\"optional\""));
+                        arrow.dependency == Dependency::uses     ? Dot()
+                        : arrow.dependency == Dependency::routes ? Dot("style=dashed label=\"routes\"")
+                                                                 : Dot("style=dashed label=\"optional\""));
 }
 
 }  // namespace

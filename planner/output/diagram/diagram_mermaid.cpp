@@ -143,10 +143,10 @@ Mermaid mermaid_graph(const Diagram& diagram) {
     text += Mermaid("    note{}>{}]\n", i, mermaid_label(graph.notes[i]));
   text += "  end\n";
   for (const PartArrow& arrow : graph.arrows)
-    text += arrow.need == Need::uses
+    text += arrow.dependency == Dependency::uses
                 ? Mermaid("  part{} --> part{}\n", arrow.from, arrow.to)
                 : Mermaid("  part{} -. {} .-> part{}\n", arrow.from,
-                          mermaid_label(arrow.need == Need::routes ? "routes" : "optional"), arrow.to);
+                          mermaid_label(arrow.dependency == Dependency::routes ? "routes" : "optional"), arrow.to);
   return text;
 }
 

@@ -100,14 +100,14 @@ void Layering::fill_rows(double most) {
 }
 
 void Layering::add_lanes() {
-  std::map<std::tuple<std::size_t, std::size_t, Need>, std::size_t> lanes;
+  std::map<std::tuple<std::size_t, std::size_t, Dependency>, std::size_t> lanes;
   for (const PartArrow& arrow : graph_.arrows) {
     std::vector<std::size_t>& way = ways_.emplace_back(1, arrow.from);
     const std::size_t last = slots_[arrow.to].row;
     for (std::size_t row = slots_[arrow.from].row; row != last;) {
       row = row < last ? row + 1 : row - 1;
       const std::size_t next =
-          row == last ? arrow.to : lanes.try_emplace({row, arrow.to, arrow.need}, slots_.size()).first->second;
+          row == last ? arrow.to : lanes.try_emplace({row, arrow.to, arrow.dependency}, slots_.size()).first->second;
       if (next == slots_.size()) {
         slots_.push_back({row});
         rows_[row].push_back(next);
@@ -157,7 +157,8 @@ std::vector<Passage> Layering::passages(std::size_t arrow) const {
   }
   all.front().in = all.front().out;
   all.back().out = all.back().in;
-  const double port = (down ? 0 : 2 * kPortStep) - (graph_.arrows[arrow].need == Need::uses ? 0 : kPortStep);
+  const double port =
+      (down ? 0 : 2 * kPortStep) - (graph_.arrows[arrow].dependency == Dependency::uses ? 0 : kPortStep);
   all.front().x += port;
   all.back().x += port;
   return all;

@@ -61,15 +61,16 @@ std::string part_title(const Part& part) {
 }
 
 std::string part_detail(const Part& part) {
-  if (!part.checked()) return part.gap == application::Gap::idle ? "nothing runs" : "not checked";
+  if (!part.checked()) return part.basis.coverage == application::Coverage::idle ? "nothing runs" : "not checked";
   if (part.kind == Kind::entry)
-    return part.members == 0 ? "published ports" : text::counted(part.members, "load balancer");
+    return part.members.total == 0 ? "published ports" : text::counted(part.members.total, "load balancer");
   if (part.kind == Kind::quorum)
-    return part.suspected ? "perhaps a cluster"
-                          : fmt::format("{}, {} needed", text::counted(part.members, "member"), part.needs);
+    return part.doubts.suspected
+               ? "perhaps a cluster"
+               : fmt::format("{}, {} needed", text::counted(part.members.total, "member"), part.members.needs);
   if (part.kind != Kind::service) return "";
   if (part.optional == model::Optional::job) return "runs once";
-  return (part.routes.empty() ? "" : "proxy, ") + text::counted(part.members, "task");
+  return (part.dependencies.routes.empty() ? "" : "proxy, ") + text::counted(part.members.total, "task");
 }
 
 class PartGrapher {
@@ -77,7 +78,7 @@ class PartGrapher {
   PartGrapher(const application::Application& application, std::span<const application::Outcome> outcomes)
       : parts_(application.parts), fates_(fates_of(application, outcomes)), before_(parts_.size()) {
     for (std::size_t i = 0; i < parts_.size(); ++i)
-      for (const PartSet* after : {&parts_[i].uses, &parts_[i].routes})
+      for (const PartSet* after : {&parts_[i].dependencies.uses, &parts_[i].dependencies.routes})
         for (const std::size_t each : *after)
           if (!parts_[i].is_member()) before_[each].push_back(i);
   }
@@ -114,7 +115,7 @@ std::vector<PartSet> PartGrapher::own_boxes() const {
   std::vector<PartSet> sets;
   for (std::size_t i = 0; i < parts_.size(); ++i)
     if (const Part& part = parts_[i]; part.kind != Kind::swarm && !part.is_member() && !part.stands_for_all &&
-                                      (part.gap != application::Gap::absent || !before_[i].empty()))
+                                      (part.basis.coverage != application::Coverage::absent || !before_[i].empty()))
       sets.push_back({i});
   return sets;
 }
@@ -123,7 +124,8 @@ void PartGrapher::fold_alike(std::vector<PartSet>& sets) const {
   std::map<std::tuple<PartSet, PartSet, PartSet, model::Optional, Fate>, PartSet> alike;
   for (const PartSet& set : std::exchange(sets, {}))
     if (const std::size_t i = set.front(); parts_[i].kind == Kind::service)
-      alike[{parts_[i].uses, parts_[i].routes, before_[i], parts_[i].optional, fates_[i]}].push_back(i);
+      alike[{parts_[i].dependencies.uses, parts_[i].dependencies.routes, before_[i], parts_[i].optional, fates_[i]}]
+          .push_back(i);
     else
       sets.push_back(set);
   for (const auto& [neighbours, set] : alike)
@@ -169,13 +171,13 @@ void PartGrapher::add_arrows() {
   std::set<PartArrow> arrows;
   for (std::size_t box = 0; box < graph_.boxes.size(); ++box) {
     const Part& part = parts_[graph_.boxes[box].parts.front()];
-    const auto add = [&](std::size_t to, Need need) {
-      if (const auto found = box_of.find(to); found != box_of.end()) arrows.insert({box, found->second, need});
+    const auto add = [&](std::size_t to, Dependency dependency) {
+      if (const auto found = box_of.find(to); found != box_of.end()) arrows.insert({box, found->second, dependency});
     };
-    for (const std::size_t used : part.uses)
-      add(used, parts_[used].optional == model::Optional::declared ? Need::optional : Need::uses);
-    for (const std::size_t routed : part.routes)
-      if (!std::ranges::binary_search(part.uses, routed)) add(routed, Need::routes);
+    for (const std::size_t used : part.dependencies.uses)
+      add(used, parts_[used].optional == model::Optional::declared ? Dependency::optional : Dependency::uses);
+    for (const std::size_t routed : part.dependencies.routes)
+      if (!std::ranges::binary_search(part.dependencies.uses, routed)) add(routed, Dependency::routes);
   }
   graph_.arrows.assign(arrows.begin(), arrows.end());
   if (arrows.size() <= kArrowsAtMost) return;

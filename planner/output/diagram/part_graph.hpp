@@ -29,7 +29,7 @@ struct PartBox {
 /// "runs, but cannot work"; of a box with several parts, "3 stop".
 std::string fate_words(const PartBox& box);
 
-enum class Need {
+enum class Dependency {
   uses,      // it cannot work without the other
   routes,    // it passes requests to the other
   optional,  // it uses the other, which is declared optional
@@ -37,7 +37,7 @@ enum class Need {
 
 struct PartArrow {
   std::size_t from = 0, to = 0;  // boxes
-  Need need = Need::uses;
+  Dependency dependency = Dependency::uses;
 
   friend auto operator<=>(const PartArrow&, const PartArrow&) = default;
 };

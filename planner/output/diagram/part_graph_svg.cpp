@@ -28,7 +28,7 @@ double part_width(PartBox box) {
 void draw_arrows_to(Sheet& sheet, const PartGraph& graph, const Layers& layers, std::size_t box, bool solid) {
   std::set<std::string> pieces, heads;
   for (std::size_t i = 0; i < graph.arrows.size(); ++i) {
-    if (graph.arrows[i].to != box || (graph.arrows[i].need == Need::uses) != solid) continue;
+    if (graph.arrows[i].to != box || (graph.arrows[i].dependency == Dependency::uses) != solid) continue;
     const std::vector<Passage>& way = layers.arrows[i];
     const int forward = way.back().in > way.front().out ? 1 : -1;
     for (std::size_t step = 1; step < way.size(); ++step) {
@@ -92,11 +92,14 @@ Box draw_part_graph(Sheet& sheet, const PartGraph& graph, double x, double y, do
 }
 
 std::vector<std::string> part_graph_legend(const PartGraph& graph) {
-  const auto has = [&](Need need) { return std::ranges::count(graph.arrows, need, &PartArrow::need) > 0; };
+  const auto has = [&](Dependency dependency) {
+    return std::ranges::count(graph.arrows, dependency, &PartArrow::dependency) > 0;
+  };
   std::vector<std::string> sentences;
-  if (has(Need::uses)) sentences.emplace_back("A solid arrow leads to what a part cannot work without.");
-  if (has(Need::routes)) sentences.emplace_back("A dashed arrow from a proxy leads to where it passes requests.");
-  if (has(Need::optional)) sentences.emplace_back("A dashed arrow to an optional part means that it may be missing.");
+  if (has(Dependency::uses)) sentences.emplace_back("A solid arrow leads to what a part cannot work without.");
+  if (has(Dependency::routes)) sentences.emplace_back("A dashed arrow from a proxy leads to where it passes requests.");
+  if (has(Dependency::optional))
+    sentences.emplace_back("A dashed arrow to an optional part means that it may be missing.");
   if (graph.arrows.empty() && graph.notes.empty()) sentences.emplace_back("No dependencies were found.");
   sentences.insert(sentences.end(), graph.notes.begin(), graph.notes.end());
   return sentences;

@@ -12,9 +12,9 @@
 namespace planner::diagram {
 namespace {
 
-using Spots = std::vector<application::SpotIndex>;
+using Hosts = std::vector<application::HostIndex>;
 
-constexpr std::size_t kFewSpots = 9;  // a mark on more nodes than these says nothing
+constexpr std::size_t kFewHosts = 9;  // a mark on more nodes than these says nothing
 
 struct ResidentFinder {
   const model::Topology& topology;
@@ -31,30 +31,31 @@ struct ResidentFinder {
     });
   }
 
-  /// The smallest place around the spots, unless it has all workers.
-  std::optional<model::PlaceIndex> place_around(const Spots& spots) const {
-    std::optional<model::PlaceIndex> around = application.spots[spots.front()].place;
-    for (const application::SpotIndex spot : spots)
-      while (around && !failure::place_inside(topology, application.spots[spot].place, *around))
+  /// The smallest place around the hosts, unless it has all workers.
+  std::optional<model::PlaceIndex> place_around(const Hosts& hosts) const {
+    std::optional<model::PlaceIndex> around = application.hosts[hosts.front()].place;
+    for (const application::HostIndex host : hosts)
+      while (around && !failure::place_inside(topology, application.hosts[host].place, *around))
         around = topology.places[*around].parent;
     if (around && has_all_workers(*around)) return std::nullopt;
     return around;
   }
 
-  void add_on(const application::Part& part, const Spots& spots, int each) {
-    std::map<application::SpotIndex, int> counts;
-    for (const application::SpotIndex spot : spots) counts[spot] += each;
+  void add_on(const application::Part& part, const Hosts& hosts, int each) {
+    std::map<application::HostIndex, int> counts;
+    for (const application::HostIndex host : hosts) counts[host] += each;
     for (const auto& [index, count] : counts)
-      found.push_back({part.id, part.kind == application::Kind::quorum, application.spots[index].place,
-                       application.spots[index].node, count});
+      found.push_back({part.id, part.kind == application::Kind::quorum, application.hosts[index].place,
+                       application.hosts[index].node, count});
   }
 
   /// A task that Swarm has put on a node is pinned only if it cannot leave that node or place.
   bool is_bound(const application::Part& part, const application::Group& group) const {
-    if (part.kind == application::Kind::quorum || part.tie == application::Tie::data) return true;
-    const Spots& allowed = group.restarts_on ? application.sets[*group.restarts_on] : group.fixed;
+    if (part.kind == application::Kind::quorum || part.service.restart_blocker == application::RestartBlocker::data)
+      return true;
+    const Hosts& allowed = group.restarts_on ? application.sets[*group.restarts_on] : group.fixed;
     return !allowed.empty() && topology.nodes.size() > 1 &&
-           (allowed.size() == 1 || (allowed.size() <= kFewSpots && place_around(allowed)));
+           (allowed.size() == 1 || (allowed.size() <= kFewHosts && place_around(allowed)));
   }
 
   void add(const application::Part& part, const application::Group& group) {
@@ -63,19 +64,19 @@ struct ResidentFinder {
       return;
     }
     const bool member = part.kind == application::Kind::quorum;
-    const bool has_data = member || part.tie == application::Tie::data;
-    Spots spots;
+    const bool has_data = member || part.service.restart_blocker == application::RestartBlocker::data;
+    Hosts hosts;
     for (const application::Branch& branch : group.branches)
-      spots.insert(spots.end(), application.sets[branch.spots].begin(), application.sets[branch.spots].end());
-    if (spots.empty()) return;
-    if (spots.size() == 1)
-      add_on(part, spots, group.count);
-    else if (has_data && std::ssize(spots) == group.count && group.branches.front().per_spot == 1)
-      add_on(part, spots, 1);
-    else if (const std::optional<model::PlaceIndex> around = place_around(spots))
+      hosts.insert(hosts.end(), application.sets[branch.hosts].begin(), application.sets[branch.hosts].end());
+    if (hosts.empty()) return;
+    if (hosts.size() == 1)
+      add_on(part, hosts, group.count);
+    else if (has_data && std::ssize(hosts) == group.count && group.branches.front().per_host == 1)
+      add_on(part, hosts, 1);
+    else if (const std::optional<model::PlaceIndex> around = place_around(hosts))
       found.push_back({part.id, member, *around, std::nullopt, group.count});
-    else if (member && spots.size() <= kFewSpots)
-      add_on(part, spots, 0);
+    else if (member && hosts.size() <= kFewHosts)
+      add_on(part, hosts, 0);
   }
 };
 
@@ -85,11 +86,12 @@ std::vector<Resident> residents_of(const model::Topology& topology, const applic
   ResidentFinder finder{topology, application};
   std::map<std::size_t, std::size_t> quorums;  // their parts, which come before the services
   for (const application::Part& part : application.parts) {
-    const bool votes = part.is_member() && application.parts[quorums.at(*part.quorum)].needs != 1;
-    const bool service = part.kind == application::Kind::service && !votes && part.tie != application::Tie::no_swarm;
+    const bool votes = part.is_member() && application.parts[quorums.at(*part.quorum)].members.needs != 1;
+    const bool service = part.kind == application::Kind::service && !votes &&
+                         part.service.restart_blocker != application::RestartBlocker::no_swarm;
     if (part.kind == application::Kind::quorum) quorums.emplace(*part.quorum, &part - application.parts.data());
-    if (!service && (part.kind != application::Kind::quorum || part.needs == 1)) continue;
-    for (const application::Group& group : part.groups) finder.add(part, group);
+    if (!service && (part.kind != application::Kind::quorum || part.members.needs == 1)) continue;
+    for (const application::Group& group : part.members.groups) finder.add(part, group);
   }
   std::ranges::stable_sort(finder.found, {}, &Resident::place);
   return std::move(finder.found);

@@ -1,3 +1,5 @@
+// In JSON, failover_s_by_provider has the seconds until clients leave a dead load balancer. serves_by_provider has the
+// region that each provider's file gives the client, or null if all that the file lists for it are down.
 #include "planner/output/dns/answers.hpp"
 
 #include <fmt/format.h>

@@ -4,18 +4,18 @@
    stops, blockersOf */
 /* exported judgeFailure, judgeSuggestion */
 
-/** @type {(spots: Spot[], swarm: Part, loss: Loss, partition: Partition) => number[]} */
-function leadersOf(spots, swarm, loss, { regionOf, reaches }) {
-  const regions = placesLeft(spots, swarm, loss).map((place) => regionOf[place]);
+/** @type {(hosts: MemberHost[], swarm: Part, loss: Loss, partition: Partition) => number[]} */
+function leadersOf(hosts, swarm, loss, { regionOf, reaches }) {
+  const regions = placesLeft(hosts, swarm, loss).map((place) => regionOf[place]);
   return [...new Set(regions)].filter((from) => regions.filter((to) => reaches(from, to)).length >= swarm.needs);
 }
 
 /** @type {(after: After, loss: Loss, outcome: Outcome) => Managers} */
-function managersAfter({ spots, partition }, loss, outcome) {
+function managersAfter({ hosts, partition }, loss, outcome) {
   const { members, needs } = outcome.part;
-  const places = placesLeft(spots, outcome.part, loss);
+  const places = placesLeft(hosts, outcome.part, loss);
   const sizes = partition
-    ? sidesOf(spots, loss, partition).map(
+    ? sidesOf(hosts, loss, partition).map(
         (side) => places.filter((place) => side.has(partition.regionOf[place])).length,
       )
     : [places.length];
@@ -23,19 +23,19 @@ function managersAfter({ spots, partition }, loss, outcome) {
   return { kept: !stops(outcome), left, up: places.length, members, needs, doubt: outcome.state === "unknown" };
 }
 
-/** @type {(facts: Facts, spots: Spot[], targets: Target[]) => Judged} */
-function judgeFailure(facts, spots, targets) {
-  const loss = lossOf(facts, spots, targets);
-  const partition = partitionAfter(facts, spots, loss);
-  const split = partition !== null && sidesOf(spots, loss, partition).length > 1;
+/** @type {(facts: Facts, hosts: MemberHost[], targets: Target[]) => Judged} */
+function judgeFailure(facts, hosts, targets) {
+  const loss = lossOf(facts, hosts, targets);
+  const partition = partitionAfter(facts, hosts, loss);
+  const split = partition !== null && sidesOf(hosts, loss, partition).length > 1;
   const swarm = facts.parts.find((part) => part.kind === "swarm" && !part.gap);
-  const leaders = swarm && partition ? leadersOf(spots, swarm, loss, partition) : [];
-  const after = { facts, spots, swarm, partition, leaders };
+  const leaders = swarm && partition ? leadersOf(hosts, swarm, loss, partition) : [];
+  const after = { facts, hosts, swarm, partition, leaders };
   const unplaced = withUnplaced(facts, loss);
   const outcomes = facts.parts.map((part) => outcomeOf(after, part, loss, unplaced));
   const managers = swarm && facts.hasLayout ? managersAfter(after, loss, outcomes[facts.parts.indexOf(swarm)]) : null;
   const edges = edgesAfter(facts, loss);
-  const shares = facts.dns && sharesAfter(facts.dns, loss, edges, edgesAfter(facts, lossOf(facts, spots, [])));
+  const shares = facts.dns && sharesAfter(facts.dns, loss, edges, edgesAfter(facts, lossOf(facts, hosts, [])));
   return { loss, partition, split, managers, outcomes, blockedBy: blockersOf(facts.parts, outcomes), edges, shares };
 }
 
@@ -45,8 +45,8 @@ function judgeFailure(facts, spots, targets) {
  */
 function judgeSuggestion({ managers, needs }, { loss, partition }) {
   const up = managers.filter(
-    ({ spot, place, domains }) =>
-      !loss.spots[spot] && !loss.places[place] && !domains.some((domain) => loss.domains.has(domain)),
+    ({ host, place, domains }) =>
+      !loss.hosts[host] && !loss.places[place] && !domains.some((domain) => loss.domains.has(domain)),
   );
   const places = up.map((manager) => manager.place).filter((place) => place >= 0);
   const left = mostReached(partition, places) + up.length - places.length;

@@ -1,22 +1,22 @@
-// Finds the places and the spots that a failure takes, and counts them. It follows application/losses.cpp.
-/* exported spotsOf, spotsIn, lossOf, withDown, withUnplaced, countIn */
+// Finds the places and the hosts that a failure takes, and counts them. It follows application/losses.cpp.
+/* exported hostsOf, hostsIn, lossOf, withDown, withUnplaced, countIn */
 
-/** @type {(facts: Facts) => Spot[]} */
-function spotsOf(facts) {
-  return facts.spots.flatMap(([place, role, nodes, down, count]) =>
+/** @type {(facts: Facts) => MemberHost[]} */
+function hostsOf(facts) {
+  return facts.hosts.flatMap(([place, role, nodes, down, count]) =>
     Array(count).fill({ place, role, nodes, down: down === 1 }),
   );
 }
 
 /** @type {(runs: Runs) => number[]} */
-function spotsIn(runs) {
-  const spots = [];
-  for (let i = 0; i < runs.length; i += 2) for (let spot = runs[i]; spot < runs[i + 1]; spot++) spots.push(spot);
-  return spots;
+function hostsIn(runs) {
+  const hosts = [];
+  for (let i = 0; i < runs.length; i += 2) for (let host = runs[i]; host < runs[i + 1]; host++) hosts.push(host);
+  return hosts;
 }
 
-/** @type {(facts: Facts, spots: Spot[], targets: Target[]) => Loss} */
-function lossOf(facts, spots, targets) {
+/** @type {(facts: Facts, hosts: MemberHost[], targets: Target[]) => Loss} */
+function lossOf(facts, hosts, targets) {
   const domains = new Set(targets.flatMap((target) => target.domains));
   const declared = [...domains].map((domain) => facts.domains[domain]);
   const named = [...targets, ...declared].flatMap((each) => each.places);
@@ -25,24 +25,24 @@ function lossOf(facts, spots, targets) {
   facts.parents.forEach((parent, place) => {
     if (places[parent]) places[place] = true;
   });
-  const down = spots.map((spot) => spot.down || places[spot.place]);
-  for (const spot of targets.flatMap((target) => target.spots)) down[spot] = true;
-  for (const spot of declared.flatMap((domain) => spotsIn(domain.spots))) down[spot] = true;
-  return withDown({ places, spots: down, before: [], domains, named }, () => false);
+  const down = hosts.map((host) => host.down || places[host.place]);
+  for (const host of targets.flatMap((target) => target.hosts)) down[host] = true;
+  for (const host of declared.flatMap((domain) => hostsIn(domain.hosts))) down[host] = true;
+  return withDown({ places, hosts: down, before: [], domains, named }, () => false);
 }
 
-/** @type {(loss: Loss, isDown: (spot: number) => boolean) => Loss} The loss with more spots. */
+/** @type {(loss: Loss, isDown: (host: number) => boolean) => Loss} The loss with more hosts. */
 function withDown(loss, isDown) {
-  const spots = loss.spots.map((already, spot) => already || isDown(spot));
+  const hosts = loss.hosts.map((already, host) => already || isDown(host));
   const before = [0];
-  spots.forEach((lost, spot) => before.push(before[spot] + Number(lost)));
-  return { ...loss, spots, before };
+  hosts.forEach((lost, host) => before.push(before[host] + Number(lost)));
+  return { ...loss, hosts, before };
 }
 
 /** @type {(facts: Facts, loss: Loss) => Loss} With the nodes that may be in a failed place, as no label says. */
 function withUnplaced(facts, loss) {
-  const unplaced = new Set(loss.named.flatMap((place) => spotsIn(facts.unplaced[facts.levels[place]] || [])));
-  return withDown(loss, (spot) => unplaced.has(spot));
+  const unplaced = new Set(loss.named.flatMap((place) => hostsIn(facts.unplaced[facts.levels[place]] || [])));
+  return withDown(loss, (host) => unplaced.has(host));
 }
 
 /** @type {(loss: Loss, runs: Runs) => {lost: number, left: number}} */

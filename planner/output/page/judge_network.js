@@ -4,13 +4,13 @@
 "use strict";
 
 /** @type {(loss: Loss, holder: Holder) => boolean} */
-const isUp = (loss, holder) => !(holder < 0 ? loss.places[-1 - holder] : loss.spots[holder]);
+const isUp = (loss, holder) => !(holder < 0 ? loss.places[-1 - holder] : loss.hosts[holder]);
 
 /** @type {(loss: Loss, region: Region) => boolean} */
 const regionIsUp = (loss, region) => region.zones.some((zone) => !loss.places[zone]);
 
 /** @type {(loss: Loss, region: Region) => boolean} */
-const relayIsUp = (loss, region) => region.relay >= 0 && !loss.spots[region.relay];
+const relayIsUp = (loss, region) => region.relay >= 0 && !loss.hosts[region.relay];
 
 /**
  * The regions at the other end of the links that have lost none of their zones.
@@ -59,9 +59,9 @@ function reachByLinks(facts, loss) {
 
 /**
  * Null if all places that are left reach each other.
- * @type {(facts: Facts, spots: Spot[], loss: Loss) => Partition | null}
+ * @type {(facts: Facts, hosts: MemberHost[], loss: Loss) => Partition | null}
  */
-function partitionAfter(facts, spots, loss) {
+function partitionAfter(facts, hosts, loss) {
   if (!facts.linked) return null;
   const regionOf = facts.parents.map(() => -1);
   facts.regions.forEach((region, number) => {
@@ -71,7 +71,7 @@ function partitionAfter(facts, spots, loss) {
     if (parent >= 0 && regionOf[parent] >= 0) regionOf[place] = regionOf[parent];
   });
   const reaches = facts.next.length > 0 ? reachByTunnels(facts, loss) : reachByLinks(facts, loss);
-  const left = spots.filter((spot) => !spot.down && !loss.places[spot.place]).map((spot) => regionOf[spot.place]);
+  const left = hosts.filter((host) => !host.down && !loss.places[host.place]).map((host) => regionOf[host.place]);
   const regions = [...new Set(left)].filter((region) => region >= 0);
   return regions.every((from) => regions.every((to) => reaches(from, to))) ? null : { regionOf, reaches };
 }

@@ -16,13 +16,13 @@ const promised = (outcome) => gravityOf(outcome) <= STATES.indexOf("recovers");
 const stops = (outcome) => gravityOf(outcome) >= STATES.indexOf("may_stop");
 
 /**
- * The most members of a group that Swarm may have put on so many spots of each branch.
- * @type {(group: Group, spots: number[]) => number}
+ * The most members of a group that Swarm may have put on so many hosts of each branch.
+ * @type {(group: Group, hosts: number[]) => number}
  */
-function mostOn(group, spots) {
+function mostOn(group, hosts) {
   let [free, owed, more] = [group.count, 0, 0];
-  group.branches.forEach(([, perSpot, least, most], i) => {
-    const room = Math.min(most, perSpot * spots[i]);
+  group.branches.forEach(([, perHost, least, most], i) => {
+    const room = Math.min(most, perHost * hosts[i]);
     owed += Math.min(least, room);
     more += room - Math.min(least, room);
     free -= least;
@@ -133,23 +133,23 @@ function amongThemselves(after, part, loss, partition) {
 }
 
 /** @type {(after: After, loss: Loss) => number} The seconds until lost tasks are replaced; 0 without a quorum. */
-function restartAfter({ facts, spots, swarm, partition }, loss) {
-  const reached = swarm ? mostReached(partition, placesLeft(spots, swarm, loss)) : 0;
+function restartAfter({ facts, hosts, swarm, partition }, loss) {
+  const reached = swarm ? mostReached(partition, placesLeft(hosts, swarm, loss)) : 0;
   if (!swarm || reached < swarm.needs) return 0;
   return reached < swarm.up || partition ? facts.newLeaderSeconds : facts.restartSeconds;
 }
 
 /** @type {(after: After, part: Part, loss: Loss) => Outcome} Swarm replaces the tasks that its leader cannot reach. */
 function withAnyLeader(after, part, loss) {
-  const { facts, spots, partition, leaders } = after;
+  const { facts, hosts, partition, leaders } = after;
   const restart = restartAfter(after, loss);
   const votes = part.kind === "swarm" || (part.kind === "quorum" && part.needs > 1);
   const own =
     partition && votes ? amongThemselves(after, part, loss, partition) : outcomeWithout(facts, part, loss, restart);
   if (!partition || part.kind === "swarm" || leaders.length === 0 || (votes && !promised(own))) return own;
   const views = leaders.map((from) => {
-    const regionOf = (/** @type {number} */ spot) => partition.regionOf[spots[spot].place];
-    const seen = withDown(loss, (spot) => regionOf(spot) < 0 || !partition.reaches(from, regionOf(spot)));
+    const regionOf = (/** @type {number} */ host) => partition.regionOf[hosts[host].place];
+    const seen = withDown(loss, (host) => regionOf(host) < 0 || !partition.reaches(from, regionOf(host)));
     return outcomeWithout(facts, part, seen, restart);
   });
   const [worst] = [...views].sort((a, b) => gravityOf(b) - gravityOf(a) || a.left - b.left);
@@ -169,7 +169,7 @@ function withAnyLeader(after, part, loss) {
 /** @type {(after: After, part: Part, loss: Loss, unplaced: Loss) => Outcome} */
 function withUnplacedNodes(after, part, loss, unplaced) {
   const outcome = withAnyLeader(after, part, loss);
-  const end = after.spots.length;
+  const end = after.hosts.length;
   if (!promised(outcome) || unplaced.before[end] === loss.before[end]) return outcome;
   const worst = withAnyLeader(after, part, unplaced);
   if (stops(worst)) return { ...outcome, state: "unknown", cause: "unplaced" };

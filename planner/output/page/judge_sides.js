@@ -1,6 +1,6 @@
 // Counts the members of a quorum that still reach each other after a partition, wherever Swarm has put them.
 // It follows application/largest_side.cpp.
-/* global spotsIn, flood */
+/* global hostsIn, flood */
 /* exported mostReached, placesLeft, sidesOf, largestSide */
 
 const SIDE_STEPS = 200000;
@@ -18,18 +18,18 @@ function mostReached(partition, places) {
   );
 }
 
-/** @type {(spots: Spot[], part: Part, loss: Loss) => number[]} */
-function placesLeft(spots, part, loss) {
-  const fixed = part.groups.flatMap((group) => spotsIn(group.fixed));
-  return fixed.filter((spot) => !loss.spots[spot]).map((spot) => spots[spot].place);
+/** @type {(hosts: MemberHost[], part: Part, loss: Loss) => number[]} */
+function placesLeft(hosts, part, loss) {
+  const fixed = part.groups.flatMap((group) => hostsIn(group.fixed));
+  return fixed.filter((host) => !loss.hosts[host]).map((host) => hosts[host].place);
 }
 
 /**
  * The regions with nodes that are up, by the side of the partition that they are on.
- * @type {(spots: Spot[], loss: Loss, partition: Partition) => Set<number>[]}
+ * @type {(hosts: MemberHost[], loss: Loss, partition: Partition) => Set<number>[]}
  */
-function sidesOf(spots, loss, { regionOf, reaches }) {
-  const up = spots.filter((spot, number) => spot.nodes > 0 && !loss.spots[number]).map((spot) => regionOf[spot.place]);
+function sidesOf(hosts, loss, { regionOf, reaches }) {
+  const up = hosts.filter((host, number) => host.nodes > 0 && !loss.hosts[number]).map((host) => regionOf[host.place]);
   const regions = [...new Set(up)].filter((region) => region >= 0);
   /** @type {Set<number>[]} */
   const sides = [];
@@ -41,13 +41,13 @@ function sidesOf(spots, loss, { regionOf, reaches }) {
 }
 
 /** @type {(after: After, group: Group, loss: Loss, partition: Partition) => Undecided} */
-function undecidedOf({ facts, spots }, group, loss, { regionOf }) {
+function undecidedOf({ facts, hosts }, group, loss, { regionOf }) {
   const undecided = { all: group.count, count: group.count, room: facts.regions.map(() => 0) };
-  for (const [set, perSpot] of group.branches) {
-    for (const spot of spotsIn(facts.sets[set])) {
-      const region = loss.spots[spot] ? -1 : regionOf[spots[spot].place];
-      if (region < 0) undecided.count = Math.max(0, undecided.count - perSpot);
-      else undecided.room[region] = Math.min(group.count, undecided.room[region] + perSpot);
+  for (const [set, perHost] of group.branches) {
+    for (const host of hostsIn(facts.sets[set])) {
+      const region = loss.hosts[host] ? -1 : regionOf[hosts[host].place];
+      if (region < 0) undecided.count = Math.max(0, undecided.count - perHost);
+      else undecided.room[region] = Math.min(group.count, undecided.room[region] + perHost);
     }
   }
   return undecided;
@@ -61,7 +61,7 @@ function largestSide(after, part, loss, partition) {
   const { regionOf, reaches } = partition;
   const regions = after.facts.regions.map((_, number) => number);
   const members = regions.map(() => 0);
-  for (const place of placesLeft(after.spots, part, loss)) if (regionOf[place] >= 0) members[regionOf[place]]++;
+  for (const place of placesLeft(after.hosts, part, loss)) if (regionOf[place] >= 0) members[regionOf[place]]++;
   const open = part.groups
     .filter((group) => group.branches.length > 0)
     .map((group) => undecidedOf(after, group, loss, partition));

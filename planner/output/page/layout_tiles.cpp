@@ -77,7 +77,7 @@ void TilePrinter::add_pool(const model::Pool& pool, Xml& named, Xml& plain) cons
       ++counted;
       continue;
     }
-    const Xml start("<button data-ref=\"{0}\" data-spot=\"{1}\" title=\"{2} {0}\"{3}", host, node.value(), noun,
+    const Xml start("<button data-ref=\"{0}\" data-host=\"{1}\" title=\"{2} {0}\"{3}", host, node.value(), noun,
                     pool.down ? Xml(" data-state=\"down\"") : Xml());
     if (shows_name)
       named +=

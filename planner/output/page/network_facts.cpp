@@ -11,14 +11,14 @@
 namespace planner::page {
 namespace {
 
-/// Numbers what a load balancer fails with: a spot by its own number, a place p as -1 - p.
+/// Numbers what a load balancer fails with: a host by its own number, a place p as -1 - p.
 struct Holders {
   std::map<model::PoolIndex, int> of_pool;
 
   explicit Holders(const application::Application& application) {
-    for (const application::SpotIndex index : application.spots.indices())
-      if (const application::Spot& spot = application.spots[index]; spot.pool && !spot.node)
-        of_pool.emplace(*spot.pool, index.value());
+    for (const application::HostIndex index : application.hosts.indices())
+      if (const application::MemberHost& host = application.hosts[index]; host.pool && !host.node)
+        of_pool.emplace(*host.pool, index.value());
   }
   int of(std::optional<model::NodeIndex> node, std::optional<model::PoolIndex> pool, model::PlaceIndex place) const {
     return node ? node->value() : pool ? of_pool.at(*pool) : -1 - place.value();

@@ -1,16 +1,16 @@
 // The types of the facts that C++ embeds in the page, and of what the script makes of them. Only the linter reads this.
 //
-// A spot is where a member of a part can be: a node, a machine of an autoscaled pool, or something outside the layout.
-// Places, spots, declared domains, sets, parts and regions are numbers, and -1 stands for none.
+// A host is where a member of a part can be: a node, a machine of an autoscaled pool, or something outside the layout.
+// Places, hosts, declared domains, sets, parts and regions are numbers, and -1 stands for none.
 
-/** @typedef {number[]} Runs First and end of each run of consecutive spots. */
-/** @typedef {number} Holder What a load balancer fails with: a spot, or -1 - place. */
+/** @typedef {number[]} Runs First and end of each run of consecutive hosts. */
+/** @typedef {number} Holder What a load balancer fails with: a host, or -1 - place. */
 
 /**
  * @typedef {object} Group As application::Group.
  * @property {number} count
  * @property {Runs} fixed
- * @property {number[][]} branches Set, members on a spot at most, least, most.
+ * @property {number[][]} branches Set, members on a host at most, least, most.
  * @property {number} restartsOn A set.
  * @property {number[] | null} room The sets open and safe, full, and 1 for at_deploy.
  * @property {number} attempts
@@ -49,7 +49,7 @@
  * @property {boolean} edge
  * @property {number[]} zones Places.
  * @property {Holder[]} balancers
- * @property {number} relay The spot that forwards the packets of tunnels.
+ * @property {number} relay The host that forwards the packets of tunnels.
  * @property {(number | number[])[]} arcs A region; or a region, and the zones at which the link begins and ends.
  *
  * @typedef {object} Dns
@@ -60,7 +60,7 @@
  * @typedef {object} Suggestion
  * @property {string} title
  * @property {number} needs
- * @property {{spot: number, place: number, domains: number[]}[]} managers
+ * @property {{host: number, place: number, domains: number[]}[]} managers
  *
  * @typedef {object} Facts
  * @property {string} input The spec, as words of a command.
@@ -71,10 +71,10 @@
  * @property {boolean} decentralized
  * @property {boolean} hasLayout Otherwise the nodes are made up, and the managers are not shown.
  * @property {boolean} hasApplication The input has services of its own that run in a Swarm.
- * @property {number[][]} spots Runs: place, role, the nodes that each spot counts for, 1 if down now, spots.
+ * @property {number[][]} hosts Runs: place, role, the nodes that each host counts for, 1 if down now, hosts.
  * @property {number[]} parents By place.
  * @property {number[]} levels By place.
- * @property {Record<number, {spots: Runs, places: number[]}>} domains
+ * @property {Record<number, {hosts: Runs, places: number[]}>} domains
  * @property {Record<number, Runs>} unplaced By level, the nodes whose place of this level is not known.
  * @property {Runs[]} sets
  * @property {Part[]} parts
@@ -88,13 +88,13 @@
  */
 
 /**
- * @typedef {{place: number, role: number, nodes: number, down: boolean}} Spot
- * @typedef {{places: number[], domains: number[], spots: number[]}} Target What a reference names.
+ * @typedef {{place: number, role: number, nodes: number, down: boolean}} MemberHost
+ * @typedef {{places: number[], domains: number[], hosts: number[]}} Target What a reference names.
  *
  * @typedef {object} Loss
  * @property {boolean[]} places Down as a whole.
- * @property {boolean[]} spots
- * @property {number[]} before By spot, how many of those before it are down.
+ * @property {boolean[]} hosts
+ * @property {number[]} before By host, how many of those before it are down.
  * @property {Set<number>} domains
  * @property {number[]} named The places that were failed.
  *
@@ -104,14 +104,14 @@
  *
  * @typedef {object} After What all parts are judged with.
  * @property {Facts} facts
- * @property {Spot[]} spots
+ * @property {MemberHost[]} hosts
  * @property {Part | undefined} swarm
  * @property {Partition | null} partition
  * @property {number[]} leaders The regions of the managers that may lead after a partition.
  *
  * @typedef {object} Undecided The members of a group whose nodes Swarm chooses.
  * @property {number} all
- * @property {number} count Those that find no room on lost spots.
+ * @property {number} count Those that find no room on lost hosts.
  * @property {number[]} room By region.
  *
  * @typedef {object} Count What a loss takes from a part, as in application/part_outcome.cpp.

@@ -1,4 +1,4 @@
-// The spots and the parts of the application as JSON, from which the script of the page counts. See page_types.js.
+// The hosts and the parts of the application as JSON, from which the script of the page counts. See page_types.js.
 #include <algorithm>
 #include <array>
 #include <nlohmann/json.hpp>
@@ -16,11 +16,11 @@ int number_or_none(const std::optional<Number>& index) {
   return index ? index->value() : -1;
 }
 
-/// First and end of each run of consecutive spots, in one list. A spot that is repeated begins a new run.
-std::vector<int> runs_of(const std::vector<application::SpotIndex>& spots) {
+/// First and end of each run of consecutive hosts, in one list. A host that is repeated begins a new run.
+std::vector<int> runs_of(const std::vector<application::HostIndex>& hosts) {
   std::vector<int> runs;
-  for (const application::SpotIndex spot : spots) {
-    if (runs.empty() || runs.back() != spot.value()) runs.insert(runs.end(), 2, spot.value());
+  for (const application::HostIndex host : hosts) {
+    if (runs.empty() || runs.back() != host.value()) runs.insert(runs.end(), 2, host.value());
     ++runs.back();
   }
   return runs;
@@ -29,7 +29,7 @@ std::vector<int> runs_of(const std::vector<application::SpotIndex>& spots) {
 Json group_facts(const application::Group& group) {
   Json branches = Json::array();
   for (const application::Branch& branch : group.branches)
-    branches.push_back(std::vector{branch.spots.value(), branch.per_spot, branch.least, branch.most});
+    branches.push_back(std::vector{branch.hosts.value(), branch.per_host, branch.least, branch.most});
   const std::optional<application::Room>& room = group.room;
   return {{"count", group.count},
           {"fixed", runs_of(group.fixed)},
@@ -45,14 +45,16 @@ Json group_facts(const application::Group& group) {
 
 /// The report's reason for the one cause that depends on the part. The script has the words for the others.
 std::string why_it_stays_down(const application::Part& part) {
-  if (!part.checked()) return part.not_checked;
-  if (part.failover == model::Failover::manual) return "no standby takes over from its primary by itself";
+  if (!part.checked()) return part.basis.not_checked;
+  if (part.members.failover == model::Failover::manual) return "no standby takes over from its primary by itself";
   if (part.kind != application::Kind::service) return "";
-  const bool movable =
-      part.tie == application::Tie::none || part.tie == application::Tie::global || part.tie == application::Tie::label;
-  const application::Cause cause = part.tie == application::Tie::data ? application::Cause::data
-                                   : movable                          ? application::Cause::pinned
-                                                                      : application::Cause::too_few;
+  const bool movable = part.service.restart_blocker == application::RestartBlocker::none ||
+                       part.service.restart_blocker == application::RestartBlocker::global ||
+                       part.service.restart_blocker == application::RestartBlocker::label;
+  const application::Cause cause = part.service.restart_blocker == application::RestartBlocker::data
+                                       ? application::Cause::data
+                                   : movable ? application::Cause::pinned
+                                             : application::Cause::too_few;
   return application::why_it_stops({&part, {application::State::stops, cause}});
 }
 
@@ -61,45 +63,46 @@ Json part_facts(const application::Part& part) {
   constexpr const char* kOptional[] = {"", "tool", "job", "declared"};
   const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
-  for (const application::Group& group : part.groups) groups.push_back(group_facts(group));
+  for (const application::Group& group : part.members.groups) groups.push_back(group_facts(group));
   return {{"id", part.id},
           {"kind", std::string(name_of(part.kind))},
-          {"gap", kGaps[static_cast<std::size_t>(part.gap)]},
+          {"gap", kGaps[static_cast<std::size_t>(part.basis.coverage)]},
           {"required", part.required},
           {"optional", kOptional[static_cast<std::size_t>(part.optional)]},
           {"member", part.is_member()},
           {"importance", static_cast<int>(part.importance)},
 
-          {"uses", part.uses},
-          {"routes", part.routes},
-          {"includes", part.includes},
-          {"members", part.members},
-          {"up", part.up},
-          {"needs", part.needs},
-          {"needsAtBest", part.needs_at_best > 0 ? part.needs_at_best : part.needs},
+          {"uses", part.dependencies.uses},
+          {"routes", part.dependencies.routes},
+          {"includes", part.dependencies.includes},
+          {"members", part.members.total},
+          {"up", part.members.up},
+          {"needs", part.members.needs},
+          {"needsAtBest", part.members.needs_at_best > 0 ? part.members.needs_at_best : part.members.needs},
           {"failsOver", part.fails_over()},
-          {"unseen", part.unseen},
-          {"unsure", number_or_none(part.unsure)},
-          {"always", why(part.always)},
-          {"ifLost", why(part.if_lost)},
-          {"ifRestarted", why(part.if_restarted)},
-          {"nearData", part.tie == application::Tie::data && part.data.reach != stackfile::Reach::node},
-          {"note", part.note},
+          {"unseen", part.members.unseen},
+          {"unsure", number_or_none(part.doubts.unsure)},
+          {"always", why(part.doubts.always)},
+          {"ifLost", why(part.doubts.if_lost)},
+          {"ifRestarted", why(part.doubts.if_restarted)},
+          {"nearData", part.service.restart_blocker == application::RestartBlocker::data &&
+                           part.service.data.reach != stackfile::Reach::node},
+          {"note", part.basis.note},
           {"why", why_it_stays_down(part)},
           {"groups", std::move(groups)}};
 }
 
-/// Consecutive spots that differ in nothing: place, role, the nodes that each spot counts for, down now, spots.
-Json spot_facts(const rules::Facts& facts) {
+/// Consecutive hosts that differ in nothing: place, role, the nodes that each host counts for, down now, hosts.
+Json host_facts(const rules::Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   std::vector<std::vector<int>> runs;
   std::optional<model::PoolIndex> scaling;
-  for (const application::Spot& spot : facts.application.spots) {
-    const model::Pool* pool = spot.pool ? &topology.pools[*spot.pool] : nullptr;
-    const int nodes = spot.node ? 1 : pool != nullptr && spot.pool != scaling ? pool->count : 0;
-    if (!spot.node) scaling = spot.pool;
-    const std::array same{spot.place.value(), pool == nullptr ? -1 : static_cast<int>(pool->role), nodes,
-                          spot.down ? 1 : 0};
+  for (const application::MemberHost& host : facts.application.hosts) {
+    const model::Pool* pool = host.pool ? &topology.pools[*host.pool] : nullptr;
+    const int nodes = host.node ? 1 : pool != nullptr && host.pool != scaling ? pool->count : 0;
+    if (!host.node) scaling = host.pool;
+    const std::array same{host.place.value(), pool == nullptr ? -1 : static_cast<int>(pool->role), nodes,
+                          host.down ? 1 : 0};
     if (runs.empty() || !std::equal(same.begin(), same.end(), runs.back().begin()))
       runs.push_back({same[0], same[1], same[2], same[3], 0});
     ++runs.back().back();
@@ -112,11 +115,11 @@ Json domain_facts(const rules::Facts& facts) {
   Json domains = Json::object();
   for (const model::DomainIndex index : topology.domains.indices()) {
     if (topology.domains[index].place) continue;
-    std::vector<int> spots, places;
-    for (const application::SpotRun& run : facts.application.in_domain[index])
-      spots.insert(spots.end(), {run.first.value(), run.end.value()});
+    std::vector<int> hosts, places;
+    for (const application::HostRun& run : facts.application.in_domain[index])
+      hosts.insert(hosts.end(), {run.first.value(), run.end.value()});
     for (const model::PlaceIndex place : topology.domains[index].whole_places) places.push_back(place.value());
-    domains[std::to_string(index.value())] = {{"spots", spots}, {"places", places}};
+    domains[std::to_string(index.value())] = {{"hosts", hosts}, {"places", places}};
   }
   return domains;
 }
@@ -124,7 +127,7 @@ Json domain_facts(const rules::Facts& facts) {
 Json suggestion_facts(const Suggestion& suggestion) {
   Json managers = Json::array();
   for (const SuggestedManager& manager : suggestion.managers)
-    managers.push_back({{"spot", number_or_none(manager.node)},
+    managers.push_back({{"host", number_or_none(manager.node)},
                         {"place", number_or_none(manager.place)},
                         {"domains", manager.declared}});
   return {{"title", suggestion.title}, {"needs", suggestion.needs}, {"managers", std::move(managers)}};
@@ -134,11 +137,11 @@ Json suggestion_facts(const Suggestion& suggestion) {
 Json doubt_facts(const rules::Facts& facts) {
   Json doubts = Json::object();
   for (const model::PlaceIndex place : facts.application.maybe_in.indices()) {
-    Json& spots = doubts[std::to_string(static_cast<int>(facts.cluster.topology.places[place].level))];
-    if (!spots.is_null()) continue;
-    spots = Json::array();
-    for (const application::SpotRun& run : *facts.application.maybe_in[place])
-      for (const application::SpotIndex spot : {run.first, run.end}) spots.push_back(spot.value());
+    Json& hosts = doubts[std::to_string(static_cast<int>(facts.cluster.topology.places[place].level))];
+    if (!hosts.is_null()) continue;
+    hosts = Json::array();
+    for (const application::HostRun& run : *facts.application.maybe_in[place])
+      for (const application::HostIndex host : {run.first, run.end}) hosts.push_back(host.value());
   }
   return doubts;
 }
@@ -155,7 +158,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
                {"decentralized", facts.cluster.control == model::Control::decentralized},
                {"hasLayout", facts.cluster.has_layout()},
                {"hasApplication", report::has_application(facts.cluster)},
-               {"spots", spot_facts(facts)},
+               {"hosts", host_facts(facts)},
                {"domains", domain_facts(facts)},
                {"unplaced", doubt_facts(facts)}};
   for (const char* list : {"parents", "levels", "sets", "parts", "suggestions"}) json[list] = Json::array();
@@ -163,7 +166,7 @@ JsonText script_facts(const rules::Facts& facts, const std::vector<Suggestion>& 
     json["parents"].push_back(number_or_none(place.parent));
     json["levels"].push_back(static_cast<int>(place.level));
   }
-  for (const std::vector<application::SpotIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
+  for (const std::vector<application::HostIndex>& set : application.sets) json["sets"].push_back(runs_of(set));
   for (const application::Part& part : application.parts) json["parts"].push_back(part_facts(part));
   for (const Suggestion& suggestion : suggestions) json["suggestions"].push_back(suggestion_facts(suggestion));
   add_network_facts(facts, json);

@@ -1,5 +1,5 @@
 // Keeps what is down in the address of the page, and shows its result. Names enter the page only as text.
-/* global spotsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
+/* global hostsOf, judgeFailure, judgeSuggestion, neighbours, managersRow, rowsOf, headlineOf, shareWords, listed,
    countWords, simulateCommand, boxOf, unneededWords */
 
 /** @type {(selector: string) => HTMLElement[]} */
@@ -7,8 +7,8 @@ const all = (selector) => Array.from(document.querySelectorAll(selector));
 
 /** @type {Facts} */
 const embedded = JSON.parse(all("script[data-facts]")[0].dataset.facts || "");
-const allSpots = spotsOf(embedded);
-const untouched = judgeFailure(embedded, allSpots, []);
+const allHosts = hostsOf(embedded);
+const untouched = judgeFailure(embedded, allHosts, []);
 const ROLES = ["manager", "loadbalancer", "worker", "service"];
 const OPEN_SERVICES = 6;
 const PROMISING_SUMMARY = '.summary[data-worst="works"], .summary[data-worst="recovers"]';
@@ -20,10 +20,10 @@ const placeNames = [];
 
 /** As in `simulate`, a name that several have is that of the place, else of the node. */
 function findTargets() {
-  for (const button of [...all("[data-domain]>button"), ...all("[data-spot]"), ...all(".tile[data-place]>button")]) {
+  for (const button of [...all("[data-domain]>button"), ...all("[data-host]"), ...all(".tile[data-place]>button")]) {
     const { place, domain } = (button.parentElement || button).dataset;
-    const [places, domains, spots] = [place, domain, button.dataset.spot].map((each) => (each ? [Number(each)] : []));
-    targets.set(button.dataset.ref || "", { places, domains, spots });
+    const [places, domains, hosts] = [place, domain, button.dataset.host].map((each) => (each ? [Number(each)] : []));
+    targets.set(button.dataset.ref || "", { places, domains, hosts });
     if (place) placeNames[Number(place)] = button.dataset.ref || "";
   }
 }
@@ -33,7 +33,7 @@ function fullName(name) {
   if (targets.has(name)) return name;
   const role = ROLES.find((each) => name.endsWith(`:${each}`));
   if (role) return `${fullName(name.slice(0, -role.length - 1))}:${role}`;
-  const ends = [...targets].filter(([full, target]) => target.spots.length === 0 && full.endsWith(`.${name}`));
+  const ends = [...targets].filter(([full, target]) => target.hosts.length === 0 && full.endsWith(`.${name}`));
   return ends.length === 1 ? ends[0][0] : name;
 }
 
@@ -44,8 +44,8 @@ function targetOf(name) {
   if (targets.has(name) || place < 0 || role < 0) return targets.get(name);
   /** @type {(inner: number) => boolean} */
   const inside = (inner) => inner >= 0 && (inner === place || inside(embedded.parents[inner]));
-  const spots = allSpots.flatMap((spot, number) => (spot.role === role && inside(spot.place) ? [number] : []));
-  return { places: [], domains: [], spots };
+  const hosts = allHosts.flatMap((host, number) => (host.role === role && inside(host.place) ? [number] : []));
+  return { places: [], domains: [], hosts };
 }
 
 /** @type {() => {failed: string[], layout: string}} */
@@ -129,10 +129,10 @@ function usersElements({ shares, edges }) {
  */
 function countPlaces(loss) {
   const counts = embedded.parents.map(() => ({ nodes: [0, 0, 0, 0], up: [0, 0, 0, 0] }));
-  allSpots.forEach((spot, number) => {
-    for (let place = spot.place; place >= 0 && spot.role >= 0; place = embedded.parents[place]) {
-      counts[place].nodes[spot.role] += spot.nodes;
-      if (!loss.spots[number]) counts[place].up[spot.role] += spot.nodes;
+  allHosts.forEach((host, number) => {
+    for (let place = host.place; place >= 0 && host.role >= 0; place = embedded.parents[place]) {
+      counts[place].nodes[host.role] += host.nodes;
+      if (!loss.hosts[number]) counts[place].up[host.role] += host.nodes;
     }
   });
   return counts;
@@ -155,7 +155,7 @@ function markPlaces({ loss, shares }) {
   }
   for (const tile of all("[data-domain]"))
     tile.dataset.state = loss.domains.has(Number(tile.dataset.domain)) ? "down" : "up";
-  for (const node of all("[data-spot]")) node.dataset.state = loss.spots[Number(node.dataset.spot)] ? "down" : "up";
+  for (const node of all("[data-host]")) node.dataset.state = loss.hosts[Number(node.dataset.host)] ? "down" : "up";
 }
 
 /** @type {(judged: Judged) => void} */
@@ -213,7 +213,7 @@ function showVerdict(judged, rows, failed) {
   all("#try")[0].classList.toggle("tried", failed.length > 0);
   if (idle && headline.fate === "works") Object.assign(headline, { fate: "idle", words: "No failure is chosen yet." });
   verdict.dataset.worst = headline.fate;
-  const nothing = allSpots.some((spot) => spot.down) ? "As the Swarm is now" : "Nothing is down";
+  const nothing = allHosts.some((host) => host.down) ? "As the Swarm is now" : "Nothing is down";
   const down = failed.length === 0 ? nothing : `${listed(failed)} ${failed.length === 1 ? "is" : "are"} down`;
   const facts = [`${down}${split ? ", and the network is partitioned" : ""}.`, managers && rows[0].detail];
   verdict.replaceChildren(
@@ -230,7 +230,7 @@ function show() {
       ? untouched
       : judgeFailure(
           embedded,
-          allSpots,
+          allHosts,
           named.flatMap((name) => targetOf(name) || []),
         );
   const rows = rowsOf(embedded, judged);

@@ -43,20 +43,22 @@ std::string all_of_names(std::vector<std::string> names) {
 bool are_one_cluster(const Application& application, const Part& one, const Part& other) {
   const auto uses = [&](const Part& user, const Part& used) {
     return user.kind == Kind::quorum &&
-           std::ranges::binary_search(user.uses, static_cast<std::size_t>(&used - application.parts.data()));
+           std::ranges::binary_search(user.dependencies.uses,
+                                      static_cast<std::size_t>(&used - application.parts.data()));
   };
   return uses(one, other) && uses(other, one);
 }
 
 std::string requests_words(const Application& application) {
   const Part* entry = application::find_part(application, Kind::entry);
-  if (entry == nullptr || entry->includes.empty()) return "";
+  if (entry == nullptr || entry->dependencies.includes.empty()) return "";
   std::set<std::size_t> behind;
-  for (const std::size_t proxy : entry->includes)
-    behind.insert(application.parts[proxy].routes.begin(), application.parts[proxy].routes.end());
-  for (const std::size_t proxy : entry->includes) behind.erase(proxy);
+  for (const std::size_t proxy : entry->dependencies.includes)
+    behind.insert(application.parts[proxy].dependencies.routes.begin(),
+                  application.parts[proxy].dependencies.routes.end());
+  for (const std::size_t proxy : entry->dependencies.includes) behind.erase(proxy);
   const std::vector<std::string> routed = required_names(application, behind);
-  return fmt::format("Requests go to {}{}.", all_of_names(required_names(application, entry->includes)),
+  return fmt::format("Requests go to {}{}.", all_of_names(required_names(application, entry->dependencies.includes)),
                      routed.empty() ? "" : ", then to " + all_of_names(routed));
 }
 
@@ -82,11 +84,12 @@ std::string outside_name(const model::Cluster& cluster, const Part& part) {
 std::string why_it_matters(const Application& application, const Part& part) {
   const Part* entry = application::find_part(application, Kind::entry);
   const auto index = static_cast<std::size_t>(&part - application.parts.data());
-  if (entry != nullptr && std::ranges::binary_search(entry->includes, index)) {
-    const std::vector<std::string> routed = required_names(application, part.routes);
+  if (entry != nullptr && std::ranges::binary_search(entry->dependencies.includes, index)) {
+    const std::vector<std::string> routed = required_names(application, part.dependencies.routes);
     return fmt::format("requests{} come in through it", routed.empty() ? "" : " for " + all_of_names(routed));
   }
-  if (const std::vector<std::string> supplied = required_names(application, part.supplies); !supplied.empty())
+  if (const std::vector<std::string> supplied = required_names(application, part.dependencies.supplies);
+      !supplied.empty())
     return fmt::format("new tasks of {} pull their image from it", all_of_names(supplied));
   application::Users::Of users = application::Users(application).of(part);
   std::erase_if(users.direct, [&](const Part* user) { return are_one_cluster(application, part, *user); });
@@ -126,16 +129,16 @@ std::string flow_words(const Application& application) {
         return application.parts[used].required && !are_one_cluster(application, part, application.parts[used]);
       };
       if (!part.required || part.kind != (services ? Kind::service : Kind::quorum) ||
-          std::ranges::none_of(part.uses, is_required))
+          std::ranges::none_of(part.dependencies.uses, is_required))
         continue;
-      const auto [found, fresh] = known.try_emplace(part.uses, groups.size());
+      const auto [found, fresh] = known.try_emplace(part.dependencies.uses, groups.size());
       if (fresh) groups.emplace_back(std::vector<std::string>(), &part);
       groups[found->second].first.push_back(part.id);
     }
   std::vector<std::string> sentences{requests_words(application)};
   for (const auto& [users, first] : std::span(groups).first(std::min(groups.size(), kUsesTold)))
     sentences.push_back(fmt::format("{} {} {}.", all_of_names(users), users.size() == 1 ? "uses" : "use",
-                                    all_of_names(required_names(application, first->uses))));
+                                    all_of_names(required_names(application, first->dependencies.uses))));
   if (groups.size() > kUsesTold) sentences.emplace_back("`swarmplan diagram` draws all dependencies.");
   std::erase(sentences, "");
   return fmt::to_string(fmt::join(sentences, " "));
@@ -144,7 +147,8 @@ std::string flow_words(const Application& application) {
 std::string unneeded_words(const Application& application) {
   std::vector<std::string> names, jobs;
   for (const Part& part : application.parts)
-    if (part.optional != model::Optional::no && !part.is_member() && required_names(application, part.supplies).empty())
+    if (part.optional != model::Optional::no && !part.is_member() &&
+        required_names(application, part.dependencies.supplies).empty())
       (part.optional == model::Optional::job ? jobs : names).push_back(part.id);
   for (const std::string& job : jobs) names.push_back("the job " + job);
   return names.empty() ? "" : fmt::format("The application does not need {}.", text::enumerate(names));

@@ -9,6 +9,7 @@
 #include "planner/analysis/links/tunnel_ways.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/systems/known_systems.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/not_judged.hpp"
 
@@ -17,7 +18,7 @@ namespace {
 
 /// True if the input does not describe the part at all.
 bool is_absent(const model::Cluster& cluster, const application::Part& part) {
-  return (part.kind == application::Kind::entry && part.gap == application::Gap::absent) ||
+  return (part.kind == application::Kind::entry && part.basis.coverage == application::Coverage::absent) ||
          (part.kind == application::Kind::database && !cluster.database && !cluster.written.database) ||
          (part.kind == application::Kind::storage && !cluster.storage && !cluster.written.storage);
 }
@@ -45,8 +46,9 @@ void add_unchecked_parts(const rules::Facts& facts, Unchecked& list) {
       list.absent.emplace_back(part.kind == application::Kind::entry ? "load balancers"
                                : has_application(facts.cluster)      ? outside_name(facts.cluster, part)
                                                                      : part.id);
-    else if (!part.checked() && part.gap != application::Gap::idle && (!part.required || part.stands_for_all))
-      list.why[part.not_checked].push_back(part_name(part));
+    else if (!part.checked() && part.basis.coverage != application::Coverage::idle &&
+             (!part.required || part.stands_for_all))
+      list.why[part.basis.not_checked].push_back(part_name(part));
   }
 }
 
@@ -75,15 +77,16 @@ void add_unchecked_topics(const Report& report, Unchecked& list) {
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
-  if (!part.assumed || !part.checked() || !part.quorum || part.suspected) return "";
+  if (!part.basis.assumed || !part.checked() || !part.quorum || part.doubts.suspected) return "";
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
   std::vector<std::string> assumed{quorum.assumption};
-  if (quorum.has_primary && quorum.system != "MongoDB" && quorum.needs_all.empty())
+  const systems::System* system = systems::find_system(quorum.system);
+  if (quorum.has_primary && (system == nullptr || !system->clients_learn) && quorum.needs_all.empty())
     assumed.emplace_back("it fails over by itself, and its clients or the proxy in front of it find the new primary");
   std::erase(assumed, "");
   return fmt::format("{} is a {} that needs {} of its {}, going by {}.{}{}", part.id,
-                     quorum.has_primary || quorum.needs == 1 ? "cluster" : "quorum", part.needs,
-                     text::counted(part.members, "member"), quorum.evidence,
+                     quorum.has_primary || quorum.needs == 1 ? "cluster" : "quorum", part.members.needs,
+                     text::counted(part.members.total, "member"), quorum.evidence,
                      assumed.empty() ? "" : fmt::format(" This assumes that {}.", fmt::join(assumed, ", and that ")),
                      quorum.doubt.empty() ? "" : fmt::format(" That may be wrong: {}.", quorum.doubt));
 }
@@ -92,7 +95,7 @@ std::vector<std::string> assumed_storage(const application::Application& applica
   constexpr std::size_t kNamed = 4;
   std::set<std::string> clauses;
   for (const application::Part& part : application.parts)
-    clauses.insert(part.data.assumed.begin(), part.data.assumed.end());
+    clauses.insert(part.service.data.assumed.begin(), part.service.data.assumed.end());
   std::vector<std::string> sentences;
   for (const std::string& clause : clauses)
     if (sentences.size() < kNamed) sentences.push_back(text::upper(clause.substr(0, 1)) + clause.substr(1) + ".");
@@ -113,12 +116,12 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
             : "To correct a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` says that one member is "
               "enough.");
   for (const application::Part& part : application.parts) {
-    if (part.checked() && !part.note.empty() && !part.unsure && part.unseen == 0)
-      sentences.push_back(text::upper(part.note.substr(0, 1)) + part.note.substr(1) + ".");
-    if (part.required && part.data.certificates && !part.held && !part.data.may_stay_behind())
+    if (part.checked() && !part.basis.note.empty() && !part.doubts.unsure && part.members.unseen == 0)
+      sentences.push_back(text::upper(part.basis.note.substr(0, 1)) + part.basis.note.substr(1) + ".");
+    if (part.required && part.service.data.certificates && !part.service.held && !part.service.data.may_stay_behind())
       proxies.push_back(part.id);
-    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.suspected &&
-        part.tie == application::Tie::none)
+    if (part.required && part.keeps_data_in_memory() && part.checked() && !part.doubts.suspected &&
+        part.service.restart_blocker == application::RestartBlocker::none)
       empty.push_back(part.id);
   }
   if (!proxies.empty())

@@ -54,7 +54,9 @@ std::optional<Paragraph> capacity_paragraph(const rules::Facts& facts) {
   if (!capacity.reserves)
     text += fmt::format(" This counts only ports and replicas per node, not CPUs or memory: {}.",
                         capacity::unreserved_words(facts.cluster));
-  if (std::ranges::count(facts.application.parts, application::Gap::idle, &application::Part::gap) > 0)
+  if (std::ranges::any_of(facts.application.parts, [](const application::Part& part) {
+        return part.basis.coverage == application::Coverage::idle;
+      }))
     text += " Services that cannot run are not counted.";
   if (!capacity.unsized.empty())
     text +=

@@ -28,7 +28,7 @@ std::string as_sentence(const std::string& words) {
   return words.empty() ? "" : text::upper(words.substr(0, 1)) + words.substr(1) + ".";
 }
 
-struct Advice {
+struct AdviceStep {
   std::string words;
   std::vector<std::string> lines = {};  // that the user adapts
   fixes::Edit edit = {};
@@ -59,7 +59,7 @@ std::vector<const application::Part*> parts_with_advice(const rules::Facts& fact
   const application::Verdict& verdict = facts.verdict;
   std::vector<const application::Part*> parts;
   std::set<const application::Part*> known;
-  const auto add = [&](const Hit& hit) {
+  const auto add = [&](const PartOutcome& hit) {
     if (hit.outcome.stops() && known.insert(hit.part).second) parts.push_back(hit.part);
   };
   for (const Weakness& weak : verdict.weaknesses) add(weak.hit);
@@ -73,8 +73,8 @@ std::vector<const application::Part*> parts_with_advice(const rules::Facts& fact
 }
 
 /// One step for all services that would start empty. Its words are empty if there is none.
-Advice holding_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
-  Advice advice;
+AdviceStep holding_advice(const rules::Facts& facts, const std::vector<const application::Part*>& parts) {
+  AdviceStep advice;
   std::vector<std::string> names;
   for (const application::Part* part : parts)
     if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_holds) {
@@ -93,8 +93,8 @@ Advice holding_advice(const rules::Facts& facts, const std::vector<const applica
 }
 
 /// The advice for one part. It leaves out an edit that only holds it to its data, which another step has.
-Advice advice_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
-                 const std::string& finding) {
+AdviceStep advice_of(const rules::Facts& facts, const application::Part& part, const fixes::Fix& fix,
+                     const std::string& finding) {
   const bool tried = !fix.only_holds;
   const bool changes_part = !fix.gain.empty() || fix.replacement;
   std::string words = fixes::then(tried ? fix.tried() : "", fixes::then(finding, fix.rest));
@@ -116,9 +116,9 @@ class ProxyAdvice {
     return replacement_ && fixes::goes_with_proxy(facts_.cluster, *replacement_, hazard);
   }
 
-  void add_to(std::vector<Advice>& advice) const {
+  void add_to(std::vector<AdviceStep>& advice) const {
     if (!replacement_) return;
-    Advice own{as_sentence(replacement_->words), {}, {}, replacement_steps(facts_, *replacement_)};
+    AdviceStep own{as_sentence(replacement_->words), {}, {}, replacement_steps(facts_, *replacement_)};
     own.words +=
         downtime_gain_words(facts_, application::Kind::service, {facts_.cluster.services[replacement_->service].name});
     const model::Hazard* worst = nullptr;
@@ -136,7 +136,7 @@ class ProxyAdvice {
 /// By each fix, the services that need it.
 using ServicesByFix = std::map<std::string, std::vector<std::string>>;
 
-void add_hazard_fixes(std::string_view lead, const ServicesByFix& by_fix, std::vector<Advice>& advice) {
+void add_hazard_fixes(std::string_view lead, const ServicesByFix& by_fix, std::vector<AdviceStep>& advice) {
   std::size_t told = 0;
   for (const auto& [fix, names] : by_fix)
     if (++told <= kErrorsAtMost) advice.push_back({fmt::format("{} {}: {}.", lead, text::enumerate(names), fix)});
@@ -147,10 +147,10 @@ ServicesByFix hindered_services(const application::Application& all, const Proxy
   const std::set<std::size_t> quorums = application::required_quorums(all);
   ServicesByFix by_fix;
   for (const application::Part& part : all.parts)
-    if (part.kind == application::Kind::service && part.hazard && !part.hazard->fix.empty() &&
-        !proxy.covers(*part.hazard) && (part.hindered() || part.is_member()) &&
+    if (part.kind == application::Kind::service && part.basis.hazard && !part.basis.hazard->fix.empty() &&
+        !proxy.covers(*part.basis.hazard) && (part.hindered() || part.is_member()) &&
         application::counts_for_verdict(part, quorums))
-      by_fix[part.hazard->fix].push_back(part.id);
+      by_fix[part.basis.hazard->fix].push_back(part.id);
   return by_fix;
 }
 
@@ -166,18 +166,18 @@ ServicesByFix services_with_conditions(const rules::Facts& facts, const ProxyAdv
 }
 
 /// A service that no node may run has an error of `lint`, unless the input is a table of nodes.
-void add_idle_services(const Survey& survey, std::vector<Advice>& advice) {
+void add_idle_services(const Survey& survey, std::vector<AdviceStep>& advice) {
   if (!survey.facts.cluster.topology.labels_unknown) return;
   std::vector<std::string> names;
   for (const application::Part* part : survey.verdict.stopped)
-    if (part->gap == application::Gap::idle && !part->hindered()) names.push_back(part->id);
+    if (part->basis.coverage == application::Coverage::idle && !part->hindered()) names.push_back(part->id);
   if (!names.empty())
     advice.push_back(
         {fmt::format("Compare the constraints of {} with the list of nodes: no active node in it meets them.",
                      text::enumerate(names))});
 }
 
-std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& proxy, bool all) {
+std::vector<AdviceStep> fixes_of_parts(const Survey& survey, const ProxyAdvice& proxy, bool all) {
   const rules::Facts& facts = survey.facts;
   std::vector<std::string> only_copies, left_out;
   const std::vector<const application::Part*> parts = parts_with_advice(facts);
@@ -185,8 +185,8 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& prox
     if (const fixes::Fix* fix = rules::fix_of(facts, *part); fix != nullptr && fix->only_copy)
       only_copies.push_back(part->id);
   std::string managers = fix_of_managers(facts);
-  Advice holding = holding_advice(facts, parts);
-  std::vector<Advice> advice, following;
+  AdviceStep holding = holding_advice(facts, parts);
+  std::vector<AdviceStep> advice, following;
   add_hazard_fixes("Fix for", hindered_services(facts.application, proxy), advice);
   add_idle_services(survey, advice);
   for (const application::Part* part : parts) {
@@ -194,7 +194,7 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& prox
     if (part->kind == application::Kind::swarm) advice.push_back({std::exchange(managers, "")});
     if (fix == nullptr || part->hindered()) continue;
     if (fix->only_holds && !holding.words.empty()) advice.push_back(std::exchange(holding, {}));
-    const std::string finding = part->hazard && proxy.covers(*part->hazard) ? "" : fix->finding;
+    const std::string finding = part->basis.hazard && proxy.covers(*part->basis.hazard) ? "" : fix->finding;
     if (fix->only_copy && !finding.empty()) advice.push_back({as_sentence(finding)});
     if (fix->only_copy && part->id != only_copies.front()) continue;
     const bool follows_others = !fix->gain.empty() && lines_of(facts, fix->edit).empty();
@@ -219,11 +219,11 @@ std::vector<Advice> fixes_of_parts(const Survey& survey, const ProxyAdvice& prox
   if (std::ranges::any_of(survey.verdict.whole,
                           [&](auto each) { return facts.cluster.topology.domains[each].level == "zone"; }))
     advice.push_back({"To survive the loss of a zone, spread the nodes over three zones."});
-  std::erase_if(advice, [](const Advice& each) { return each.words.empty(); });
+  std::erase_if(advice, [](const AdviceStep& each) { return each.words.empty(); });
   return advice;
 }
 
-void add_heartbeat_fix(const rules::Facts& facts, std::vector<Advice>& advice) {
+void add_heartbeat_fix(const rules::Facts& facts, std::vector<AdviceStep>& advice) {
   if (const auto risk = application::find_heartbeat_risk(facts.cluster, facts.application))
     advice.push_back(
         {fmt::format("To keep healthy nodes from being marked Down when {} managers are lost at once, {}. "
@@ -232,12 +232,12 @@ void add_heartbeat_fix(const rules::Facts& facts, std::vector<Advice>& advice) {
 }
 
 /// What would settle each part whose state is not known, the first few.
-void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<Advice>& advice) {
+void add_settling(const Survey& survey, const ProxyAdvice& proxy, std::vector<AdviceStep>& advice) {
   const model::Cluster& cluster = survey.facts.cluster;
   std::set<std::string> said;
   const auto add = [&](const application::Part& part, application::Cause cause) {
     if (said.size() == kSettledAtMost) return;
-    if (cause == application::Cause::settings && part.hazard && proxy.covers(*part.hazard)) return;
+    if (cause == application::Cause::settings && part.basis.hazard && proxy.covers(*part.basis.hazard)) return;
     std::string words = as_sentence(application::words_to_settle(cluster, part, cause));
     if (!said.insert(words).second) return;
     std::vector<std::string> lines = application::lines_to_settle(cluster, part, cause);
@@ -278,18 +278,20 @@ bool knows_main_service(const rules::Facts& facts) {
     if (facts.cluster.roles[i].proxy) proxies.insert(facts.cluster.services[i].name);
   const auto is_main = [&](std::size_t index) {
     const application::Part& part = all.parts[index];
-    return part.required && !part.store && !proxies.contains(part.id);
+    return part.required && !part.service.store && !proxies.contains(part.id);
   };
-  return std::ranges::any_of(application::find_part(all, application::Kind::entry)->includes, [&](std::size_t index) {
-    return is_main(index) || std::ranges::any_of(all.parts[index].routes, is_main);
-  });
+  return std::ranges::any_of(
+      application::find_part(all, application::Kind::entry)->dependencies.includes, [&](std::size_t index) {
+        return is_main(index) || std::ranges::any_of(all.parts[index].dependencies.routes, is_main);
+      });
 }
 
 /// Only the user knows which services matter. One that may get requests, also from another stack, is not offered.
 std::string optional_hint(const Survey& survey) {
   const model::Cluster& cluster = survey.facts.cluster;
   const auto weak = std::ranges::find_if(survey.verdict.weaknesses, [&](const Weakness& each) {
-    return each.hit.part->kind == application::Kind::service && !each.hit.part->stands_for_all && !each.hit.part->store;
+    return each.hit.part->kind == application::Kind::service && !each.hit.part->stands_for_all &&
+           !each.hit.part->service.store;
   });
   if (weak == survey.verdict.weaknesses.end() || !knows_main_service(survey.facts)) return "";
   const application::Part& part = *weak->hit.part;
@@ -300,7 +302,7 @@ std::string optional_hint(const Survey& survey) {
     return defined != cluster.objects.networks.end() && defined->value.find("external") != nullptr;
   };
   const auto routes_to_it = [&](const application::Part& proxy) {
-    return std::ranges::binary_search(proxy.routes,
+    return std::ranges::binary_search(proxy.dependencies.routes,
                                       static_cast<std::size_t>(&part - survey.facts.application.parts.data()));
   };
   if (role.published || role.routed || role.proxy || std::ranges::any_of(service->networks, is_external) ||
@@ -319,7 +321,7 @@ void add_lines(const rules::Facts& facts, const fixes::Edit& edit, int depth, Se
 
 Section changes_section(const Survey& survey, const std::vector<text::Finding>& findings, bool all) {
   const ProxyAdvice proxy(survey.facts);
-  std::vector<Advice> fixes = fixes_of_parts(survey, proxy, all);
+  std::vector<AdviceStep> fixes = fixes_of_parts(survey, proxy, all);
   add_settling(survey, proxy, fixes);
   if (survey.verdict.weakest == nullptr)
     add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts, proxy), fixes);
@@ -342,9 +344,9 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
         rule != nullptr && rule->harm == model::Harm::start && !survey.verdict.stopped.empty() && !survey.facts.now;
     if (shown.size() < kErrorsAtMost && shown.emplace(finding.rule, runs_nowhere ? finding.message : "").second)
       fixes.insert(first ? fixes.begin() + in_front++ : fixes.end(),
-                   Advice{fmt::format("Error {}: {}{}{}", finding.rule, finding.message,
-                                      finding.message.ends_with('?') ? "" : ".",
-                                      finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
+                   AdviceStep{fmt::format("Error {}: {}{}{}", finding.rule, finding.message,
+                                          finding.message.ends_with('?') ? "" : ".",
+                                          finding.help.empty() ? "" : fmt::format(" Fix: {}.", finding.help))});
   }
   Section section{"What to change", {}, Purpose::changes};
   int number = 0;

@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
@@ -44,7 +44,7 @@ class LongestWait {
 
   double of(const application::Part& part) {
     double longest = 0;
-    for (const application::Group& group : part.groups)
+    for (const application::Group& group : part.members.groups)
       if (group.restarts_on) longest = std::max(longest, group.waits.after(most_lost(*group.restarts_on), false));
     return longest;
   }
@@ -72,7 +72,7 @@ std::string restart_note(const Survey& survey) {
   std::set<const application::Part*> in_doubt;  // even the loss of a node leaves them without a promise
   LongestWait waits(survey);
   double wait_s = 0;
-  for (const Hit& hit : survey.verdict.any_node)
+  for (const PartOutcome& hit : survey.verdict.any_node)
     if (!hit.outcome.promised()) in_doubt.insert(hit.part);
   std::set<std::string> crowded;  // some of their tasks may stay pending
   if (survey.facts.capacity)
@@ -86,8 +86,8 @@ std::string restart_note(const Survey& survey) {
       return group.restarts_on && survey.facts.application.sets[*group.restarts_on].size() > 1;
     };
     if (recover.contains(part)) interrupted.push_back(part->id);
-    if (!recover.contains(part) && (in_doubt.contains(part) || part->if_restarted || part->if_lost ||
-                                    std::ranges::none_of(part->groups, restarts)))
+    if (!recover.contains(part) && (in_doubt.contains(part) || part->doubts.if_restarted || part->doubts.if_lost ||
+                                    std::ranges::none_of(part->members.groups, restarts)))
       continue;
     restarted.push_back(part->id);
     wait_s = std::max(wait_s, waits.of(*part));
@@ -104,11 +104,11 @@ std::string restart_note(const Survey& survey) {
 
 /// For a loss that cuts nodes off, and for a service that is held to a region, whose link may fail while it is up.
 std::string cut_off_note(const Survey& survey) {
-  const auto is_parted = [](const Hit& hit) { return hit.outcome.cause == application::Cause::partition; };
+  const auto is_parted = [](const PartOutcome& hit) { return hit.outcome.cause == application::Cause::partition; };
   bool applies = std::ranges::any_of(survey.verdict.any_node, is_parted);
   for (const LevelLosses& level : survey.verdict.levels)
     for (const auto& [domain, hits] : level.domains)
-      for (const Hit& hit : hits)
+      for (const PartOutcome& hit : hits)
         applies =
             applies || is_parted(hit) || (level.level == "region" && hit.outcome.cause == application::Cause::pinned);
   if (!applies) return "";
@@ -132,9 +132,10 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
   const application::Part* entry = application::find_part(facts.application, application::Kind::entry);
   if (!by_node && table.rows.size() > 1 && std::ranges::any_of(survey.verdict.parts, has_numbers))
     legend.emplace_back("The numbers say how many are left.");
-  if (!by_node && std::ranges::count(survey.verdict.parts, entry) > 0 && entry->members > 0)
-    legend.emplace_back(entry->includes.empty() ? "The entry is the load balancers."
-                                                : "The entry is the load balancers and the services behind them.");
+  if (!by_node && std::ranges::count(survey.verdict.parts, entry) > 0 && entry->members.total > 0)
+    legend.emplace_back(entry->dependencies.includes.empty()
+                            ? "The entry is the load balancers."
+                            : "The entry is the load balancers and the services behind them.");
   if (!by_node && std::ranges::any_of(table.fates, may_stop))
     legend.emplace_back("\"May stop\" depends on which ones you lose, or on where Swarm has put the tasks.");
   notes.push_back(fmt::to_string(fmt::join(legend, " ")));
@@ -163,7 +164,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
     notes.emplace_back(
         "The time of a failover of the database depends on who runs it, and no figure here includes it. With "
         "asynchronous replication, the last writes may be lost.");
-  if (entry != nullptr && entry->members > 1 && facts.application.failover_s)
+  if (entry != nullptr && entry->members.total > 1 && facts.application.failover_s)
     notes.push_back(
         fmt::format("DNS stops sending clients to a lost load balancer within {:g} s.", *facts.application.failover_s));
   std::erase(notes, "");

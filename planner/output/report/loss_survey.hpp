@@ -13,11 +13,11 @@
 namespace planner::report {
 
 using application::any_of_names;
-using application::Hit;
-using application::Hits;
 using application::interrupted_parts;
 using application::left_and_needed;
 using application::LevelLosses;
+using application::PartOutcome;
+using application::PartOutcomes;
 using application::State;
 using application::Weakness;
 

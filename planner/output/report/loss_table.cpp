@@ -36,7 +36,7 @@ std::vector<PartColumn> part_columns(const Survey& survey) {
   std::vector<PartColumn> columns;
   for (const application::Part* part : survey.verdict.parts) {
     const bool quorum = part->kind == application::Kind::quorum;
-    if (part->kind == application::Kind::entry && part->members == 0) continue;  // it is only its proxies
+    if (part->kind == application::Kind::entry && part->members.total == 0) continue;  // it is only its proxies
     if (quorum ? own_columns : part->kind != application::Kind::service || part->is_hosts())
       columns.push_back({part->kind == application::Kind::swarm ? "managers" : part->id, part->kind, part});
     else if (columns.empty() || columns.back().kind != part->kind)
@@ -51,7 +51,7 @@ std::string stop_word(const application::Part& part) {
 }
 
 /// "ok, 2 of 3"
-std::string cell_of_one(const Hit& hit, bool numbers) {
+std::string cell_of_one(const PartOutcome& hit, bool numbers) {
   const application::Part& part = *hit.part;
   const application::Outcome& outcome = hit.outcome;
   if (outcome.through != nullptr && outcome.stops())
@@ -61,7 +61,7 @@ std::string cell_of_one(const Hit& hit, bool numbers) {
     case State::works:
       if (!numbers) return "ok";
       return fmt::format("ok, {}{} of {}", outcome.left < outcome.left_at_best ? "at least " : "", outcome.left,
-                         part.members);
+                         part.members.total);
     case State::recovers: return "recovers";
     case State::unknown: return "not known";
     case State::may_stop: return "may stop";
@@ -69,8 +69,9 @@ std::string cell_of_one(const Hit& hit, bool numbers) {
   }
   const std::string verb = stop_word(part);
   if (outcome.cause == application::Cause::partition) return verb + ", partitioned";
-  return numbers ? fmt::format("{}, {} of {}", verb, text::range(outcome.left, outcome.left_at_best), part.members)
-                 : verb;
+  return numbers
+             ? fmt::format("{}, {} of {}", verb, text::range(outcome.left, outcome.left_at_best), part.members.total)
+             : verb;
 }
 
 /// "redis STOPS, 4 services may stop"
@@ -90,18 +91,19 @@ std::string cell_of_many(const std::map<State, std::vector<std::string>>& names,
   return clauses.empty() ? "ok" : fmt::to_string(fmt::join(clauses, ", "));
 }
 
-void add_row(std::string loss, const Hits& hits, const std::vector<PartColumn>& columns, bool numbers, Table& table) {
+void add_row(std::string loss, const PartOutcomes& hits, const std::vector<PartColumn>& columns, bool numbers,
+             Table& table) {
   std::vector<std::string>& cells = table.rows.emplace_back(1, std::move(loss));
   std::vector<State>& fates = table.fates.emplace_back();
   for (const PartColumn& column : columns) {
     if (column.part != nullptr) {
-      const Hit& hit = *std::ranges::find(hits, column.part, &Hit::part);
+      const PartOutcome& hit = *std::ranges::find(hits, column.part, &PartOutcome::part);
       cells.push_back(cell_of_one(hit, numbers));
       fates.push_back(hit.outcome.state);
       continue;
     }
     std::map<State, std::vector<std::string>> names{{State::works, {}}};
-    for (const Hit& hit : hits)
+    for (const PartOutcome& hit : hits)
       if (hit.part->kind == column.kind) names[hit.outcome.state].push_back(hit.part->id);
     cells.push_back(cell_of_many(names, column.kind == application::Kind::quorum ? "quorum" : "service"));
     fates.push_back(names.rbegin()->first);
@@ -111,7 +113,7 @@ void add_row(std::string loss, const Hits& hits, const std::vector<PartColumn>& 
 /// Single losses of one level that have the same effect on every part.
 struct EqualLosses {
   std::vector<std::string> ids;
-  Hits hits;  // with the fewest and the most members that any of them leaves
+  PartOutcomes hits;  // with the fewest and the most members that any of them leaves
 };
 
 std::vector<EqualLosses> equal_losses(const model::Topology& topology, const LevelLosses& level, bool merge) {
@@ -119,7 +121,7 @@ std::vector<EqualLosses> equal_losses(const model::Topology& topology, const Lev
   std::map<std::vector<std::tuple<const application::Part*, State, application::Cause>>, std::size_t> known;
   for (const auto& [domain, hits] : level.domains) {
     decltype(known)::key_type effect;
-    for (const Hit& hit : hits) effect.emplace_back(hit.part, hit.outcome.state, hit.outcome.cause);
+    for (const PartOutcome& hit : hits) effect.emplace_back(hit.part, hit.outcome.state, hit.outcome.cause);
     const std::size_t at = merge ? known.try_emplace(std::move(effect), groups.size()).first->second : groups.size();
     if (at == groups.size()) groups.push_back({{}, hits});
     groups[at].ids.push_back(topology.domains[domain].id);
@@ -172,7 +174,7 @@ void add_joint_losses(const Survey& survey, const LevelLosses& level, const std:
   const int survived = counted == nullptr ? 1 : counted->survives;
   for (const int count : {survived, survived + 1}) {
     if (count < 2 || count >= std::ssize(level.domains)) continue;
-    const Hits hits =
+    const PartOutcomes hits =
         application::hits_of_any(survey.facts.application, survey.facts.cluster.topology, level.level, count);
     add_row(fmt::format("any {} {}", text::number_word(count), text::plural(level.level)), hits, columns, true, table);
     if (counted == nullptr) continue;
@@ -184,7 +186,7 @@ void add_joint_losses(const Survey& survey, const LevelLosses& level, const std:
 
 /// True if the levels differ only in name, as where every region has one zone.
 bool repeats(const LevelLosses& inner, const LevelLosses& outer, const model::Topology& topology) {
-  const auto same = [](const Hit& a, const Hit& b) {
+  const auto same = [](const PartOutcome& a, const PartOutcome& b) {
     return a.part == b.part && a.outcome.state == b.outcome.state && a.outcome.left == b.outcome.left;
   };
   return std::ranges::equal(inner.domains, outer.domains, [&](const auto& a, const auto& b) {
@@ -198,7 +200,7 @@ void name_fatal_nodes(const Survey& survey, const std::vector<PartColumn>& colum
   for (const Weakness& weak : survey.verdict.weaknesses) {
     const auto column = std::ranges::find(columns, weak.hit.part, &PartColumn::part);
     const std::string nodes = text::join(weak.lost, " or ");
-    if (weak.level != "node" || column == columns.end() || weak.lost.size() != weak.hit.part->fatal_nodes.size() ||
+    if (weak.level != "node" || column == columns.end() || weak.lost.size() != weak.hit.part->fatal.nodes.size() ||
         weak.hit.outcome.state != State::stops || text::width_of(nodes) > kNamesInACell)
       continue;
     table.rows.back()[static_cast<std::size_t>(column - columns.begin()) + 1] =

@@ -31,11 +31,12 @@ constexpr std::array<Predicate, kUnknown> kPredicates{{
 }};
 
 Clause clause_for(const Part& part, DataLost lost) {
-  const bool has_server = std::ranges::any_of(part.groups, [](const auto& group) { return !group.servers.empty(); });
-  const bool several_tasks =
-      part.members > 1 && !has_server && (part.kind == application::Kind::service || !part.needs_all.empty());
+  const bool has_server =
+      std::ranges::any_of(part.members.groups, [](const auto& group) { return !group.servers.empty(); });
+  const bool several_tasks = part.members.total > 1 && !has_server &&
+                             (part.kind == application::Kind::service || !part.members.needs_all.empty());
   if (lost == DataLost::all) return several_tasks ? kAllOfTasks : kAll;
-  if (lost == DataLost::none) return part.data.storage.empty() || has_server ? kNone : kNoneIfStorage;
+  if (lost == DataLost::none) return part.service.data.storage.empty() || has_server ? kNone : kNoneIfStorage;
   return lost == DataLost::recent ? kRecent : kUnknown;
 }
 

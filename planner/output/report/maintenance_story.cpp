@@ -114,7 +114,7 @@ Section reasons_section(const Simulated& simulated) {
   for (const std::string& id : stop.needs.quorums)
     if (!has_stopped(simulated, id)) add(id + " MAY STOP:", "too many of its members may run on these nodes.");
   for (const auto& [index, outcome] : stop.needs.parts)
-    if (const Hit hit{&simulated.application.parts[index], outcome}; outcome.state == State::unknown)
+    if (const PartOutcome hit{&simulated.application.parts[index], outcome}; outcome.state == State::unknown)
       add(fmt::format("IT IS NOT KNOWN WHETHER {} KEEPS WORKING:", loud_name(*hit.part)), why_it_stops(hit) + ".");
   if (stop.needs.room) add("NO ROOM:", "the remaining nodes cannot run every task.");
   std::vector<std::string> interrupted = stop.needs.interrupted;
@@ -229,7 +229,8 @@ Section largest_section(const Simulated& simulated) {
         fmt::format("{}. What follows ignores {}.", text::enumerate(missed), missed.size() == 1 ? "it" : "them"),
         simulated.stop && !simulated.stop->allowed() ? "NOT MET AFTERWARDS:" : "NOT MET EVEN NOW:", "", 0});
   std::vector<std::string> kept{quorums_kept(simulated)};
-  if (most.with_services && application::find_part(simulated.application, application::Kind::entry)->members > 0 &&
+  if (most.with_services &&
+      application::find_part(simulated.application, application::Kind::entry)->members.total > 0 &&
       !has_stopped(simulated, "entry"))
     kept.emplace_back("a load balancer is left");
   if (most.services && most.room) kept.emplace_back("every task has a node");

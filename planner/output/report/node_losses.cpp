@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "planner/analysis/application/spots.hpp"
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
@@ -18,12 +18,12 @@ using application::Cause;
 constexpr std::size_t kNodesInARow = 6, kRowsOfNodes = 8;
 
 /// Losses that have the same name, with what each does to its part.
-using Rows = std::vector<std::pair<std::string, Hits>>;
+using Rows = std::vector<std::pair<std::string, PartOutcomes>>;
 
 bool hits_only_managers(const model::Topology& topology, const application::Part& part) {
   const auto is_manager = [&](model::NodeIndex node) { return model::role_of(topology, node) == model::Role::manager; };
-  return part.fatal_nodes.size() == model::managers_up(topology).size() &&
-         std::ranges::all_of(part.fatal_nodes, is_manager);
+  return part.fatal.nodes.size() == model::managers_up(topology).size() &&
+         std::ranges::all_of(part.fatal.nodes, is_manager);
 }
 
 /// The name of the loss that hits the part; empty if it is the node of that part.
@@ -36,18 +36,18 @@ std::string name_of_loss(const Survey& survey, const Weakness& weak) {
   if (!named && stops_with_its_node(weak)) return "";
   if (certain && weak.lost.size() > 1 && hits_only_managers(topology, part)) return "any one manager";
   if (named) return text::join(weak.lost, " or ");
-  return certain && part.fatal_nodes.size() == topology.nodes.size() ? "any one node" : "a node of " + part_name(part);
+  return certain && part.fatal.nodes.size() == topology.nodes.size() ? "any one node" : "a node of " + part_name(part);
 }
 
 /// "comes back empty", as said of one part and of several. Empty if the reason is one of its own.
-std::pair<std::string, std::string> common_fate(const Hit& hit) {
+std::pair<std::string, std::string> common_fate(const PartOutcome& hit) {
   const application::Part& part = *hit.part;
   if (hit.outcome.state == State::unknown) return {"may or may not survive", "may or may not survive"};
   if (part.is_member()) return {"is the only member that a client names", "are the only members that clients name"};
   if (hit.outcome.cause == Cause::pinned) return {"cannot move", "cannot move"};
   if (hit.outcome.cause != Cause::data) return {};
-  if (part.separate_data) return {"lacks the data of that node", "lack the data of that node"};
-  if (part.restarts_empty) return {"comes back empty", "come back empty"};
+  if (part.service.separate_data) return {"lacks the data of that node", "lack the data of that node"};
+  if (part.service.restarts_empty) return {"comes back empty", "come back empty"};
   return {"has its data there", "have their data there"};
 }
 
@@ -61,27 +61,27 @@ Rows weak_rows(const Survey& survey) {
         !loss.empty() && !loss.starts_with("any ") && rows.size() >= kRowsOfNodes && !known.contains(key);
     if (overflows) loss = "some other node";
     const auto [found, fresh] = known.try_emplace(overflows ? loss : key, rows.size());
-    if (fresh) rows.emplace_back(loss, Hits());
+    if (fresh) rows.emplace_back(loss, PartOutcomes());
     rows[found->second].second.push_back(weak.hit);
   }
   return rows;
 }
 
-std::vector<std::string> names_of_hit(const Hits& hits) {
+std::vector<std::string> names_of_hit(const PartOutcomes& hits) {
   std::vector<std::string> names;
-  for (const Hit& hit : hits) names.push_back(part_name(*hit.part));
+  for (const PartOutcome& hit : hits) names.push_back(part_name(*hit.part));
   return names;
 }
 
 /// Parts with the same fate share a clause. In a row of own nodes, a loss hits only one of them.
-std::string reasons_of(const Hits& hits, bool own_nodes) {
+std::string reasons_of(const PartOutcomes& hits, bool own_nodes) {
   constexpr std::size_t kReasonsInARow = 2;
-  std::map<std::pair<std::string, std::string>, Hits> by_fate;
-  for (const Hit& hit : hits) by_fate[common_fate(hit)].push_back(hit);
+  std::map<std::pair<std::string, std::string>, PartOutcomes> by_fate;
+  for (const PartOutcome& hit : hits) by_fate[common_fate(hit)].push_back(hit);
   std::vector<std::string> reasons;
   for (const auto& [fate, alike] : by_fate) {
     if (fate.first.empty())
-      for (const Hit& hit : std::span(alike).first(std::min(alike.size(), kReasonsInARow)))
+      for (const PartOutcome& hit : std::span(alike).first(std::min(alike.size(), kReasonsInARow)))
         reasons.push_back(fmt::format("{}: {}", part_name(*hit.part), why_it_stops(hit)));
     else if (own_nodes && alike.size() > 1)
       reasons.push_back("that service " + fate.first);
@@ -103,15 +103,15 @@ void add_other_nodes(const Survey& survey, Table& table) {
   std::set<model::NodeIndex> fatal;
   for (const Weakness& weak : survey.verdict.weaknesses)
     if (!weak.hit.outcome.by_choice())
-      fatal.insert(weak.hit.part->fatal_nodes.begin(), weak.hit.part->fatal_nodes.end());
+      fatal.insert(weak.hit.part->fatal.nodes.begin(), weak.hit.part->fatal.nodes.end());
   if (fatal.size() == survey.facts.cluster.topology.nodes.size()) return;
-  const auto is_other = [&](const std::pair<application::SpotIndex, int>& each) {
-    return !all.spots[each.first].node || !fatal.contains(*all.spots[each.first].node);
+  const auto is_other = [&](const std::pair<application::HostIndex, int>& each) {
+    return !all.hosts[each.first].node || !fatal.contains(*all.hosts[each.first].node);
   };
   std::vector<std::string> names;
   double seconds = 0;
   for (const auto& [part, longest] : interrupted_parts(survey.verdict)) {
-    if (!fatal.empty() && std::ranges::none_of(application::most_on_spots(all, *part), is_other)) continue;
+    if (!fatal.empty() && std::ranges::none_of(application::most_on_hosts(all, *part), is_other)) continue;
     names.push_back(part->id);
     seconds = std::max(seconds, longest);
   }
@@ -142,7 +142,7 @@ Table node_loss_table(const Survey& survey) {
     const bool own_nodes = loss.empty();
     const State state =
         own_nodes ? State::stops
-                  : std::ranges::max(hits, {}, [](const Hit& hit) { return hit.outcome.state; }).outcome.state;
+                  : std::ranges::max(hits, {}, [](const PartOutcome& hit) { return hit.outcome.state; }).outcome.state;
     add_row(own_nodes ? "the node of " + any_of_names(names_of_hit(hits), " or ") : loss, state,
             std::string(word_for(state)), reasons_of(hits, own_nodes), table);
     all_nodes = all_nodes || loss == "any one node";

@@ -50,8 +50,8 @@ bool is_all_in(const application::Application& application, const application::P
                const failure::RebootBatch& batch) {
   if (part.kind != application::Kind::service || !part.checked() || !application::is_determined(application, part))
     return false;
-  return std::ranges::all_of(application::member_spots(application, part), [&](application::SpotIndex spot) {
-    const std::optional<model::NodeIndex>& node = application.spots[spot].node;
+  return std::ranges::all_of(application::member_hosts(application, part), [&](application::HostIndex host) {
+    const std::optional<model::NodeIndex>& node = application.hosts[host].node;
     return node && std::ranges::count(batch.nodes, *node) > 0;
   });
 }

@@ -22,22 +22,26 @@ Json json_ids(const application::Application& all, const std::set<std::size_t>& 
 
 Json json_part(const model::Topology& topology, const application::Application& all, const application::Part& part) {
   std::vector<std::string> domains, nodes;
-  for (const model::DomainIndex domain : part.fatal) domains.push_back(topology.domains[domain].id);
-  for (const model::NodeIndex node : part.fatal_nodes) nodes.push_back(topology.nodes[node].id);
+  for (const model::DomainIndex domain : part.fatal.domains) domains.push_back(topology.domains[domain].id);
+  for (const model::NodeIndex node : part.fatal.nodes) nodes.push_back(topology.nodes[node].id);
   std::ranges::sort(domains);
   std::ranges::sort(nodes);
-  Json json = {{"id", part.id},           {"kind", std::string(application::name_of(part.kind))},
-               {"assumed", part.assumed}, {"fatal", domains},
-               {"fatal_nodes", nodes},    {"members", part.members},
-               {"up", part.up},           {"needs", part.needs}};
-  std::set<std::size_t> uses(part.routes.begin(), part.routes.end());
+  Json json = {{"id", part.id},
+               {"kind", std::string(application::name_of(part.kind))},
+               {"assumed", part.basis.assumed},
+               {"fatal", domains},
+               {"fatal_nodes", nodes},
+               {"members", part.members.total},
+               {"up", part.members.up},
+               {"needs", part.members.needs}};
+  std::set<std::size_t> uses(part.dependencies.routes.begin(), part.dependencies.routes.end());
   if (!uses.empty()) json["routes"] = json_ids(all, uses);
-  uses.insert(part.uses.begin(), part.uses.end());
+  uses.insert(part.dependencies.uses.begin(), part.dependencies.uses.end());
   json["optional"] = part.optional != model::Optional::no;
   json["uses"] = json_ids(all, uses);
-  json["restarts_empty"] = part.restarts_empty;
-  if (part.data.unmounted || part.keeps_data_in_memory()) json["data_without_volume"] = true;
-  if (!part.note.empty()) json["note"] = part.note;
+  json["restarts_empty"] = part.service.restarts_empty;
+  if (part.service.data.unmounted || part.keeps_data_in_memory()) json["data_without_volume"] = true;
+  if (!part.basis.note.empty()) json["note"] = part.basis.note;
   return json;
 }
 
@@ -118,9 +122,9 @@ Json json_application(const rules::Facts& facts) {
     }
     if (!part.checked()) {
       not_checked.push_back(
-          {{"id", part.id}, {"kind", std::string(application::name_of(part.kind))}, {"why", part.not_checked}});
+          {{"id", part.id}, {"kind", std::string(application::name_of(part.kind))}, {"why", part.basis.not_checked}});
       if (part.required) add_states(facts, part, not_checked.back());
-      if (part.gap == application::Gap::idle) not_checked.back()["runs"] = false;
+      if (part.basis.coverage == application::Coverage::idle) not_checked.back()["runs"] = false;
       if (part.stands_for_all && !part.is_hosts()) not_checked.back()["unread"] = true;
       continue;
     }

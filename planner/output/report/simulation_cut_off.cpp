@@ -6,7 +6,7 @@
 
 namespace planner::report {
 
-Paragraph split_headline(const Hit& hit) {
+Paragraph split_headline(const PartOutcome& hit) {
   const bool certain = !hit.outcome.by_choice();
   return {fmt::format("{} keeps serving, but {} on nodes that are cut off from the managers. The application {} for "
                       "those who cannot reach these nodes.",
@@ -14,10 +14,10 @@ Paragraph split_headline(const Hit& hit) {
           certain ? "THE APPLICATION IS SPLIT:" : "THE APPLICATION MAY BE SPLIT:", "", 0};
 }
 
-void add_cut_off_parts(const Hits& hits, std::vector<Block>& blocks) {
+void add_cut_off_parts(const PartOutcomes& hits, std::vector<Block>& blocks) {
   for (const bool certain : {true, false}) {
     std::vector<std::string> names;
-    for (const Hit& hit : hits)
+    for (const PartOutcome& hit : hits)
       if (is_cut_off(hit) && hit.outcome.by_choice() != certain) names.push_back(loud_name(*hit.part));
     if (const bool one = names.size() == 1; !names.empty())
       blocks.emplace_back(Paragraph{

@@ -158,7 +158,7 @@ Json json_data_quorums(const Simulated& simulated) {
                     {"kept", quorum.kept},
                     {"left_at_best", outcome.left_at_best},
                     {"certain", outcome.state != application::State::unknown && !outcome.by_choice()},
-                    {"assumed", simulated.application.parts[quorum.part].assumed}});
+                    {"assumed", simulated.application.parts[quorum.part].basis.assumed}});
   }
   return json;
 }
@@ -174,7 +174,7 @@ Json json_parts_after(const Simulated& simulated) {
       return names;
     };
     std::vector<std::size_t> uses;
-    std::ranges::set_union(part.uses, part.routes, std::back_inserter(uses));
+    std::ranges::set_union(part.dependencies.uses, part.dependencies.routes, std::back_inserter(uses));
     std::vector<std::string> blocked_by;
     for (const application::Part* each : simulated.simulation.blocked_by[i]) blocked_by.push_back(each->id);
     if (!part.checked() || (part.kind == application::Kind::swarm && !simulated.cluster.has_layout())) continue;

@@ -166,7 +166,8 @@ Section replacement_section(const Simulated& simulated) {
     }
     if (simulation.parts[i].cause == application::Cause::volume && replaced.contains(part.id))
       without_volume.push_back(part.id);
-    if (part.leaves_data && part.tie == application::Tie::data && replaced.contains(part.id))
+    if (part.service.leaves_data && part.service.restart_blocker == application::RestartBlocker::data &&
+        replaced.contains(part.id))
       without_data.push_back(part.id);
   }
   Section section;
@@ -214,8 +215,9 @@ Section limits_section(const Simulated& simulated) {
   else if (!simulated.forecast && simulated.simulation.quorum)
     topics.emplace_back("where services run");
   for (const application::Part& part : simulated.application.parts)
-    if (!part.checked() && part.gap != application::Gap::idle)
-      topics.push_back(part.gap == application::Gap::absent ? outside_name(simulated.cluster, part) : part_name(part));
+    if (!part.checked() && part.basis.coverage != application::Coverage::idle)
+      topics.push_back(part.basis.coverage == application::Coverage::absent ? outside_name(simulated.cluster, part)
+                                                                            : part_name(part));
   if (simulated.forecast) topics.emplace_back("the time to pull images");
   if (simulated.order && !simulated.edges.empty()) topics.emplace_back("what the order of reboots does to edges");
   Section section;

@@ -95,8 +95,8 @@ void add_quorum_kept(const Simulated& simulated, std::vector<Block>& blocks) {
 }
 
 /// The required parts other than the managers.
-Hits hits_after(const Simulated& simulated) {
-  Hits hits;
+PartOutcomes hits_after(const Simulated& simulated) {
+  PartOutcomes hits;
   for (std::size_t i = 0; i < simulated.simulation.parts.size(); ++i) {
     const application::Part& part = simulated.application.parts[i];
     if (part.required && part.kind != application::Kind::swarm && simulated.simulation.parts[i].through == nullptr)
@@ -109,33 +109,33 @@ std::string stop_lead(const std::vector<std::string>& names, bool certain) {
   return fmt::format("{} {}:", text::enumerate(names), !certain ? "MAY STOP" : names.size() == 1 ? "STOPS" : "STOP");
 }
 
-void add_stopped_services(const Hits& hits, std::vector<Block>& blocks) {
-  std::map<std::pair<bool, application::Cause>, Hits> groups;
-  for (const Hit& hit : hits)
+void add_stopped_services(const PartOutcomes& hits, std::vector<Block>& blocks) {
+  std::map<std::pair<bool, application::Cause>, PartOutcomes> groups;
+  for (const PartOutcome& hit : hits)
     if (hit.part->kind == application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
       groups[{hit.outcome.by_choice(), hit.outcome.cause}].push_back(hit);
   for (const auto& [key, group] : groups) {
     std::vector<std::string> names;
-    for (const Hit& hit : group) names.push_back(hit.part->id);
+    for (const PartOutcome& hit : group) names.push_back(hit.part->id);
     if (group.front().part->is_hosts())
       tell(blocks, "THE APPLICATION STOPS:", why_it_stops(group.front()));
     else if (group.size() > kOwnSentencesAtMost || (group.size() > 1 && key.second == application::Cause::no_managers))
       tell(blocks, stop_lead(names, !key.first), why_services_stop(key.second));
     else
-      for (const Hit& hit : group) tell(blocks, stop_lead({hit.part->id}, !key.first), why_it_stops(hit));
+      for (const PartOutcome& hit : group) tell(blocks, stop_lead({hit.part->id}, !key.first), why_it_stops(hit));
   }
 }
 
-std::string why_unknown(const Hit& hit) {
+std::string why_unknown(const PartOutcome& hit) {
   if (hit.outcome.cause != application::Cause::settings || !application::has_doubted_rule(*hit.part))
     return why_it_stops(hit);
   return why_it_stops(hit) +
          ". Declare how many members must stay up with these settings; `swarmplan report` prints the lines";
 }
 
-void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
+void add_unknown(const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::map<std::string, std::vector<std::string>> by_reason;
-  for (const Hit& hit : hits)
+  for (const PartOutcome& hit : hits)
     if (hit.outcome.state == State::unknown) by_reason[why_unknown(hit)].push_back(loud_name(*hit.part));
   for (const auto& [why, names] : by_reason)
     tell(blocks,
@@ -144,17 +144,17 @@ void add_unknown(const Hits& hits, std::vector<Block>& blocks) {
          why);
 }
 
-void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
+void add_interrupted(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::vector<std::string> names;
   std::string matters;
   double seconds = 0;
   bool certain = true;
-  for (const Hit& hit : hits) {
+  for (const PartOutcome& hit : hits) {
     if (hit.outcome.state != State::recovers || hit.part->fails_over()) continue;
     matters = names.empty() ? why_it_matters(simulated.application, *hit.part) : "";
     names.push_back(hit.part->id);
     seconds = std::max(seconds, hit.outcome.seconds.value_or(0));
-    certain = certain && hit.outcome.left_at_best < hit.part->needs;
+    certain = certain && hit.outcome.left_at_best < hit.part->members.needs;
   }
   if (!names.empty())
     tell(blocks,
@@ -166,20 +166,20 @@ void add_interrupted(const Simulated& simulated, const Hits& hits, std::vector<B
                      matters.empty() ? "" : "; " + matters));
 }
 
-void add_failover(const Hits& hits, std::vector<Block>& blocks) {
-  for (const Hit& hit : hits)
+void add_failover(const PartOutcomes& hits, std::vector<Block>& blocks) {
+  for (const PartOutcome& hit : hits)
     if (hit.part->fails_over() && hit.outcome.state == State::recovers)
       tell(blocks, loud_name(*hit.part) + " MAY BE INTERRUPTED:",
            "if its primary is lost, a standby takes over by itself. It is not known how long that takes");
 }
 
 /// If the application is not promised, only those of the restarts that are.
-void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
+void add_conditions(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   std::vector<application::OnlyIf> conditions =
       conditions_of(simulated.cluster, simulated.application, simulated.simulation.heartbeat_risk);
   const bool promised = simulated.simulation.application.state <= State::recovers;
   std::set<std::string_view> restarted;
-  for (const Hit& hit : hits)
+  for (const PartOutcome& hit : hits)
     if (hit.outcome.state == State::recovers && !hit.part->fails_over()) restarted.insert(hit.part->id);
   std::erase_if(conditions,
                 [&](const application::OnlyIf& each) { return !promised && !restarted.contains(each.part); });
@@ -189,15 +189,15 @@ void add_conditions(const Simulated& simulated, const Hits& hits, std::vector<Bl
 }
 
 /// The first sentence: the stopped part that matters most.
-void add_application_stops(const Simulated& simulated, const Hits& hits, std::vector<Block>& blocks) {
+void add_application_stops(const Simulated& simulated, const PartOutcomes& hits, std::vector<Block>& blocks) {
   const std::vector<int> users = application::count_users(simulated.application);
-  const auto weight = [&](const Hit& hit) {
+  const auto weight = [&](const PartOutcome& hit) {
     return std::tuple(hit.outcome.stops() && !is_cut_off(hit), hit.outcome.state,
                       -static_cast<int>(hit.part->importance),
                       users[static_cast<std::size_t>(hit.part - simulated.application.parts.data())]);
   };
   if (hits.empty() || !has_application(simulated.cluster)) return;
-  const Hit& worst = *std::ranges::max_element(hits, {}, weight);
+  const PartOutcome& worst = *std::ranges::max_element(hits, {}, weight);
   if (!worst.outcome.stops()) return;
   const std::string matters = why_it_matters(simulated.application, *worst.part);
   if (is_cut_off(worst)) {
@@ -272,24 +272,24 @@ void add_running_twice(const Simulated& simulated, std::vector<Block>& blocks) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < simulated.simulation.parts.size() && !simulated.simulation.asked.cut.empty(); ++i)
     if (const application::Part& part = simulated.application.parts[i];
-        part.kind == application::Kind::service && part.members == 1 && part.data.reach == stackfile::Reach::all &&
-        simulated.simulation.parts[i].state == State::recovers)
+        part.kind == application::Kind::service && part.members.total == 1 &&
+        part.service.data.reach == stackfile::Reach::all && simulated.simulation.parts[i].state == State::recovers)
       names.push_back(part.id);
   if (!names.empty())
     tell(blocks, text::enumerate(names) + " MAY RUN TWICE:",
          "the old task goes on behind the cut. If it still reaches the shared storage, two tasks write the same files");
 }
 
-void add_working(const model::Cluster& cluster, const Hits& hits, std::vector<Block>& blocks) {
-  for (const Hit& hit : hits) {
+void add_working(const model::Cluster& cluster, const PartOutcomes& hits, std::vector<Block>& blocks) {
+  for (const PartOutcome& hit : hits) {
     if (hit.part->votes() && hit.outcome.state == State::works)
       tell(blocks, "",
            fmt::format("{} keeps its quorum: {}{}", hit.part->id,
                        hit.outcome.left < hit.outcome.left_at_best ? "at least " : "",
-                       left_and_needed(hit.outcome.left, hit.part->members, hit.part->needs, "members")));
+                       left_and_needed(hit.outcome.left, hit.part->members.total, hit.part->members.needs, "members")));
     const bool has_primary =
         hit.part->kind == application::Kind::quorum && cluster.quorums[*hit.part->quorum].has_primary;
-    if (has_primary && hit.outcome.state == State::works && hit.outcome.left < hit.part->up)
+    if (has_primary && hit.outcome.state == State::works && hit.outcome.left < hit.part->members.up)
       tell(blocks, "", fmt::format("Writes pause if {} has to fail over", hit.part->id));
   }
 }
@@ -300,8 +300,8 @@ std::vector<Block> stopped_parts(const Simulated& simulated) {
   const std::optional<failure::QuorumAfter>& managers = simulated.simulation.quorum;
   std::vector<Block> blocks;
   if (managers && !managers->kept) tell(blocks, "THE QUORUM IS LOST:", managers_left(*managers));
-  const Hits hits = hits_after(simulated);
-  for (const Hit& hit : hits)
+  const PartOutcomes hits = hits_after(simulated);
+  for (const PartOutcome& hit : hits)
     if (hit.part->kind != application::Kind::service && hit.outcome.stops() && !is_cut_off(hit))
       tell(blocks, stop_lead({loud_name(*hit.part)}, !hit.outcome.by_choice()), why_it_stops(hit));
   add_stopped_services(hits, blocks);
@@ -322,7 +322,7 @@ Section simulation_verdict(const Simulated& simulated) {
                      managers->majority));
   for (const failure::GoalAfter& goal : simulated.simulation.goals)
     if (!goal.met) tell(blocks, "GOAL BROKEN:", fmt::format("{}: {}", goal.goal, goal.why));
-  const Hits hits = hits_after(simulated);
+  const PartOutcomes hits = hits_after(simulated);
   add_application_stops(simulated, hits, blocks);
   if (simulated.simulation.application.state >= State::may_stop) add_blocked(simulated, blocks);
   add_unknown(hits, blocks);
@@ -334,7 +334,7 @@ Section simulation_verdict(const Simulated& simulated) {
   if (blocks.empty() && (!hits.empty() || !managers)) {
     std::vector<const application::Part*> parts;
     if (managers && simulated.cluster.has_layout()) parts.push_back(&simulated.application.parts.front());
-    for (const Hit& hit : hits) parts.push_back(hit.part);
+    for (const PartOutcome& hit : hits) parts.push_back(hit.part);
     tell(blocks,
          has_application(simulated.cluster) ? "THE APPLICATION KEEPS WORKING:" : "EVERY CHECKED PART KEEPS WORKING:",
          managers ? parts_in_short(parts) : "the remaining hosts carry the load");

@@ -48,7 +48,7 @@ JsonText suggestion_json(const Suggestion& suggestion) {
   json["dispatcher_heartbeat_s"] = suggestion.heartbeat ? Json(*suggestion.heartbeat) : Json();
   json["quorums"] = Json::array();
   for (const auto& [part, advice] : facts.advice.quorums) {
-    Json quorum = {{"id", facts.application.parts[part].id}, {"assumed", facts.application.parts[part].assumed}};
+    Json quorum = {{"id", facts.application.parts[part].id}, {"assumed", facts.application.parts[part].basis.assumed}};
     add_advice(quorum, topology, advice, "members");
     json["quorums"].push_back(std::move(quorum));
   }

@@ -174,7 +174,7 @@ Section quorum_advice_section(const rules::Facts& facts, const application::Part
   }
   if (advised.advice.with_new_site) section.blocks.emplace_back(arrangements_table(advised));
   add_limits(section, advised.advice);
-  if (part.assumed) section.blocks.emplace_back(plain(assumed_words(facts.cluster, part)));
+  if (part.basis.assumed) section.blocks.emplace_back(plain(assumed_words(facts.cluster, part)));
   return section;
 }
 
@@ -252,7 +252,7 @@ Story suggestion_story(const Suggestion& suggestion) {
     story.sections.push_back({"", {plain("A decentralized layout has no managers, so there are none to place.")}});
   }
   for (const application::Part& part : facts.application.parts)
-    if (part.kind == application::Kind::quorum && part.needs > 1 && facts.cluster.has_layout())
+    if (part.kind == application::Kind::quorum && part.members.needs > 1 && facts.cluster.has_layout())
       story.sections.push_back(quorum_advice_section(facts, part));
   if (facts.cluster.as_written && facts.cluster.has_layout())
     story.sections.push_back(assumed_section(facts.cluster, facts.application));

@@ -1,4 +1,5 @@
 // The first lines of a report: what is down now, what stops first, and what survives.
+// Among parts that the same level stops, the managers and the entry are named first, and then the others by Importance.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -49,17 +50,17 @@ void add_stopped(const rules::Facts& facts, const std::vector<rules::GivenUp>& g
   for (const application::Part* part : facts.verdict.stopped) {
     if (part->kind == application::Kind::service && told.contains(part->id)) continue;
     if (part->hindered())
-      hindered[{part->hazard->harm, part->hazard->why}].push_back(part->id);
+      hindered[{part->basis.hazard->harm, part->basis.hazard->why}].push_back(part->id);
     else if (!part->checked())
       idle.push_back(part);
     else if (part->kind != application::Kind::swarm)
       say(section, loud_name(*part) + (facts.cluster.live ? " HAS STOPPED:" : " CANNOT WORK:"),
-          application::why_it_stops({part, {State::stops, application::Cause::already, part->up}}));
+          application::why_it_stops({part, {State::stops, application::Cause::already, part->members.up}}));
   }
   add_hindered(hindered, section);
   std::vector<std::string> names;
   for (const application::Part* part : idle) names.push_back(part->id);
-  if (idle.size() == 1) say(section, names.front() + " DOES NOT RUN:", idle.front()->not_checked);
+  if (idle.size() == 1) say(section, names.front() + " DOES NOT RUN:", idle.front()->basis.not_checked);
   if (idle.size() > 1) say(section, "THESE DO NOT RUN:", text::join(names, " and "));
   if (facts.capacity && facts.capacity->now.fits == capacity::Fits::no)
     say(section, "SOME TASKS DO NOT FIT:", capacity::bottlenecks_words(facts.capacity->now));
@@ -120,7 +121,7 @@ void add_unknown_parts(const application::Verdict& verdict, Section& section) {
     if (!each.hit.outcome.stops() && each.hit.part->kind != application::Kind::swarm)
       add(*each.hit.part, why_it_stops(each.hit));
   for (const application::Part* part : verdict.unchecked)
-    if (!part->stands_for_all || part->is_hosts()) add(*part, part->not_checked);
+    if (!part->stands_for_all || part->is_hosts()) add(*part, part->basis.not_checked);
   std::vector<std::string> others;
   for (std::size_t i = 0; i < groups.size(); ++i) {
     const auto& [why, names] = groups[i];

@@ -40,15 +40,15 @@ std::string same_place(const Weakness& weak) {
 }
 
 bool comes_back_empty(const Weakness& weak) {
-  return weak.hit.part->restarts_empty && weak.hit.outcome.cause == application::Cause::data &&
-         !weak.hit.part->separate_data && !weak.hit.part->is_member();
+  return weak.hit.part->service.restarts_empty && weak.hit.outcome.cause == application::Cause::data &&
+         !weak.hit.part->service.separate_data && !weak.hit.part->is_member();
 }
 
 /// Services that stop for the same reason share a sentence.
 bool share_a_headline(const Weakness& a, const Weakness& b) {
   const auto kind = [](const Weakness& each) {
     const application::Part& part = *each.hit.part;
-    return std::tuple(each.level, each.hit.outcome.cause, comes_back_empty(each), part.separate_data,
+    return std::tuple(each.level, each.hit.outcome.cause, comes_back_empty(each), part.service.separate_data,
                       stops_with_its_node(each));
   };
   return a.hit.part->kind == application::Kind::service && b.hit.part->kind == application::Kind::service &&
@@ -56,7 +56,7 @@ bool share_a_headline(const Weakness& a, const Weakness& b) {
 }
 
 std::string why_several_stop(const Weakness& first) {
-  if (first.hit.part->separate_data) return "each of their tasks has data that the others lack";
+  if (first.hit.part->service.separate_data) return "each of their tasks has data that the others lack";
   if (comes_back_empty(first)) return "Swarm starts each of them again without its data";
   return why_services_stop(first.hit.outcome.cause);
 }
@@ -83,11 +83,12 @@ void add_headline(const Survey& survey, const std::vector<const Weakness*>& grou
 
 /// Swarm makes a volume where it is missing, but no directory for a bind mount.
 std::string how_it_comes_back(const application::Part& part) {
-  if (part.hazard) return part.hazard->why;
-  if (part.data.unmounted) return "it has no named volume for its data";
-  if (part.data.staying.empty()) return "Swarm starts it on another node without its data";
-  if (part.data.path.empty()) return "Swarm starts it on another node with a new volume";
-  return fmt::format("Swarm starts it on another node that has the path {}, without the files in it", part.data.path);
+  if (part.basis.hazard) return part.basis.hazard->why;
+  if (part.service.data.unmounted) return "it has no named volume for its data";
+  if (part.service.data.staying.empty()) return "Swarm starts it on another node without its data";
+  if (part.service.data.path.empty()) return "Swarm starts it on another node with a new volume";
+  return fmt::format("Swarm starts it on another node that has the path {}, without the files in it",
+                     part.service.data.path);
 }
 
 /// What the loss does to the weakest part, as a clause.
@@ -97,19 +98,20 @@ std::string what_happens_to(const Survey& survey, const Weakness& weak) {
   const std::string matters = why_it_matters(survey.facts.application, part);
   const std::string and_matters = matters.empty() ? "" : ", and " + matters;
   const bool own_data = !part.is_member() && weak.hit.outcome.cause == application::Cause::data;
-  if (own_data && part.separate_data)
+  if (own_data && part.service.separate_data)
     return fmt::format(
         "each task of {} keeps its own data ({}){}. The tasks see different data even now, and that of a lost node is "
         "missing",
-        part.id, part.data.what, and_matters);
-  if (own_data && part.restarts_empty)
-    return how_it_comes_back(part) + (part.hazard && !matters.empty() ? "; " + matters : and_matters);
-  if (own_data && part.data.reach == stackfile::Reach::node)
-    return fmt::format(
-        "{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node", part.data.what, and_matters,
-        !part.held                     ? ""
-        : guesses_labels(survey, weak) ? ". It waits until that node is back, if no other node has its label"
-                                       : ". It waits until that node is back");
+        part.id, part.service.data.what, and_matters);
+  if (own_data && part.service.restarts_empty)
+    return how_it_comes_back(part) + (part.basis.hazard && !matters.empty() ? "; " + matters : and_matters);
+  if (own_data && part.service.data.reach == stackfile::Reach::node)
+    return fmt::format("{} keeps its data {} ({}){}{}", part.id, certain ? "there" : "on one node",
+                       part.service.data.what, and_matters,
+                       !part.service.held ? ""
+                       : guesses_labels(survey, weak)
+                           ? ". It waits until that node is back, if no other node has its label"
+                           : ". It waits until that node is back");
   if (weak.hit.outcome.cause == application::Cause::pinned && guesses_labels(survey, weak))
     return fmt::format("{} stops if no other node meets its constraints, and the input does not show that one does{}",
                        part.id, matters.empty() ? "" : "; " + matters);
@@ -130,15 +132,16 @@ void add_first_headline(const Survey& survey, const Weakness& weak, Section& sec
 /// True for the replicas of one service that a deploy puts on a node each, and of which one may be lost.
 bool is_apart_as_deployed(const Survey& survey, const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
-  if (part.kind != application::Kind::quorum || part.groups.size() != 1 || part.up <= part.needs || part.if_lost ||
-      part.always || !weak.hit.outcome.by_choice() || weak.hit.outcome.cause != application::Cause::too_few)
+  if (part.kind != application::Kind::quorum || part.members.groups.size() != 1 ||
+      part.members.up <= part.members.needs || part.doubts.if_lost || part.doubts.always ||
+      !weak.hit.outcome.by_choice() || weak.hit.outcome.cause != application::Cause::too_few)
     return false;
-  const application::Group& group = part.groups.front();
+  const application::Group& group = part.members.groups.front();
   const auto has_spread = [&](const model::Service& service) {
     return service.declared_name() == group.services.front() && !service.preferences.empty();
   };
-  return group.services.size() == 1 && group.count == part.up && !group.room &&
-         std::ssize(application::most_on_spots(survey.facts.application, part)) >= part.up &&
+  return group.services.size() == 1 && group.count == part.members.up && !group.room &&
+         std::ssize(application::most_on_hosts(survey.facts.application, part)) >= part.members.up &&
          std::ranges::none_of(survey.facts.stack.services, has_spread);
 }
 
@@ -189,14 +192,14 @@ bool stops_with_its_node(const Weakness& weak) {
   const application::Part& part = *weak.hit.part;
   const application::Cause cause = weak.hit.outcome.cause;
   const bool stays = cause == application::Cause::pinned || cause == application::Cause::too_few ||
-                     (cause == application::Cause::data && part.data.reach == stackfile::Reach::node);
+                     (cause == application::Cause::data && part.service.data.reach == stackfile::Reach::node);
   return weak.level == "node" && weak.hit.outcome.stops() && part.kind == application::Kind::service &&
-         !part.stands_for_all && (part.up == 1 || part.held) && !part.separate_data && stays;
+         !part.stands_for_all && (part.members.up == 1 || part.service.held) && !part.service.separate_data && stays;
 }
 
 bool has_node_names(const Survey& survey, const Weakness& weak) {
   const model::Cluster& cluster = survey.facts.cluster;
-  if (cluster.has_layout()) return weak.hit.part->fatal_nodes.size() >= weak.lost.size();
+  if (cluster.has_layout()) return weak.hit.part->fatal.nodes.size() >= weak.lost.size();
   return std::ranges::all_of(
       weak.lost, [&](const std::string& name) { return std::ranges::binary_search(cluster.as_written->hosts, name); });
 }

@@ -1,5 +1,7 @@
 // The part of the runbook for managers that never return: one survivor forces a new cluster. One section for each loss.
 // Which step worked on which engine: docs/recovery.md, "Managers that never return".
+// Until docker restarts, an engine asks the manager through which it first joined. Before moby pull request 47854 it
+// asks forever and saves that address, so a restart after the takeover comes too late.
 #include <fmt/format.h>
 
 #include <algorithm>

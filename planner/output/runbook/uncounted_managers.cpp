@@ -2,6 +2,8 @@
 // have expired.
 // Which step worked on which engine: docs/recovery.md, "Managers that never return".
 // Docker: https://github.com/moby/moby/issues/36852, https://docs.docker.com/engine/swarm/swarm_manager_locking/
+// "no VNI provided": after an unlock the new manager can register with the network controller before the locked one is
+// removed. That is likely if the state of the engine is in memory, as in a rehearsal, and rare on a disk.
 #include <fmt/format.h>
 
 #include "planner/base/docker/address.hpp"

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_outcome.hpp"
-#include "planner/analysis/application/spots.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/rules/data_quorum_words.hpp"
 #include "planner/rules/placement_fix.hpp"
@@ -17,7 +17,7 @@ namespace {
 
 constexpr std::size_t kNamedLosses = 3;
 
-struct Judge {
+struct QuorumCheck {
   const Facts& facts;
   const application::Part& part;
 
@@ -27,38 +27,39 @@ struct Judge {
     });
   }
   /// Then survival-goal-missed reports it.
-  bool misses_goal(std::string_view level) const { return !part.assumed && states_goal(level); }
+  bool misses_goal(std::string_view level) const { return !part.basis.assumed && states_goal(level); }
   text::Severity severity_of(std::string_view level) const;
   bool takes_every_node(model::DomainIndex domain) const;
   bool is_around_another(model::DomainIndex domain) const;
   text::Finding finding(std::string_view level, const std::vector<std::string>& ids,
-                        const application::Loss& first) const;
+                        const application::HostLoss& first) const;
 };
 
-text::Severity Judge::severity_of(std::string_view level) const {
+text::Severity QuorumCheck::severity_of(std::string_view level) const {
   const bool small = level == "zone" || level == "rack" || level == "node";
-  return small && !part.assumed && !facts.cluster.goals.levels_stated ? text::Severity::error : text::Severity::warning;
+  return small && !part.basis.assumed && !facts.cluster.goals.levels_stated ? text::Severity::error
+                                                                            : text::Severity::warning;
 }
 
-bool Judge::takes_every_node(model::DomainIndex domain) const {
+bool QuorumCheck::takes_every_node(model::DomainIndex domain) const {
   const application::Application& all = facts.application;
-  for (const application::SpotIndex spot : all.spots.indices())
-    if (!facts.cluster.topology.places[all.spots[spot].place].edge &&
-        !application::contains(all.in_domain[domain], spot))
+  for (const application::HostIndex host : all.hosts.indices())
+    if (!facts.cluster.topology.places[all.hosts[host].place].edge &&
+        !application::contains(all.in_domain[domain], host))
       return false;
   return true;
 }
 
 /// Places are in depth-first order, so a fatal place inside this one comes right after it.
-bool Judge::is_around_another(model::DomainIndex domain) const {
+bool QuorumCheck::is_around_another(model::DomainIndex domain) const {
   const model::Topology& topology = facts.cluster.topology;
-  const auto next = std::ranges::upper_bound(part.fatal, domain);
-  return next != part.fatal.end() && topology.domains[domain].place && topology.domains[*next].place &&
+  const auto next = std::ranges::upper_bound(part.fatal.domains, domain);
+  return next != part.fatal.domains.end() && topology.domains[domain].place && topology.domains[*next].place &&
          model::lies_in(topology, *topology.domains[*next].place, {*topology.domains[domain].place});
 }
 
-text::Finding Judge::finding(std::string_view level, const std::vector<std::string>& ids,
-                             const application::Loss& first) const {
+text::Finding QuorumCheck::finding(std::string_view level, const std::vector<std::string>& ids,
+                                   const application::HostLoss& first) const {
   const model::DataQuorum& quorum = facts.cluster.quorums[*part.quorum];
   const application::Outcome outcome = application::outcome_of(facts.application, part, first);
   text::Finding result{.severity = severity_of(level),
@@ -71,17 +72,17 @@ text::Finding Judge::finding(std::string_view level, const std::vector<std::stri
   if (ids.size() > 1)
     result.message += fmt::format("; it is also at risk from the loss of {}",
                                   text::folded({ids.begin() + 1, ids.end()}, kNamedLosses));
-  if (!part.assumed) return result;
+  if (!part.basis.assumed) return result;
   result.message += fmt::format(" (this quorum is assumed from {})", quorum.evidence);
   result.help += "; if the assumption is wrong, declare the real members in a table [quorums.NAME] of a spec";
   return result;
 }
 
-void check_quorum(const Judge& judge, std::vector<text::Finding>& findings) {
+void check_quorum(const QuorumCheck& judge, std::vector<text::Finding>& findings) {
   const model::Topology& topology = judge.facts.cluster.topology;
   const application::Part& part = judge.part;
   std::map<std::string, std::vector<model::DomainIndex>> by_level;
-  for (const model::DomainIndex domain : part.fatal)
+  for (const model::DomainIndex domain : part.fatal.domains)
     if (!judge.takes_every_node(domain) && !judge.is_around_another(domain))
       by_level[topology.domains[domain].level].push_back(domain);
   for (const auto& [level, domains] : by_level) {
@@ -90,17 +91,17 @@ void check_quorum(const Judge& judge, std::vector<text::Finding>& findings) {
     if (!judge.misses_goal(level))
       findings.push_back(judge.finding(level, ids, application::loss_of(judge.facts.application, domains.front())));
   }
-  if (part.fatal_nodes.empty() || topology.nodes.size() < 2 || judge.misses_goal("node")) return;
+  if (part.fatal.nodes.empty() || topology.nodes.size() < 2 || judge.misses_goal("node")) return;
   std::vector<std::string> ids;
-  for (const model::NodeIndex node : part.fatal_nodes) ids.push_back(topology.nodes[node].id);
+  for (const model::NodeIndex node : part.fatal.nodes) ids.push_back(topology.nodes[node].id);
   findings.push_back(
-      judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal_nodes.front())));
+      judge.finding("node", ids, application::loss_of(judge.facts.application, part.fatal.nodes.front())));
 }
 
 text::Finding stopped_already(const Facts& facts, const application::Part& part) {
-  text::Finding finding = Judge{facts, part}.finding("node", {""}, {});
+  text::Finding finding = QuorumCheck{facts, part}.finding("node", {""}, {});
   finding.place = part.id;
-  const int down = part.members - part.up;
+  const int down = part.members.total - part.members.up;
   finding.help = fmt::format("start the {} of {} that {} down or without a node{}",
                              down == 1 ? "member" : text::number_word(down) + " members", part.id,
                              down == 1 ? "is" : "are", finding.help);
@@ -110,8 +111,8 @@ text::Finding stopped_already(const Facts& facts, const application::Part& part)
 std::vector<text::Finding> check(const Facts& facts) {
   std::vector<text::Finding> findings;
   for (const application::Part& part : facts.application.parts) {
-    if (part.kind != application::Kind::quorum || !part.checked() || part.needs == 1) continue;
-    if (part.up < part.needs)
+    if (part.kind != application::Kind::quorum || !part.checked() || part.members.needs == 1) continue;
+    if (part.members.up < part.members.needs)
       findings.push_back(stopped_already(facts, part));
     else
       check_quorum({facts, part}, findings);

@@ -21,7 +21,7 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
   for (const auto& [system, member, in_cluster] : servers_of(services)) {
     const model::Service& service = *member.named->service;
     const std::string source = in_cluster || !service.volumes.empty() ? systems::changing_identity(system, member) : "";
-    if (in_cluster && service.is_global() && member.seat.listed > 0 && is_named_by_slot(*member.named))
+    if (in_cluster && service.is_global() && member.config.listed > 0 && is_named_by_slot(*member.named))
       findings.push_back(
           {.severity = text::Severity::warning,
            .message = fmt::format(

@@ -32,7 +32,7 @@ text::Finding of_data_quorum(const Facts& facts, const application::MissedGoal& 
     fix = fmt::format(
         "no such loss may take more than {} of the {} of {}: add members, spread them over more places, or lower the "
         "goal",
-        part.members - part.needs, text::counted(part.members, "member"), part.id);
+        part.members.total - part.members.needs, text::counted(part.members.total, "member"), part.id);
   return {
       .message = fmt::format("{} is missed: {}", promise,
                              data_quorum_lost(part, text::enumerate(missed.lost), outcome.left, outcome.by_choice())),

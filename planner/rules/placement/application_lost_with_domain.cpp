@@ -13,7 +13,7 @@ using application::Cause;
 using application::Kind;
 
 /// The rules that may have said the same about the part.
-std::span<const std::string_view> same_rules(const application::Hit& hit) {
+std::span<const std::string_view> same_rules(const application::PartOutcome& hit) {
   using Names = std::vector<std::string_view>;
   static const Names kEntry{"all-loadbalancers-in-one-domain"};
   static const Names kDatabase{"database-not-region-free", "database-on-one-host"};
@@ -25,7 +25,8 @@ std::span<const std::string_view> same_rules(const application::Hit& hit) {
   if (hit.part->kind == Kind::entry) return kEntry;
   if (hit.part->kind == Kind::database) return kDatabase;
   if (hit.part->kind == Kind::storage) return kStorage;
-  if (hit.part->tie == application::Tie::used_up) return {};  // no other rule says that none is left
+  if (hit.part->service.restart_blocker == application::RestartBlocker::used_up)
+    return {};  // no other rule says that none is left
   switch (hit.outcome.cause) {
     case Cause::data: return kData;
     case Cause::pinned: return kPinned;
@@ -37,7 +38,7 @@ std::span<const std::string_view> same_rules(const application::Hit& hit) {
 }
 
 /// A finding on a lack of room stands on the first of the services that it names.
-bool is_named_for_room(const Facts& facts, const application::Hit& hit) {
+bool is_named_for_room(const Facts& facts, const application::PartOutcome& hit) {
   if (hit.outcome.cause != Cause::room || !facts.capacity) return false;
   const std::string_view asked = model::count_places(facts.cluster.topology, model::Level::zone) > 1 ? "zone" : "node";
   const auto level = std::ranges::find(facts.capacity->levels, asked, &capacity::LevelCapacity::level);

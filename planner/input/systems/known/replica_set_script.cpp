@@ -1,4 +1,4 @@
-#include "planner/input/systems/replica_set_script.hpp"
+#include "planner/input/systems/known/replica_set_script.hpp"
 
 #include <fmt/format.h>
 
@@ -36,20 +36,20 @@ std::string with_plain_numbers(std::string script) {
   return script;
 }
 
-void add_member_settings(const ProgramSettings& member, Seat& seat) {
+void add_member_settings(const ProgramSettings& member, MemberConfig& config) {
   const auto is_zero = [&](std::string_view key) {
     const std::string value = member.value({key});
     return value.starts_with('0') && value.find_first_of("123456789") == std::string::npos;
   };
-  if (is_zero("votes")) seat.weight = 0;
-  if (member.value({"arbiteronly"}) == "true") seat.holds_data = false;
-  if (is_zero("priority") || member.value({"hidden"}) == "true") seat.may_lead = false;
+  if (is_zero("votes")) config.weight = 0;
+  if (member.value({"arbiteronly"}) == "true") config.holds_data = false;
+  if (is_zero("priority") || member.value({"hidden"}) == "true") config.may_lead = false;
   for (const std::string_view key : {"votes", "arbiteronly", "priority"})
     if (const std::string value = member.value({key}); !is_literal(value))
-      seat.doubt = value_not_shown(*member.find({key}));
+      config.doubt = value_not_shown(*member.find({key}));
   if (const Setting* delay = member.find({"secondarydelaysecs", "slavedelay"});
-      delay != nullptr && !delay->is_off() && seat.weight > 0)
-    seat.doubt = fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);
+      delay != nullptr && !delay->is_off() && config.weight > 0)
+    config.doubt = fmt::format("a member that votes has the setting {}, so writes may wait for it", delay->written);
 }
 
 std::string_view change_not_read(std::string_view script) {

@@ -1,5 +1,5 @@
-// Nodes of a place are consecutive, so a domain is a few runs of spots, and counting in it is a binary search.
-#include "planner/analysis/application/spots.hpp"
+// Nodes of a place are consecutive, so a domain is a few runs of hosts, and counting in it is a binary search.
+#include "planner/analysis/application/member_hosts.hpp"
 
 #include <algorithm>
 #include <map>
@@ -35,12 +35,12 @@ Takers find_takers(const model::Topology& topology) {
 void add_all(Domains& to, const Domains& more) { to.insert(to.end(), more.begin(), more.end()); }
 
 void find_unplaced(const model::Cluster& cluster, Application& application) {
-  std::map<model::Level, std::shared_ptr<SpotRuns>> by_level;
+  std::map<model::Level, std::shared_ptr<HostRuns>> by_level;
   for (const model::Place& place : cluster.topology.places) {
-    const auto [found, fresh] = by_level.try_emplace(place.level, std::make_shared<SpotRuns>());
+    const auto [found, fresh] = by_level.try_emplace(place.level, std::make_shared<HostRuns>());
     if (fresh)
       for (const model::NodeIndex node : cluster.topology.nodes.indices())
-        if (quorum::is_unplaced(cluster, node, model::name_of(place.level))) append(*found->second, spot_of(node));
+        if (quorum::is_unplaced(cluster, node, model::name_of(place.level))) append(*found->second, host_of(node));
     application.maybe_in.push_back(found->second);
   }
   if (std::ranges::all_of(by_level, [](const auto& each) { return each.second->empty(); }))
@@ -52,17 +52,17 @@ void find_unplaced(const model::Cluster& cluster, Application& application) {
 void add_machines(const model::Topology& topology, Application& application) {
   for (const model::NodeIndex node : topology.nodes.indices()) {
     const model::PoolIndex pool = topology.nodes[node].pool;
-    application.spots.push_back({node, pool, topology.pools[pool].place, true, topology.pools[pool].down});
+    application.hosts.push_back({node, pool, topology.pools[pool].place, true, topology.pools[pool].down});
   }
   for (const model::PoolIndex index : topology.pools.indices()) {
     const model::Pool& pool = topology.pools[index];
     for (int i = 0; pool.scaling && i < std::max(1, pool.scaling->min); ++i)
-      application.spots.push_back({std::nullopt, index, pool.place, pool.scaling->min > 0});
+      application.hosts.push_back({std::nullopt, index, pool.place, pool.scaling->min > 0});
   }
 }
 
-SpotIndex add_spot(model::PlaceIndex place, bool machine, Application& application) {
-  return application.spots.push_back({std::nullopt, std::nullopt, place, machine});
+HostIndex add_host(model::PlaceIndex place, bool machine, Application& application) {
+  return application.hosts.push_back({std::nullopt, std::nullopt, place, machine});
 }
 
 std::vector<model::PlaceIndex> zones_in(const model::Topology& topology, model::PlaceIndex place) {
@@ -80,18 +80,18 @@ void index_domains(const model::Cluster& cluster, Application& application) {
     application.places_of.push_back(domain.place ? std::vector{*domain.place} : domain.whole_places);
   if (cluster.live) find_unplaced(cluster, application);
   const Takers takers = find_takers(topology);
-  application.domains_of.resize(application.spots.size());
+  application.domains_of.resize(application.hosts.size());
   application.in_domain.resize(topology.domains.size());
   for (const model::DomainIndex domain : topology.domains.indices())
     for (const model::NodeIndex node : topology.domains[domain].nodes)
-      application.domains_of[spot_of(node)].push_back(domain);
-  for (const SpotIndex index : application.spots.indices()) {
-    const Spot& spot = application.spots[index];
+      application.domains_of[host_of(node)].push_back(domain);
+  for (const HostIndex index : application.hosts.indices()) {
+    const MemberHost& host = application.hosts[index];
     Domains& domains = application.domains_of[index];
-    if (spot.pool && !spot.node) add_all(domains, takers.of_pool[*spot.pool]);
-    for (std::optional<model::PlaceIndex> place = spot.place; place; place = topology.places[*place].parent) {
+    if (host.pool && !host.node) add_all(domains, takers.of_pool[*host.pool]);
+    for (std::optional<model::PlaceIndex> place = host.place; place; place = topology.places[*place].parent) {
       add_all(domains, takers.of_place[*place]);
-      if (!spot.pool) add_all(domains, takers.declared_of_place[*place]);
+      if (!host.pool) add_all(domains, takers.declared_of_place[*place]);
     }
     std::ranges::sort(domains);
     domains.erase(std::unique(domains.begin(), domains.end()), domains.end());
@@ -99,59 +99,59 @@ void index_domains(const model::Cluster& cluster, Application& application) {
   }
 }
 
-void append(SpotRuns& runs, SpotIndex spot) {
-  if (runs.empty() || runs.back().end != spot) runs.push_back({spot, spot});
+void append(HostRuns& runs, HostIndex host) {
+  if (runs.empty() || runs.back().end != host) runs.push_back({host, host});
   ++runs.back().end;
 }
 
-SpotRuns united(const SpotRuns& a, const SpotRuns& b) {
+HostRuns united(const HostRuns& a, const HostRuns& b) {
   if (a.empty() || b.empty()) return a.empty() ? b : a;
-  SpotRuns all(a.size() + b.size()), runs;
-  std::ranges::merge(a, b, all.begin(), {}, &SpotRun::first, &SpotRun::first);
-  for (const SpotRun& run : all) {
+  HostRuns all(a.size() + b.size()), runs;
+  std::ranges::merge(a, b, all.begin(), {}, &HostRun::first, &HostRun::first);
+  for (const HostRun& run : all) {
     if (runs.empty() || runs.back().end < run.first) runs.push_back(run);
     runs.back().end = std::max(runs.back().end, run.end);
   }
   return runs;
 }
 
-bool contains(const SpotRuns& runs, SpotIndex spot) {
-  const auto run = std::ranges::upper_bound(runs, spot, {}, &SpotRun::end);
-  return run != runs.end() && run->first <= spot;
+bool contains(const HostRuns& runs, HostIndex host) {
+  const auto run = std::ranges::upper_bound(runs, host, {}, &HostRun::end);
+  return run != runs.end() && run->first <= host;
 }
 
-int count_in(std::span<const SpotIndex> spots, const SpotRuns& runs) {
+int count_in(std::span<const HostIndex> hosts, const HostRuns& runs) {
   std::ptrdiff_t count = 0;
-  if (spots.size() < runs.size()) {
-    count = std::ranges::count_if(spots, [&](SpotIndex spot) { return contains(runs, spot); });
+  if (hosts.size() < runs.size()) {
+    count = std::ranges::count_if(hosts, [&](HostIndex host) { return contains(runs, host); });
   } else {
-    for (const SpotRun& run : runs)
-      count += std::lower_bound(spots.begin(), spots.end(), run.end) -
-               std::lower_bound(spots.begin(), spots.end(), run.first);
+    for (const HostRun& run : runs)
+      count += std::lower_bound(hosts.begin(), hosts.end(), run.end) -
+               std::lower_bound(hosts.begin(), hosts.end(), run.first);
   }
   return static_cast<int>(count);
 }
 
-int LostSpots::lost_of(SetIndex set) const {
+int LostHosts::lost_of(SetIndex set) const {
   constexpr std::size_t kQuicklyCounted = 4;
-  const std::vector<SpotIndex>& spots = application_.sets[set];
-  if (std::min(spots.size(), runs_.size()) <= kQuicklyCounted) return count_in(spots, runs_);
+  const std::vector<HostIndex>& hosts = application_.sets[set];
+  if (std::min(hosts.size(), runs_.size()) <= kQuicklyCounted) return count_in(hosts, runs_);
   const auto [found, fresh] = known_.try_emplace(set);
-  if (fresh) found->second = count_in(spots, runs_);
+  if (fresh) found->second = count_in(hosts, runs_);
   return found->second;
 }
 
 IndexedVector<model::DomainIndex, int> most_in_domains(const Application& application, const Part& part) {
   IndexedVector<model::DomainIndex, int> most(application.in_domain.size(), 0), of_branch = most;
-  for (const Group& group : part.groups) {
-    for (const SpotIndex spot : group.fixed)
-      for (const model::DomainIndex domain : application.domains_of[spot]) ++most[domain];
+  for (const Group& group : part.members.groups) {
+    for (const HostIndex host : group.fixed)
+      for (const model::DomainIndex domain : application.domains_of[host]) ++most[domain];
     for (const Branch& branch : group.branches) {
       Domains touched;
-      for (const SpotIndex spot : application.sets[branch.spots])
-        for (const model::DomainIndex domain : application.domains_of[spot]) {
+      for (const HostIndex host : application.sets[branch.hosts])
+        for (const model::DomainIndex domain : application.domains_of[host]) {
           if (of_branch[domain] == 0) touched.push_back(domain);
-          of_branch[domain] = std::min(branch.most, of_branch[domain] + branch.per_spot);
+          of_branch[domain] = std::min(branch.most, of_branch[domain] + branch.per_host);
         }
       for (const model::DomainIndex domain : touched) most[domain] += std::exchange(of_branch[domain], 0);
     }
@@ -159,35 +159,35 @@ IndexedVector<model::DomainIndex, int> most_in_domains(const Application& applic
   return most;
 }
 
-std::vector<std::pair<SpotIndex, int>> most_on_spots(const Application& application, const Part& part) {
-  std::vector<std::pair<SpotIndex, int>> each, sums;
+std::vector<std::pair<HostIndex, int>> most_on_hosts(const Application& application, const Part& part) {
+  std::vector<std::pair<HostIndex, int>> each, sums;
   std::map<SetIndex, int> of_set;  // the members of a quorum often share one
-  for (const Group& group : part.groups) {
-    for (const SpotIndex spot : group.fixed) each.emplace_back(spot, 1);
-    for (const Branch& branch : group.branches) of_set[branch.spots] += std::min(branch.per_spot, branch.most);
+  for (const Group& group : part.members.groups) {
+    for (const HostIndex host : group.fixed) each.emplace_back(host, 1);
+    for (const Branch& branch : group.branches) of_set[branch.hosts] += std::min(branch.per_host, branch.most);
   }
   for (const auto& [set, members] : of_set)
-    for (const SpotIndex spot : application.sets[set]) each.emplace_back(spot, members);
+    for (const HostIndex host : application.sets[set]) each.emplace_back(host, members);
   if (!std::ranges::is_sorted(each)) std::ranges::sort(each);
   sums.reserve(each.size());
-  for (const auto& [spot, members] : each) {
-    if (sums.empty() || sums.back().first != spot) sums.emplace_back(spot, 0);
+  for (const auto& [host, members] : each) {
+    if (sums.empty() || sums.back().first != host) sums.emplace_back(host, 0);
     sums.back().second += members;
   }
   return sums;
 }
 
-std::vector<const std::vector<SpotIndex>*> spots_of(const Application& application, const Part& part) {
-  std::vector<const std::vector<SpotIndex>*> lists;
-  for (const Group& group : part.groups) {
+std::vector<const std::vector<HostIndex>*> hosts_of(const Application& application, const Part& part) {
+  std::vector<const std::vector<HostIndex>*> lists;
+  for (const Group& group : part.members.groups) {
     lists.insert(lists.end(), {&group.fixed, &group.servers});
-    for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.spots]);
+    for (const Branch& branch : group.branches) lists.push_back(&application.sets[branch.hosts]);
     if (group.restarts_on) lists.push_back(&application.sets[*group.restarts_on]);
     if (group.room)
       lists.insert(lists.end(), {&application.sets[group.room->open], &application.sets[group.room->safe]});
   }
-  if (part.unsure) lists.push_back(&application.sets[*part.unsure]);
-  std::erase_if(lists, [](const auto* spots) { return spots->empty(); });
+  if (part.doubts.unsure) lists.push_back(&application.sets[*part.doubts.unsure]);
+  std::erase_if(lists, [](const auto* hosts) { return hosts->empty(); });
   return lists;
 }
 

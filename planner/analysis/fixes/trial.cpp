@@ -1,4 +1,4 @@
-#include "planner/analysis/fixes/standing.hpp"
+#include "planner/analysis/fixes/trial.hpp"
 
 #include <fmt/format.h>
 
@@ -13,9 +13,9 @@ namespace {
 
 using application::Kind;
 
-void note(const application::Hit& hit, const std::string& loss, Standing& standing) {
-  const auto found = standing.parts.find(id_of(*hit.part));
-  if (found == standing.parts.end() || hit.outcome.promised()) return;
+void note(const application::PartOutcome& hit, const std::string& loss, VerdictSummary& summary) {
+  const auto found = summary.parts.find(id_of(*hit.part));
+  if (found == summary.parts.end() || hit.outcome.promised()) return;
   (hit.outcome.stops() ? found->second.stops : found->second.unknown).insert(loss);
   if (hit.outcome.stops() && hit.outcome.cause != application::Cause::no_managers && hit.outcome.through == nullptr)
     found->second.own.insert(loss);
@@ -28,7 +28,7 @@ std::string losses_of(const model::SurvivalGoal& goal) {
   return text::enumerate(words);
 }
 
-void add_worse(const PartId& id, const PartStanding& before, const PartStanding& after,
+void add_worse(const PartId& id, const PartVerdict& before, const PartVerdict& after,
                std::vector<std::string>& clauses) {
   const bool named = id.first == Kind::service || id.first == Kind::quorum;
   const std::string name = named ? id.second : "the " + id.second;
@@ -49,47 +49,48 @@ Trial::Trial(model::Cluster changed)
       application(failure::find_application(cluster, stack)),
       verdict(application::find_verdict(cluster, application)) {}
 
-const std::set<std::string>& Standing::own_losses(const PartId& id) const {
+const std::set<std::string>& VerdictSummary::own_losses(const PartId& id) const {
   static const std::set<std::string> kNone;
   const auto found = parts.find(id);
   return found == parts.end() ? kNone : found->second.own;
 }
 
-Standing standing_of(const Judged& judged) {
+VerdictSummary summary_of(const Judged& judged) {
   const auto& [cluster, stack, application, verdict] = judged;
-  Standing standing{{}, residency::judge_residency(cluster, stack).size()};
+  VerdictSummary summary{{}, residency::judge_residency(cluster, stack).size()};
   for (const application::Part& part : application.parts) {
-    if (part.leaves_data) standing.leave_data.insert(part.id);
+    if (part.service.leaves_data) summary.leave_data.insert(part.id);
     if (part.kind == Kind::swarm || (part.is_member() && !part.required)) continue;
-    PartStanding& own = standing.parts[id_of(part)];
-    own = {{}, {}, {}, part.members - part.up, part.checked()};
-    if (!part.fatal_nodes.empty()) own.stops.insert("one node");
-    for (const model::DomainIndex domain : part.fatal)
+    PartVerdict& own = summary.parts[id_of(part)];
+    own = {{}, {}, {}, part.members.total - part.members.up, part.checked()};
+    if (!part.fatal.nodes.empty()) own.stops.insert("one node");
+    for (const model::DomainIndex domain : part.fatal.domains)
       if (!std::ranges::binary_search(verdict.whole, domain))
         own.stops.insert("one " + cluster.topology.domains[domain].level);
-    if (part.kind == Kind::quorum && part.needs > 1 && part.up >= part.needs) own.own = own.stops;
+    if (part.kind == Kind::quorum && part.members.needs > 1 && part.members.up >= part.members.needs)
+      own.own = own.stops;
   }
-  for (const auto& [part, seconds] : application::interrupted_parts(verdict)) standing.interrupted.insert(id_of(*part));
-  for (const application::Weakness& weak : verdict.weaknesses) note(weak.hit, "one " + weak.level, standing);
+  for (const auto& [part, seconds] : application::interrupted_parts(verdict)) summary.interrupted.insert(id_of(*part));
+  for (const application::Weakness& weak : verdict.weaknesses) note(weak.hit, "one " + weak.level, summary);
   for (const application::LevelLosses& level : verdict.levels)
     for (const auto& [domain, hits] : level.domains)
-      for (const application::Hit& hit : hits) note(hit, "one " + level.level, standing);
+      for (const application::PartOutcome& hit : hits) note(hit, "one " + level.level, summary);
   for (const application::MissedGoal& missed : verdict.missed_survival)
-    note(missed.hit, losses_of(cluster.goals.survive[missed.goal]), standing);
+    note(missed.hit, losses_of(cluster.goals.survive[missed.goal]), summary);
   for (const application::MissedGoal& missed : verdict.missed_application)
-    note(missed.hit, losses_of(cluster.goals.application[missed.goal]), standing);
+    note(missed.hit, losses_of(cluster.goals.application[missed.goal]), summary);
   for (const application::Part* part : verdict.stopped) {
-    const auto found = standing.parts.find(id_of(*part));
-    const bool lacks_nodes = part->gap == application::Gap::idle && !part->hindered();
-    if (!lacks_nodes || found == standing.parts.end() || !found->second.own.empty()) continue;
+    const auto found = summary.parts.find(id_of(*part));
+    const bool lacks_nodes = part->basis.coverage == application::Coverage::idle && !part->hindered();
+    if (!lacks_nodes || found == summary.parts.end() || !found->second.own.empty()) continue;
     found->second.stops.insert("one node");
     found->second.own.insert("one node");
-    standing.idle.insert(found->first);
+    summary.idle.insert(found->first);
   }
-  return standing;
+  return summary;
 }
 
-std::vector<std::string> what_gets_worse(const Standing& before, const Standing& after) {
+std::vector<std::string> what_gets_worse(const VerdictSummary& before, const VerdictSummary& after) {
   std::vector<std::string> clauses;
   for (const auto& [id, now] : after.parts)
     if (const auto was = before.parts.find(id); was != before.parts.end()) add_worse(id, was->second, now, clauses);

@@ -14,7 +14,7 @@ std::string without_tags(std::string_view script);
 std::string with_plain_numbers(std::string script);
 
 /// `member` has the settings of one member in the configuration of a replica set.
-void add_member_settings(const ProgramSettings& member, Seat& seat);
+void add_member_settings(const ProgramSettings& member, MemberConfig& config);
 
 /// What the script sets outside the list of the members. Empty if that touches no votes and no writes.
 std::string_view change_not_read(std::string_view script);

@@ -39,7 +39,7 @@ using PartId = std::pair<application::Kind, std::string>;
 inline PartId id_of(const application::Part& part) { return {part.kind, part.id}; }
 
 /// Each set has levels of which one loss is enough, and names of goals.
-struct PartStanding {
+struct PartVerdict {
   std::set<std::string> stops;
   std::set<std::string> own;  // of `stops`, without those that are due to the managers or to a proxy
   std::set<std::string> unknown;
@@ -47,20 +47,20 @@ struct PartStanding {
   bool checked = true;
 };
 
-struct Standing {
-  std::map<PartId, PartStanding> parts;   // without the members of quorums, unless a client depends on one
+struct VerdictSummary {
+  std::map<PartId, PartVerdict> parts;    // without the members of quorums, unless a client depends on one
   std::size_t crossings = 0;              // of [residency]
   std::set<std::string> leave_data = {};  // services that Swarm may start without their data, members too
   std::set<PartId> interrupted = {};      // by a single loss, until Swarm has restarted them
   std::set<PartId> idle = {};  // no node may run them, and no goal says so; they count as stopped by one node
 
-  /// PartStanding::own; empty for a part that it lacks.
+  /// PartVerdict::own; empty for a part that it lacks.
   const std::set<std::string>& own_losses(const PartId& id) const;
 };
 
-Standing standing_of(const Judged& judged);
+VerdictSummary summary_of(const Judged& judged);
 
 /// What is worse afterwards, as clauses: "the loss of one zone can stop web".
-std::vector<std::string> what_gets_worse(const Standing& before, const Standing& after);
+std::vector<std::string> what_gets_worse(const VerdictSummary& before, const VerdictSummary& after);
 
 }  // namespace planner::fixes

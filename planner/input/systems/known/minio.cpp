@@ -1,4 +1,4 @@
-// Reads the servers and drives of MinIO, and deals them into erasure sets as MinIO does.
+// What swarmplan knows of MinIO. Its drives are dealt into erasure sets as MinIO does it.
 //
 // Example: http://minio{1...6}/data{1...2} with MINIO_ERASURE_SET_DRIVE_COUNT=4 makes three sets, each with one drive
 // of four servers. A write needs three drives of a set, so one server may be down.
@@ -7,16 +7,16 @@
 #include <map>
 #include <set>
 
-#include "planner/input/systems/read_settings.hpp"
+#include "planner/input/systems/known/readers.hpp"
 
-namespace planner::systems::read {
+namespace planner::systems::known {
 namespace {
 
 constexpr std::size_t kMostDrives = 1000;
 constexpr int kLargestSet = 16;
 
 /// The address of the server of each drive, in MinIO's order.
-struct Pool {
+struct ServerPool {
   std::vector<std::string> drives;
   bool by_pattern = false;
 
@@ -43,15 +43,15 @@ std::vector<std::string> expanded(const std::string& pattern) {
   return names;
 }
 
-void add_drives(const std::string& word, Pool& pool) {
+void add_drives(const std::string& word, ServerPool& pool) {
   pool.by_pattern = contains_any(word, {"..."});
   for (const std::string& drive : expanded(word))
     for (std::string& server : addresses_in(drive)) pool.drives.push_back(std::move(server));
 }
 
 /// Each pattern is a pool, and a plain list of drives is one.
-std::vector<Pool> pools_of(const ProgramSettings& in) {
-  std::vector<Pool> pools;
+std::vector<ServerPool> pools_of(const ProgramSettings& in) {
+  std::vector<ServerPool> pools;
   for (const std::string& word : split_at(in.command + " " + in.value({"minio_volumes"}), " \t\r\n\\\"'")) {
     const bool is_url = word.starts_with("http://") || word.starts_with("https://");
     if (!is_url || !contains_any(after(word, "://"), {"/"})) continue;
@@ -66,7 +66,7 @@ std::vector<Pool> pools_of(const ProgramSettings& in) {
 }
 
 /// The largest size that divides the drives; for a pattern, one that also gives each server the same share of a set.
-int default_set_size(const Pool& pool) {
+int default_set_size(const ServerPool& pool) {
   const int servers = static_cast<int>(std::set(pool.drives.begin(), pool.drives.end()).size());
   int largest = 1, even = 0;
   for (int size = 2; size <= kLargestSet; ++size) {
@@ -79,7 +79,7 @@ int default_set_size(const Pool& pool) {
 
 /// The servers that may be down, whichever they are. A set needs its data drives to read what it has, and more than
 /// half of its drives to write.
-int tolerated_by_pool(const Pool& pool, int set_size, int parity) {
+int tolerated_by_pool(const ServerPool& pool, int set_size, int parity) {
   const int spare_drives = std::min(parity < 0 ? std::min(set_size / 2, 4) : parity, (set_size - 1) / 2);
   int tolerated = spare_drives;
   for (auto first = pool.drives.begin(); first != pool.drives.end(); first += set_size) {
@@ -95,28 +95,44 @@ int tolerated_by_pool(const Pool& pool, int set_size, int parity) {
   return tolerated;
 }
 
-}  // namespace
-
-Found minio(const ProgramSettings& in, std::string_view, std::string_view) {
+Found read_minio(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   if (in.runs({"gateway"})) return {};
   const int parity = number_in(after(in.value({"storage_class_standard"}), "ec:"), -1);
   const int stated_size = number_in(in.value({"erasure_set_drive_count"}));
-  Seat seat{.sign = "its list of servers"};
+  MemberConfig config{.sign = "its list of servers"};
   std::set<std::string> servers;
-  for (const Pool& pool : pools_of(in)) {
+  for (const ServerPool& pool : pools_of(in)) {
     if (pool.drives.empty()) return {};
     const bool fits = stated_size > 1 && stated_size <= kLargestSet && pool.size() % stated_size == 0;
     if (stated_size > 0 && !fits)
-      seat.doubt = "its drives cannot be divided into sets of MINIO_ERASURE_SET_DRIVE_COUNT";
+      config.doubt = "its drives cannot be divided into sets of MINIO_ERASURE_SET_DRIVE_COUNT";
     const int own = tolerated_by_pool(pool, fits ? stated_size : default_set_size(pool), parity);
-    seat.tolerates = std::min(seat.tolerates.value_or(own), own);
+    config.tolerates = std::min(config.tolerates.value_or(own), own);
     servers.insert(pool.drives.begin(), pool.drives.end());
   }
   if (servers.size() < 2) return {};
-  seat.peers.assign(servers.begin(), servers.end());
-  seat.listed = static_cast<int>(servers.size());
-  if (parity < 0) seat.assumption = "its objects have the default parity";
-  return seat;
+  config.peers.assign(servers.begin(), servers.end());
+  config.listed = static_cast<int>(servers.size());
+  if (parity < 0) config.assumption = "its objects have the default parity";
+  return config;
 }
 
-}  // namespace planner::systems::read
+}  // namespace
+
+extern const System kMinIo{
+    .name = "MinIO",
+    .images = "minio",
+    .servers = "minio",
+    .clients = "mc",
+    .store_images = "minio",
+    .rule = "In each erasure set, all drives but the parity, and more than half.",
+    .without = "takes no writes",
+    .source = "https://docs.min.io/community/minio-object-store/operations/concepts/erasure-coding.html",
+    .read = read_minio,
+    .voting = Voting::none,
+    .settings = {.read = "erasure_set_drive_count storage_class_standard", .harmless = "api_replication* list_quorum"},
+    .peer_checks = "health/cluster,mc ready",
+    .own_check = "curl -f localhost:9000/minio/health/live",
+};
+
+}  // namespace planner::systems::known
