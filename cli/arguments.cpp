@@ -18,13 +18,29 @@ namespace {
 constexpr std::string_view kAskedByShells = "__complete";
 
 constexpr std::string_view kAbout =
-    "Plans Docker Swarm clusters across regions and availability zones. Reads a TOML spec of the layout, proves what "
+    "Plans Docker Swarm clusters across regions and availability zones. Reads a TOML spec of the layout, says what "
     "it survives, and writes the files needed to run it.";
+
+/// The README and the guide begin with the same spec.
+constexpr std::string_view kFirstSteps = R"(Save this as cluster.toml, or let swarmplan init write a longer one:
+
+  [fra]    # a region with three zones
+  a = { managers = 1, workers = 2 }
+  b = { managers = 1, workers = 2 }
+  c = { managers = 1, workers = 2 }
+  [services.web]
+  image = "nginx:1.27"
+  replicas = 3
+  ports = ["80:80"]
+
+Then:
+  swarmplan plan cluster.toml   what it survives, and the files to run it
+  swarmplan report stack.yml    what your stack file survives; needs no spec
+  swarmplan rehearse --help     how to try that on real engines)";
 
 constexpr std::string_view kInputs =
     "A running Swarm works in place of a spec: give --live to report, lint or simulate, or name a file that snapshot "
-    "has printed. To judge a stack file, you need no spec: swarmplan report stack.yml. Without an argument, plan, "
-    "report and lint read cluster.toml.";
+    "has printed. Without an argument, plan, report and lint read cluster.toml.";
 
 constexpr ExitCodeDescription kExitCodes[] = {
     {ExitCode::done, "done"},
@@ -45,9 +61,8 @@ std::string footer() {
 
 /// The program's own --help: how to start, then the commands by job.
 std::string overview(const CLI::App& app) {
-  std::string text = fmt::format(
-      "Usage: swarmplan COMMAND [OPTIONS] [FILE]\n\n{}\n\nStart with: swarmplan init && swarmplan plan\n\n{}\n", kAbout,
-      kInputs);
+  std::string text =
+      fmt::format("Usage: swarmplan COMMAND [OPTIONS] [FILE]\n\n{}\n\n{}\n\n{}\n", kAbout, kFirstSteps, kInputs);
   std::string_view job;
   for (const CommandEntry& command : command_table()) {
     if (std::exchange(job, command.job) != command.job) text += fmt::format("\n{}:\n", job);

@@ -60,7 +60,7 @@ void add_places(Options& options, planner::model::PlaceLabels& places) {
   options.push_back(
       {"--by", &places.by, "LEVEL=LABEL",
        "For a running Swarm: the node label that gives the group, region, zone or rack, such as zone=az; repeatable. "
-       "Default: common labels, see docs/running-swarm.md"});
+       "Default: the labels that are common for these; `swarmplan import` shows what they give"});
   options.push_back(
       {"--hosts", &places.hosts, "REGEX",
        "For a running Swarm: a regular expression for host names; --by 'zone={1}' takes the zone from its first "
@@ -306,7 +306,8 @@ void add_explain(Options& options, Arguments& arguments) {
   options.push_back({"RULE", &explain.rule, "",
                      "Name of a rule, or engines: what depends on their release; without it, lists all rules"});
   options.push_back(choice("--format", explain.format,
-                           "Output format; markdown prints docs/rules.md, or docs/engines.md", {"text", "markdown"}));
+                           "Output format; markdown prints the reference of all rules, or of the engines",
+                           {"text", "markdown"}));
 }
 
 void add_stack(Options& options, Arguments& arguments) {
@@ -608,7 +609,7 @@ constexpr Example kInit[] = {{"init", "write cluster.toml, for the compose file 
                              {"init --recipe postgres", "a PostgreSQL for three nodes, in place of yours", 0}};
 constexpr Example kFmt[] = {{"fmt cluster.toml", "print", 14}, {"fmt cluster.toml --check", "check in CI", 0}};
 constexpr Example kSchema[] = {{"schema", "JSON Schema of a spec", 8},
-                               {"schema reference", "docs/spec.md", 0},
+                               {"schema reference", "every key of a spec", 0},
                                {"schema man | man -l -", "the manual page", 0}};
 constexpr Example kCompletion[] = {
     {"completion bash >~/.local/share/bash-completion/completions/swarmplan", "bash, with bash-completion", 0},

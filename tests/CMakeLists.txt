@@ -140,7 +140,7 @@ endfunction()
 set(APPLICATION ${SWARM}/application_on_engines $<TARGET_FILE:swarmplan> ${IMAGES})
 add_test_with_images(application_on_engines ENGINE COST 1000 COMMAND ${APPLICATION})
 add_test_with_images(application_on_newer_engines NEWER SLOW applications COST 1000 COMMAND ${APPLICATION} ${NEWER_ENGINE})
-foreach(case pinned_database unpinned_database traefik_providers traefik_update one_connection disks spread_again
+foreach(case pinned_database unpinned_database readme traefik_providers traefik_update one_connection disks spread_again
     virtual_address_returns deployed_again without_quorum separate_data never_up killed)
   set(words ${REHEARSED}/cases ${case} $<TARGET_FILE:swarmplan> ${IMAGES})
   add_test_with_images(rehearsed_${case} ENGINE SLOW applications COMMAND ${words})

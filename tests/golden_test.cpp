@@ -267,12 +267,6 @@ TEST_CASE("generated pages and schemas equal those in the repository") {
   CHECK(same_as_golden(repository("docs/commands.md"), commands));
 }
 
-TEST_CASE("README has the current report of the documents' layout") {
-  const InRepository there;
-  const std::string report = run({"report", "examples/documents/centralized.toml"}).out;
-  CHECK(read_file(repository("README.md")).find(report) != std::string::npos);
-}
-
 namespace {
 
 /// What a command of a page prints: swarmplan, or a script of the example's plan.

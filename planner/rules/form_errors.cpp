@@ -41,7 +41,7 @@ constexpr std::array kErrors{
     FormError{"invalid-compose",
               "Something in a compose file that `docker stack deploy` refuses or reads as something else, and that no "
               "stack file can express.",
-              "Write it in the form that Swarm accepts: docs/compose.md lists every key."},
+              "Write it in the form that Swarm accepts: `swarmplan schema compose` lists every key."},
     FormError{"unknown-file", "A file of another kind than the command needs, or of no known kind.",
               "Use the command that the message names. Name specs *.toml, stack files *.yml or *.yaml, and dumps "
               "(docker node inspect) *.json."},

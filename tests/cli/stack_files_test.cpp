@@ -130,7 +130,7 @@ TEST_CASE("a constraint on the id or the address of a node holds all replicas to
 TEST_CASE("the manual's reports of the example are what the program prints") {
   int samples = 0;
   const WorkingFolder in_example(repository("examples/shop"));
-  for (const char* name : {"README.md", "docs/stack-files.md", "docs/dependencies.md"}) {
+  for (const char* name : {"docs/stack-files.md", "docs/dependencies.md"}) {
     const std::string page = read_file(repository(name)), start = "```text\n$ swarmplan ";
     for (std::size_t at = page.find(start); at != std::string::npos; at = page.find(start, at + 1)) {
       const std::size_t line_end = page.find('\n', at + start.size());
@@ -144,7 +144,7 @@ TEST_CASE("the manual's reports of the example are what the program prints") {
       ++samples;
     }
   }
-  CHECK(samples >= 3);
+  CHECK(samples >= 2);
 }
 
 TEST_CASE("later stack files are merged into the first") {

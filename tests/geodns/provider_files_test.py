@@ -504,11 +504,12 @@ if [ "$2" = GET ]; then cat zone.json; else echo "$2 ${3#*/dnszone/7}" >>request
 
 
 def check_second_publication(bunny, folder):
-    """The script of docs/dns.md, on a zone that lacks one record of the file, and has an old one and one of the user's."""
-    with open(os.path.join(os.path.dirname(os.path.abspath(__file__)), "../../docs/dns.md"), encoding="utf-8") as file:
+    """The script of NEXT.md, on a zone that lacks one record of the file, and has an old one and one of the user's."""
+    with open(os.path.join(folder, "plan/NEXT.md"), encoding="utf-8") as file:
         script = re.search(r"```bash\n(.*?)```", file.read(), re.S)[1]
     kept = [{**record, "Id": i} for i, record in enumerate(bunny["Records"][1:], 10)]
     others = [{**kept[0], "Value": "192.0.2.250", "Id": 1}, {**kept[0], "Name": "mail", "SmartRoutingType": 0, "Id": 2}]
+    folder = os.path.join(folder, "plan")
     for name, text in (("curl", CURL), ("zone.json", json.dumps({"Records": others + kept}))):
         with open(os.path.join(folder, name), "w", encoding="utf-8") as file:
             file.write(text)

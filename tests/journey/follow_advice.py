@@ -120,7 +120,7 @@ def shows(text, excerpt):
 
 def check_guide(user):
     guide = (TOP / "docs/guide.md").read_text(encoding="utf-8")
-    excerpts = re.findall(r"^```\w+\n(.*?)^```", guide, re.M | re.S)
+    excerpts = re.findall(r"^```\w+\n(.*?)^```", guide, re.M | re.S)[1:]  # the first is the spec of the README
     assert len(excerpts) >= 5, excerpts
     for excerpt in excerpts:
         assert any(shows(text, excerpt) for text in user.seen), f"the guide shows what was never printed:\n{excerpt}"

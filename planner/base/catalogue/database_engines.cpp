@@ -5,8 +5,7 @@
 namespace planner::catalogue {
 namespace {
 
-constexpr std::string_view kOneRegion =
-    "the document lists it; its primary lies in one region, and other regions hold copies to read";
+constexpr std::string_view kOneRegion = "its primary lies in one region, and other regions hold copies to read";
 
 constexpr DatabaseEngine kEngines[] = {
     {.name = "mariadb",
@@ -14,7 +13,7 @@ constexpr DatabaseEngine kEngines[] = {
      .adapter = "mariadb",
      .port = 3306,
      .image = "mariadb",
-     .note = "the document says that Appwrite supports MariaDB only: since 1.9.0 _APP_DB_ADAPTER chooses"},
+     .note = "the only one before Appwrite 1.9.0; since then _APP_DB_ADAPTER chooses"},
     {.name = "mysql",
      .product = "MySQL",
      .adapter = "mysql",

@@ -28,8 +28,7 @@ constexpr StorageDriver kDrivers[] = {
      .device = "wasabi",
      .variables = "WASABI",
      .default_region = "eu-central-1",
-     .note = "a Wasabi bucket lies in one region; free egress is what Wasabi itself promises, so that the document's "
-             "mark may be in the wrong column"},
+     .note = "a Wasabi bucket lies in one region, and Wasabi promises free egress"},
     {.name = "r2",
      .company = "Cloudflare R2",
      .region_free = true,
@@ -39,7 +38,7 @@ constexpr StorageDriver kDrivers[] = {
      .variables = "S3",
      .default_region = "auto",
      .since = "1.6.2",
-     .note = "the document says that Appwrite does not support it yet: since 1.6.2 it does, as S3 with an endpoint"},
+     .note = "Appwrite supports it as S3 with an endpoint"},
     {.name = "s3-compatible",
      .company = "any S3 endpoint",
      .needs_endpoint = true,
@@ -47,7 +46,7 @@ constexpr StorageDriver kDrivers[] = {
      .variables = "S3",
      .default_region = "us-east-1",
      .since = "1.6.2",
-     .note = "not in the document's table; whether it is region-free hangs on who runs it"},
+     .note = "whether it is region-free depends on who runs it"},
     {.name = "local", .company = "a node's own disk", .local = true, .device = "local"},
 };
 

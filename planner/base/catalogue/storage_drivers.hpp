@@ -18,7 +18,7 @@ struct StorageDriver {
   std::string_view variables = {};  // _APP_STORAGE_<this>_ACCESS_KEY, _SECRET, _REGION, _BUCKET; empty: none
   std::string_view default_region = {};
   std::string_view since = {};  // first Appwrite version with it; empty: before 1.0
-  std::string_view note = {};   // where the documents' mark is outdated; empty: nowhere
+  std::string_view note = {};   // the reason for a mark that is not obvious; may be empty
 };
 
 std::span<const StorageDriver> storage_drivers();

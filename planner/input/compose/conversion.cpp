@@ -72,11 +72,12 @@ void Conversion::too_large(const yaml::YamlValue& at, std::string_view path, std
 
 void Conversion::error(const yaml::YamlValue& at, std::string_view path, std::string_view message, std::string help) {
   if (errors.size() < kMostTold && has_room(at.where, path.size() + message.size()))
-    errors.push_back({.rule = "invalid-compose",
-                      .message = fmt::format("{}: {}", path, message),
-                      .file = file_of(at.where),
-                      .where = at.where,
-                      .help = help.empty() ? "docs/compose.md lists every key and its form" : std::move(help)});
+    errors.push_back(
+        {.rule = "invalid-compose",
+         .message = fmt::format("{}: {}", path, message),
+         .file = file_of(at.where),
+         .where = at.where,
+         .help = help.empty() ? "`swarmplan schema compose` lists every key and its form" : std::move(help)});
 }
 
 }  // namespace planner::compose

@@ -301,7 +301,7 @@ const Field kQuorumFields[] = {
 };
 const Record kQuorumRecord{"quorum",
                            "Members of which a certain number must be up, such as the servers of etcd. It replaces "
-                           "what swarmplan assumes of these services. docs/data-quorums.md explains it.",
+                           "what swarmplan assumes of these services.",
                            kQuorumFields};
 
 std::string residency_from(void* object, const Decoded& value) {
@@ -369,7 +369,7 @@ const Field kLintFields[] = {
 };
 const Record kLintRecord{"lint",
                          "What `swarmplan lint` reports. In a spec it holds for all files that are judged with it; in "
-                         "swarmplan.toml for all below its folder. docs/lint.md explains it.",
+                         "swarmplan.toml for all below its folder.",
                          kLintFields};
 
 const Field kSpecFields[] = {

@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "embedded/update_bunny.sh.hpp"
 #include "planner/analysis/geodns/decision_table.hpp"
 #include "planner/analysis/geodns/provider_limits.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -67,9 +68,10 @@ Markdown bunny_way(const model::Cluster& cluster) {
   return "- Bunny; then name its servers at your registrar:\n\n  ```sh\n  curl --fail-with-body "
          "https://api.bunny.net/dnszone -H \"AccessKey: $KEY\" -H 'Content-Type: application/json' -d @bunny.json\n"
          "  ```\n\n  This creates the zone, and cannot change it later. To take a load balancer out, switch off Record "
-         "Enabled for its records in Bunny's dashboard. To publish a new `bunny.json`, use the script in swarmplan's "
-         "`docs/dns.md`.\n\n" +
-         warning_of(geodns::bunny_check_differs(cluster));
+         "Enabled for its records in Bunny's dashboard.\n\n  To publish a later `bunny.json`, run the script below "
+         "with bash in this folder. It updates or adds each record, and then deletes all other records that are routed "
+         "by location. `ZONE` is the `Id` in the answer to the first command.\n\n```bash\n" +
+         Markdown(embedded::update_bunny_sh::steps) + "```\n\n" + warning_of(geodns::bunny_check_differs(cluster));
 }
 
 /// `zone` is nullptr where no server of your own can have it.
