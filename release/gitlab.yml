@@ -41,12 +41,12 @@ swarmplan-compare:
     - GIT_INDEX_FILE=$work/index git checkout-index --all --prefix "$work/base/"
     # A stack file that the merge request renames had the same services, and one that it adds had none.
     - |
-      git diff --name-status --find-renames --diff-filter=AR "$base" HEAD -- '*.yml' '*.yaml' '*.toml' |
+      git diff --name-status --find-renames --diff-filter=AR "$base" HEAD -- '*.yml' '*.yaml' |
         while IFS=$(printf '\t') read -r how file renamed; do
           mkdir -p "$(dirname "$work/base/${renamed:-$file}")"
-          case $how$file in
+          case $how in
             R*) cp -P "$work/base/$file" "$work/base/$renamed" ;;
-            A*.yml | A*.yaml) echo 'services: {}' >"$work/base/$file" ;;
+            A) echo 'services: {}' >"$work/base/$file" ;;
           esac
         done
     - |

@@ -1,4 +1,4 @@
-// Asks the table of systems about the services of a stack file.
+// Asks the known systems about the services of a stack file.
 #include "planner/rules/quorum_members.hpp"
 
 #include <fmt/format.h>

@@ -147,6 +147,14 @@ TEST_CASE("the manual's reports of the example are what the program prints") {
   CHECK(samples >= 2);
 }
 
+TEST_CASE("the fix for a host name that no node has is a line that makes the service run") {
+  const GivenStack given(kWeb + db_on("node.hostname == db1"));
+  const std::string line = R"(nodes = [{ hostname = "db1", role = "worker" }])";
+  CHECK(has(GivenStack::words({"report", "cluster.toml"}), line));
+  given.folder.write("cluster.toml", read_file("cluster.toml") + "[fra.d]\n" + line + "\n");
+  CHECK(GivenStack::part(GivenStack::application({"cluster.toml"}), "db")["up"] == 1);
+}
+
 TEST_CASE("later stack files are merged into the first") {
   const GivenStack given(kWeb + db_on("node.hostname == w1"));
   given.folder.write("more.yml", "services:\n  db: {deploy: {labels: [swarmplan.optional=true]}}\n");

@@ -86,7 +86,7 @@ TEST_CASE("0 replicas are worse, also if the service then looks like a job that 
 TEST_CASE("a database that loses its volume is worse, and no removal of data is called better") {
   {
     const PullRequest request(web(3) + kDatabase, web(3) + "  db: {image: 'postgres:16'}\n");
-    CHECK(PullRequest::changes()[0] == R"(["db", null, "volume", "task", true])"_json);
+    CHECK(PullRequest::changes()[0] == R"(["db", null, "left_behind", "task", true])"_json);
   }
   const PullRequest request(web(1, ", volumes: ['data:/files']") + kDatabase, web(1));
   CHECK(has(PullRequest::compare("markdown").out, "The report no longer counts any data of web."));
@@ -99,8 +99,26 @@ TEST_CASE("services that cannot be read are not compared, and the change that fi
     const PullRequest request(broken, broken);
     CHECK(PullRequest::compare().code == 2);
   }
+  {
+    const PullRequest request(broken, web(0));
+    CHECK(PullRequest::compare().code == 1);
+  }
   const PullRequest request(broken, web(3) + kDatabase);
   CHECK(PullRequest::compare().code == 0);
+  CHECK(has(PullRequest::compare().out, "the services were not compared"));
+}
+
+TEST_CASE("holding a database to its node is not worse, and letting it come back empty is") {
+  const std::string held = R"(  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'],
+       deploy: {placement: {constraints: [node.hostname == a1]}}}
+)";
+  {
+    const PullRequest request(web(3) + kDatabase, web(3) + held);
+    CHECK(PullRequest::compare().code == 0);
+    CHECK(has(PullRequest::compare("markdown").out, "db no longer comes back empty."));
+  }
+  const PullRequest request(web(3) + held, web(3) + kDatabase);
+  CHECK(PullRequest::changes()[0] == R"(["db", null, "volume", "left_behind", true])"_json);
 }
 
 TEST_CASE("a new part is worse only if it is required and not promised") {

@@ -126,8 +126,8 @@ struct PartJudge {
   const Application& application;
   const Part& part;
   const HostLoss& loss;
-  const LostHosts& loss_down;           // Loss::down
-  const LostHosts& loss_without_tasks;  // Loss::without_tasks
+  const LostHosts& loss_down;           // HostLoss::down
+  const LostHosts& loss_without_tasks;  // HostLoss::without_tasks
 
   Outcome with_unplaced_nodes() const;
   Outcome with_any_leader() const;

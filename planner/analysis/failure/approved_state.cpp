@@ -78,16 +78,16 @@ class StateFinder {
   bool finds_other_node(const model::Service& service, const Part& part);
   void add_update_policy(const model::Service& service, const Part& part, ApprovedService& approved) const;
   ApprovedService approve(const model::Service& service, const Part& part);
-  void add_seats(const ApprovedService& service, const Part& part, bool split);
+  void add_members(const ApprovedService& service, const Part& part, bool split);
   ApprovedQuorum approve(const Part& quorum);
 
   const model::Cluster& cluster_;
   const stackfile::Stack& stack_;
   const application::Application& application_;
   stackfile::EligibleNodes nodes_;
-  std::map<std::string, const Part*> parts_;                  // by the declared name
-  std::map<std::string, std::vector<ApprovedMember>> seats_;  // the same
-  std::set<std::string> suspected_, sealed_;                  // the same
+  std::map<std::string, const Part*> parts_;                    // by the declared name
+  std::map<std::string, std::vector<ApprovedMember>> members_;  // the same
+  std::set<std::string> suspected_, sealed_;                    // the same
 };
 
 /// Labels that the input does not show are taken to be on as many nodes as there are replicas. The script counts them.
@@ -185,8 +185,8 @@ ApprovedService StateFinder::approve(const model::Service& service, const Part& 
 }
 
 /// A member counts only where its data is. Where that is not known, it counts if it cannot have moved.
-void StateFinder::add_seats(const ApprovedService& service, const Part& part, bool split) {
-  std::vector<ApprovedMember>& members = seats_[part.id];
+void StateFinder::add_members(const ApprovedService& service, const Part& part, bool split) {
+  std::vector<ApprovedMember>& members = members_[part.id];
   const ApprovedMember unplaced{service.name, {}, !service.strays()};
   if (split || service.mounts || !part.checked() || !application::is_determined(application_, part)) {
     members.insert(members.end(), at(service.global ? std::max(part.members.total, 1) : service.replicas), unplaced);
@@ -203,7 +203,7 @@ ApprovedQuorum StateFinder::approve(const Part& quorum) {
   ApprovedQuorum approved{
       quorum.id, (declared.doubt.empty() ? quorum.members.needs : quorum.members.total) - quorum.members.unseen};
   for (const std::string& name : declared.services) {
-    std::ranges::copy(seats_[name], std::back_inserter(approved.members));
+    std::ranges::copy(members_[name], std::back_inserter(approved.members));
     approved.unwatched = approved.unwatched || sealed_.contains(name);
   }
   for (const model::OutsideMember& member : declared.members) {
@@ -226,13 +226,13 @@ ApprovedState StateFinder::find() {
     if (part == parts_.end() || (!service.is_global() && service.count() == 0)) continue;
     state.services.push_back(approve(service, *part->second));
     if (known_quorum(*part->second) != nullptr || service.per_place)
-      add_seats(state.services.back(), *part->second, !service.part_of.empty());
+      add_members(state.services.back(), *part->second, !service.part_of.empty());
     if (service.per_place && known_quorum(*part->second) == nullptr) split.insert(part->first);
   }
   for (const Part& part : application_.parts)
     if (part.kind == application::Kind::quorum && known_quorum(part) != nullptr)
       if (ApprovedQuorum quorum = approve(part); !quorum.members.empty()) state.quorums.push_back(std::move(quorum));
-  for (const std::string& name : split) state.quorums.push_back({name, 1, seats_[name]});
+  for (const std::string& name : split) state.quorums.push_back({name, 1, members_[name]});
   return state;
 }
 

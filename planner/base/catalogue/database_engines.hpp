@@ -1,5 +1,5 @@
 #pragma once
-// The databases in the documents, and Appwrite's names for them.
+// The databases that `[database]` takes, and Appwrite's names for them.
 #include <span>
 #include <string_view>
 

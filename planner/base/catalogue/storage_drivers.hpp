@@ -1,5 +1,5 @@
 #pragma once
-// The storage drivers in the documents with their marks, and Appwrite's names for them.
+// The storage drivers that `[storage]` takes, with their marks, and Appwrite's names for them.
 #include <span>
 #include <string_view>
 

@@ -32,7 +32,7 @@ struct DataQuorum {
   std::optional<int> needs;            // members that must be up; nullopt: a majority
   std::optional<int> at_least;         // a setting that raises the majority, such as the quorum of Redis Sentinel
   int unseen = 0;                      // further voters that its settings name, and whose place is not known
-  std::string system;                  // "etcd", from the table of systems; empty if it is not recognised
+  std::string system;                  // "etcd", the name of a known system; empty if it is not recognised
   bool assumed = false;                // recognised, not declared
   std::string evidence;                // of an assumed one: "the image etcd and its setting ETCD_INITIAL_CLUSTER"
   std::string file;                    // of `where`; empty: the spec or the dump
@@ -45,7 +45,7 @@ struct DataQuorum {
   /// Of a suspected one: the tasks of its one service are not a cluster, and each has data that the others lack.
   bool separate = false;
 
-  // From the table of systems.
+  // From the description of its system.
   std::optional<int> tolerates = {};         // at most this many members may be down, because of the copies of its data
   bool may_be_spared = false;                // more may be down if they happen not to hold the copies of the same data
   bool has_primary = false;                  // one member serves, and another takes over

@@ -5,7 +5,7 @@
 // Example: a replica set of MongoDB has a primary, a member with priority 0 and an arbiter. It needs two of the three,
 // and the first in any case.
 //
-// Cost: linear in the tasks. Source: the row of each system in known_systems.cpp.
+// Cost: linear in the tasks. Source: the file of each system in known/.
 #include "planner/input/systems/count_members.hpp"
 
 #include <fmt/format.h>

@@ -23,6 +23,11 @@ std::span<const System> known_systems() {
   return kSystems;
 }
 
+bool names_known_cluster(std::string_view text) {
+  return std::ranges::any_of(known_systems(),
+                             [&](const System& system) { return has_listed_word(text, system.cluster_words); });
+}
+
 const System* find_system(std::string_view name) {
   const std::span<const System> systems = known_systems();
   const auto found = std::ranges::find(systems, name, &System::name);

@@ -1,5 +1,5 @@
 #pragma once
-// The table of systems whose servers replicate each other: how a service shows that it is a member, how many members
+// The systems whose servers replicate each other: how a service shows that it is a member, how many members
 // must be up, and what keeps such a cluster from forming on Swarm.
 #include <optional>
 #include <span>
@@ -80,8 +80,8 @@ struct Copies {
 struct SettingWords {
   std::string_view prefixes = {};  // first words of its variables, beside those in System::images
   std::string_view marks = {};     // words in the key of such a setting, beside those that mark one in every system
-  std::string_view read = {};      // the row counts with their values, so these must be shown
-  std::string_view harmless = {};  // the rule of the row holds with them
+  std::string_view read = {};      // the system counts with their values, so these must be shown
+  std::string_view harmless = {};  // the rule of the system holds with them
   std::string_view alike = {};     // keys that are harmless only if all members have the same value
 };
 
@@ -89,15 +89,16 @@ struct SettingWords {
 /// of a variable or a flag, in lower case and with underscores: "seed_hosts" is discovery.seed_hosts, --seed-hosts and
 /// ES_SEED_HOSTS.
 struct System {
-  std::string_view name;               // "ZooKeeper"
-  std::string_view images;             // words, one of which is in the name of its image
-  std::string_view servers = {};       // programs that start a server
-  std::string_view clients = {};       // programs in the same image that do not
-  std::string_view store_images = {};  // whole last names of images that hold data, also as a single server
-  std::string_view own_programs = {};  // of `servers`: these start a server in an image of any name
-  std::string_view rule;               // who votes, and how many are needed
-  std::string_view without;            // what happens without a quorum: "takes no writes"
-  std::string_view source;             // of the rule
+  std::string_view name;                // "ZooKeeper"
+  std::string_view images;              // words, one of which is in the name of its image
+  std::string_view servers = {};        // programs that start a server
+  std::string_view clients = {};        // programs in the same image that do not
+  std::string_view store_images = {};   // whole last names of images that hold data, also as a single server
+  std::string_view own_programs = {};   // of `servers`: these start a server in an image of any name
+  std::string_view cluster_words = {};  // anywhere in the settings of a database: it may be such a cluster
+  std::string_view rule;                // who votes, and how many are needed
+  std::string_view without;             // what happens without a quorum: "takes no writes"
+  std::string_view source;              // of the rule
 
   std::string_view peers = {};        // keys with the addresses of other members; each shows that it is in a cluster
   std::string_view signs = {};        // further keys that show this
@@ -131,6 +132,9 @@ std::span<const System> known_systems();
 
 /// Returns null for an unknown name.
 const System* find_system(std::string_view name);
+
+/// True if the text has one of the System::cluster_words of any system.
+bool names_known_cluster(std::string_view text);
 
 struct Server {
   const System* system = nullptr;

@@ -34,7 +34,7 @@ struct ProgramSettings {
 
   /// The first setting whose key is one of `keys` or ends in one after an underscore. Null if there is none.
   const Setting* find(Words keys) const;
-  /// The same for keys with spaces between them, as the table of systems has them.
+  /// The same for keys with spaces between them, as a System has them.
   const Setting* find_listed(std::string_view keys) const;
   /// The same for all of them, with their values joined by spaces.
   std::string all(Words keys) const;

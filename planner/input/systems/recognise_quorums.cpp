@@ -78,7 +78,7 @@ std::vector<std::vector<Member>> sorted_by_name(std::vector<std::vector<Member>>
   return groups;
 }
 
-/// The servers of each system, in the order of the table.
+/// The servers of each system, in the order of known_systems().
 std::map<const System*, std::vector<Member>> servers_among(std::span<const NamedService> services) {
   std::map<const System*, std::vector<Member>> servers;
   for (const NamedService& named : services)
@@ -137,7 +137,7 @@ void add_labelled(std::span<const NamedService> services, std::vector<model::Dat
   }
 }
 
-/// Makes the quorums of one cluster after another, in the order of the table.
+/// Makes the quorums of one cluster after another, in the order of known_systems().
 class Recogniser {
  public:
   Recogniser(std::span<const NamedService> services, std::set<std::string> ids)

@@ -102,10 +102,10 @@ bool siblings_name_each_other(const Siblings& siblings) {
 bool is_primary_with_standbys(const Siblings& siblings) {
   const auto is_plain = [](const NamedService* each) {
     const ProgramSettings settings = settings_of(*each->service);
+    const std::string all = settings.image + " " + settings.text + " " + settings.files;
     return !stackfile::database_served(*each->service).empty() &&
-           !has_word(settings.image, {"mongo", "mongodb", "cockroach", "cockroachdb"}) &&
-           !has_word(settings.image + " " + settings.text + " " + settings.files,
-                     {"repmgr", "patroni", "spilo", "failover", "pg_auto", "pg_autoctl", "galera", "wsrep", "group"});
+           !has_word(settings.image, {"mongo", "mongodb", "cockroach", "cockroachdb"}) && !names_known_cluster(all) &&
+           !has_word(all, {"failover", "pg_auto", "pg_autoctl", "group"});
   };
   const auto is_primary = [](const NamedService* each) { return has_word(short_name(*each), {"primary", "master"}); };
   return std::ranges::count_if(siblings, is_primary) == 1 && std::ranges::all_of(siblings, is_plain);

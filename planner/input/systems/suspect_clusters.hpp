@@ -1,5 +1,5 @@
 #pragma once
-// Finds services that may be a cluster of a system that the table does not have.
+// Finds services that may be a cluster of an unknown system.
 #include <span>
 #include <vector>
 

@@ -116,8 +116,8 @@ bool is_database_without_replication(const model::Service& service) {
   const ProgramSettings settings = settings_of(service);
   std::string all = settings.text + " " + image_word(service);
   for (const Setting& setting : settings.settings) all += " " + setting.key;
-  return !has_word(all, {"galera", "replica", "replicas", "replicate", "replication", "replicaset", "replset", "repmgr",
-                         "wsrep", "cluster", "ndbcluster", "patroni", "spilo"});
+  return !names_known_cluster(all) && !has_word(all, {"replica", "replicas", "replicate", "replication", "replicaset",
+                                                      "replset", "cluster", "ndbcluster"});
 }
 
 }  // namespace planner::systems

@@ -1,6 +1,6 @@
 #pragma once
-// Finds a setting of a member that touches replication or votes, and that the row of its system does not understand.
-// The rule of the row may not hold for such a cluster.
+// Finds a setting of a member that touches replication or votes, and that the description of its system does not
+// understand. The rule of the row may not hold for such a cluster.
 #include <string>
 #include <vector>
 

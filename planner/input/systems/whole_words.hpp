@@ -11,7 +11,7 @@ using Words = std::initializer_list<std::string_view>;
 
 bool has_word(std::string_view text, Words words);
 
-/// The same for words with spaces between them, as the table of systems has them.
+/// The same for words with spaces between them, as a System has them.
 bool has_listed_word(std::string_view text, std::string_view list);
 
 /// What follows the first `word`; empty if there is none.

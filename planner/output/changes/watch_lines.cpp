@@ -31,7 +31,7 @@ std::vector<std::string> occasions_of(const failure::ApprovedService& service, b
   return words;
 }
 
-Shell seat_word(const migration::Side& layout, const failure::ApprovedMember& member) {
+Shell member_word(const migration::Side& layout, const failure::ApprovedMember& member) {
   const std::string node = member.node ? layout.cluster.topology.nodes[*member.node].id : member.anywhere ? "*" : "?";
   return member.service.empty() ? Shell::of("@" + node) : name_in_swarm(layout, member.service + "@" + node);
 }
@@ -91,7 +91,7 @@ Shell service_lines(const migration::Side& layout, const failure::ApprovedState&
   }
   for (const failure::ApprovedQuorum& quorum : state.quorums) {
     lines += Shell("  quorum {} {}", quorum.id, quorum.keep);
-    for (const failure::ApprovedMember& member : quorum.members) lines += " " + seat_word(layout, member);
+    for (const failure::ApprovedMember& member : quorum.members) lines += " " + member_word(layout, member);
     lines += "\n";
   }
   return lines;

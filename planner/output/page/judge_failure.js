@@ -28,7 +28,7 @@ function judgeFailure(facts, hosts, targets) {
   const loss = lossOf(facts, hosts, targets);
   const partition = partitionAfter(facts, hosts, loss);
   const split = partition !== null && sidesOf(hosts, loss, partition).length > 1;
-  const swarm = facts.parts.find((part) => part.kind === "swarm" && !part.gap);
+  const swarm = facts.parts.find((part) => part.kind === "swarm" && !part.unchecked);
   const leaders = swarm && partition ? leadersOf(hosts, swarm, loss, partition) : [];
   const after = { facts, hosts, swarm, partition, leaders };
   const unplaced = withUnplaced(facts, loss);

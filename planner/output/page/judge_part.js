@@ -178,8 +178,8 @@ function withUnplacedNodes(after, part, loss, unplaced) {
 
 /** @type {(after: After, part: Part, loss: Loss, unplaced: Loss) => Outcome} */
 function outcomeOf(after, part, loss, unplaced) {
-  if (part.gap) {
-    const state = part.gap === "idle" ? "stops" : "unknown";
+  if (part.unchecked) {
+    const state = part.unchecked === "idle" ? "stops" : "unknown";
     return { part, state, cause: part.why, left: 0, best: 0, seconds: 0 };
   }
   let outcome = withUnplacedNodes(after, part, loss, unplaced);

@@ -32,7 +32,7 @@
  * @property {number} needs
  * @property {number} needsAtBest
  * @property {number} importance The lower, the more it matters.
- * @property {string} gap Empty if it is checked.
+ * @property {string} unchecked Empty if it is checked.
  * @property {boolean} failsOver The loss of a member interrupts it, for a time that is not known.
  * @property {number} unseen
  * @property {string} always Why its state is not known; empty for no such doubt, as the next two.
@@ -71,7 +71,7 @@
  * @property {boolean} decentralized
  * @property {boolean} hasLayout Otherwise the nodes are made up, and the managers are not shown.
  * @property {boolean} hasApplication The input has services of its own that run in a Swarm.
- * @property {number[][]} hosts Runs: place, role, the nodes that each host counts for, 1 if down now, hosts.
+ * @property {number[][]} hosts Runs: place, role, the nodes that each host counts for, 1 if down now, the number of hosts.
  * @property {number[]} parents By place.
  * @property {number[]} levels By place.
  * @property {Record<number, {hosts: Runs, places: number[]}>} domains

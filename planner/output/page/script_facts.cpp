@@ -59,14 +59,14 @@ std::string why_it_stays_down(const application::Part& part) {
 }
 
 Json part_facts(const application::Part& part) {
-  constexpr const char* kGaps[] = {"", "absent", "idle", "unknown"};
+  constexpr const char* kWhyUnchecked[] = {"", "absent", "idle", "unknown"};
   constexpr const char* kOptional[] = {"", "tool", "job", "declared"};
   const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
   for (const application::Group& group : part.members.groups) groups.push_back(group_facts(group));
   return {{"id", part.id},
           {"kind", std::string(name_of(part.kind))},
-          {"gap", kGaps[static_cast<std::size_t>(part.basis.coverage)]},
+          {"unchecked", kWhyUnchecked[static_cast<std::size_t>(part.basis.coverage)]},
           {"required", part.required},
           {"optional", kOptional[static_cast<std::size_t>(part.optional)]},
           {"member", part.is_member()},
@@ -92,7 +92,7 @@ Json part_facts(const application::Part& part) {
           {"groups", std::move(groups)}};
 }
 
-/// Consecutive hosts that differ in nothing: place, role, the nodes that each host counts for, down now, hosts.
+/// Consecutive hosts that differ in nothing: place, role, the nodes that each host counts for, down now, their number.
 Json host_facts(const rules::Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   std::vector<std::vector<int>> runs;

@@ -66,7 +66,7 @@ const CAUSES = {
 
 /** @type {(facts: Facts, outcome: Outcome) => string} */
 function detailOf(facts, { part, state, cause, left, best, seconds, through }) {
-  if (part.gap) return sentence(cause);
+  if (part.unchecked) return sentence(cause);
   if (part.kind === "entry" && (through || part.members === 0)) {
     const included = through ? [through] : part.includes.map((number) => facts.parts[number]);
     if (included.length > 0) return `Requests come in through ${listed(included.map(partName))}.`;

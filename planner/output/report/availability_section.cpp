@@ -104,6 +104,7 @@ std::string downtime_gain_words(const rules::Facts& facts, application::Kind kin
 std::string availability_after_words(const rules::Facts& facts) {
   if (!facts.after_fixes || !facts.after_fixes->availability.never_promised.empty()) return "";
   const availability::Availability& after = facts.after_fixes->availability;
+  if (after.minutes_per_year > facts.availability->promised_minutes()) return "";  // a part is then not known to work
   if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->promised_minutes())) return "";
   return fmt::format("After all changes, the availability is {}.", figure_words(after));
 }

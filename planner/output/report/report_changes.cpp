@@ -2,6 +2,7 @@
 #include "planner/output/report/report_changes.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <tuple>
 
@@ -25,6 +26,11 @@ ChangedValue named(Enum value) {
 
 std::string role_of(const PartSummary& part) { return part.required ? "required" : "optional"; }
 
+/// The loss of the node with its data stopped it before too, and now that node is known. The report advises this.
+bool is_now_held(const PartSummary& before, const PartSummary& after) {
+  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
+}
+
 class ReportComparer {
  public:
   ReportComparer(const ReportSummary& before, const ReportSummary& after) : before_(before), after_(after) {}
@@ -43,7 +49,7 @@ class ReportComparer {
     compare_managers();
     compare_availability();
     compare_conditions();
-    if (before_.services_unread) excuse_services();
+    if (before_.services_unread) drop_changes_of_services();
     std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
       return std::tuple(!change.worse, -change.gravity, change.aspect);
     });
@@ -119,7 +125,8 @@ class ReportComparer {
       if (earlier == before.states.end()) continue;
       const auto [best, worst] = earlier->second;
       const State state = after.states.at(level).worst;
-      if (state > worst) add_state(after, level, named(worst), true, best == worst);
+      const bool only_held = worst == State::may_stop && is_now_held(before, after);
+      if (state > worst) add_state(after, level, named(worst), !only_held, best == worst);
       if (state < best) add_state(after, level, named(best), false, best == worst);
       if (before_.complete) compare_data(before, after, level);
     }
@@ -127,11 +134,11 @@ class ReportComparer {
   }
 
   void compare_volumes(const PartSummary& before, const PartSummary& after) {
-    if (before.data_lost.empty() || after.data_lost.empty()) return;
-    if (before.data_without_volume == after.data_without_volume) return;
-    const auto place_of = [](const PartSummary& part) { return part.data_without_volume ? "task" : "volume"; };
+    constexpr std::array<const char*, 3> kNames{"volume", "left_behind", "task"};
+    if (before.data_lost.empty() || after.data_lost.empty() || before.data_place == after.data_place) return;
+    const auto place_of = [&](const PartSummary& part) { return kNames.at(static_cast<std::size_t>(part.data_place)); };
     changes_.push_back({Aspect::volume, after.id, after.kind, "", place_of(before), place_of(after),
-                        after.data_without_volume, true, gravity_of(DataLost::all)});
+                        after.required && after.data_place > before.data_place, true, gravity_of(DataLost::all)});
   }
 
   void compare_data(const PartSummary& before, const PartSummary& after, const std::string& level) {
@@ -191,10 +198,12 @@ class ReportComparer {
         {Aspect::availability, "", "", "", value(earlier), value(now), earlier && now && *now > *earlier});
   }
 
-  /// Nothing was promised for any service before.
-  void excuse_services() {
-    for (ReportChange& change : changes_)
-      if (change.aspect != Aspect::managers && change.aspect != Aspect::one_domain) change.worse = false;
+  /// If the earlier report could not read the services, each would seem to be new. One that does not run is still
+  /// worse.
+  void drop_changes_of_services() {
+    std::erase_if(changes_, [](const ReportChange& change) {
+      return change.aspect != Aspect::runs && change.aspect != Aspect::one_domain && change.kind != "swarm";
+    });
   }
 
   void compare_conditions() {
@@ -218,7 +227,7 @@ class ReportComparer {
 }  // namespace
 
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after) {
-  return {after.name, before.complete, ReportComparer(before, after).compare()};
+  return {after.name, before.complete, !before.services_unread, ReportComparer(before, after).compare()};
 }
 
 }  // namespace planner::report

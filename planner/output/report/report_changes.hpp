@@ -15,7 +15,7 @@ enum class Aspect : std::uint8_t {
   one_domain,    // all nodes are now in one domain of the level; states
   state,         // `before` is null for a new part
   data_lost,     // names of DataLost; null on a side where the part has no data
-  volume,        // "volume" or "task": where the part keeps its data
+  volume,        // names of DataPlace
   managers,      // how many losses they survive
   availability,  // minutes a year
   condition,     // its text, on the side that has it
@@ -39,6 +39,7 @@ struct ReportChange {
 struct ReportChanges {
   std::string name;
   bool complete = true;               // false: the earlier report lacks some of what is compared
+  bool services_compared = true;      // false: the earlier report could not read them
   std::vector<ReportChange> changes;  // the worst first
 
   bool worse() const { return !changes.empty() && changes.front().worse; }

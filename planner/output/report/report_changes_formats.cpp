@@ -82,6 +82,15 @@ std::string data_change_words(const ReportChange& change, const std::string& los
                      tenses_of(kDataTenses, change.before).earlier);
 }
 
+std::string volume_words(const ReportChange& change) {
+  if (change.after == ChangedValue("task"))
+    return fmt::format("Without a volume for the data of {}, each new task starts empty.", subject_of(change));
+  if (change.before == ChangedValue("task"))
+    return fmt::format("The data of {} is now in a volume.", subject_of(change));
+  return fmt::format("After the loss of its node, {} {} comes back empty.", subject_of(change),
+                     change.after == ChangedValue("volume") ? "no longer" : "now");
+}
+
 std::string part_change_words(const ReportChange& change) {
   if (!is_given(change.after))
     return fmt::format("The report no longer has {}{}{}.", subject_of(change), change.why.empty() ? "" : ", ",
@@ -106,10 +115,7 @@ std::string change_words(const ReportChange& change, const std::string& losses) 
                           : fmt::format("The nodes are no longer all in {}.", losses);
     case Aspect::state: return state_words(change, losses);
     case Aspect::data_lost: return data_change_words(change, losses);
-    case Aspect::volume:
-      return change.after == ChangedValue("task")
-                 ? fmt::format("Without a volume for the data of {}, each new task starts empty.", subject_of(change))
-                 : fmt::format("The data of {} is now in a volume.", subject_of(change));
+    case Aspect::volume: return volume_words(change);
     case Aspect::managers:
       return fmt::format("The managers now survive the loss of {}. Before, they survived {}.",
                          text::counted(static_cast<int>(std::get<double>(change.after)), change.loss),
@@ -148,8 +154,12 @@ Section section_of(std::string title, const std::vector<ReportChange>& changes, 
 Story changes_story(const ReportChanges& found, const std::string& file, int columns) {
   Story story{found.name, "", file, {section_of("Worse", found.changes, true)}, columns, false};
   const int worse = static_cast<int>(story.sections.front().blocks.size());
-  story.name += worse == 0 ? ": nothing got worse" : fmt::format(": {} got worse", text::counted(worse, "thing"));
+  const std::string_view if_none = found.services_compared ? ": nothing got worse" : ": the services were not compared";
+  story.name += worse == 0 ? std::string(if_none) : fmt::format(": {} got worse", text::counted(worse, "thing"));
   story.sections.push_back(section_of("Other changes", found.changes, false));
+  if (!found.services_compared)
+    story.sections.push_back(
+        {"", {plain("The compose files of the earlier report had errors, so it says nothing about the services.")}});
   if (!found.complete)
     story.sections.push_back({"",
                               {plain("The earlier report is from release 0.4.0. It lacks the lost data and the "
@@ -178,14 +188,16 @@ Json json_changes(const ReportChanges& found) {
                        {"worse", change.worse},
                        {"what", kAspects.at(static_cast<std::size_t>(change.aspect))},
                        {"text", change_words(change, "one " + change.loss)}});
-  return {{"changes", std::move(changes)}, {"worse", found.worse()}, {"complete", found.complete}};
+  return {{"changes", std::move(changes)},
+          {"worse", found.worse()},
+          {"complete", found.complete && found.services_compared}};
 }
 
 }  // namespace
 
 std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns) {
   if (format == "json") return (json_text(json_changes(changes)) + "\n").text();
-  if (changes.changes.empty())
+  if (changes.changes.empty() && changes.services_compared)
     return changes.complete ? "Nothing changed.\n" : "Nothing changed, as far as a report of release 0.4.0 shows.\n";
   const Story story = changes_story(changes, file, columns);
   return format == "markdown" ? story_markdown(story).text() : terminal_lines(story_text(story)).text();

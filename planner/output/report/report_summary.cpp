@@ -96,7 +96,7 @@ class SummaryReader {
   void mark_quorum(const std::string& id) {
     for (PartSummary& part : summary_.parts) {
       if (part.kind == "service") return;
-      if (part.kind == "quorum" && part.id == id) part.data_without_volume = true;
+      if (part.kind == "quorum" && part.id == id) part.data_place = DataPlace::task;
     }
   }
 
@@ -105,9 +105,14 @@ class SummaryReader {
     part.id = json.at("id").get<std::string>();
     part.kind = json.at("kind").get<std::string>();
     part.required = is_required(json, checked);
-    part.data_without_volume = json.value("data_without_volume", false);
-    if (part.data_without_volume && json.contains("member_of")) mark_quorum(json.at("member_of").get<std::string>());
-    if (json.value("unread", false)) summary_.services_unread = true;
+    if (json.value("restarts_empty", false)) part.data_place = DataPlace::left_behind;
+    if (json.value("data_without_volume", false)) part.data_place = DataPlace::task;
+    if (part.data_place == DataPlace::task && json.contains("member_of"))
+      mark_quorum(json.at("member_of").get<std::string>());
+    if (json.value("unread", false)) {
+      summary_.services_unread = true;
+      return;
+    }
     if (!part.required && (!checked || json.contains("member_of"))) return;
     part.runs = checked || summary_.complete ? std::optional(json.value("runs", true)) : std::nullopt;
     part.why_not = json.value("why", "");

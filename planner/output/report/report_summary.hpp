@@ -18,13 +18,20 @@ struct StateRange {
   application::State worst = application::State::works;
 };
 
+/// Where a part with data keeps it, from the best to the worst.
+enum class DataPlace {
+  volume,       // a new task has the data, or waits for it
+  left_behind,  // a volume on one node, and Swarm may start the task on another
+  task,         // it has no volume
+};
+
 struct PartSummary {
   std::string id, kind;
   bool required = true;
   std::optional<bool> runs = true;  // nullopt: the report does not say
   std::string why_not;              // if it does not run
   std::vector<std::string> uses;
-  bool data_without_volume = false;                        // also of one member
+  DataPlace data_place = DataPlace::volume;                // of a quorum: `task` if that holds for one member
   std::map<std::string, StateRange> states;                // by level
   std::map<std::string, application::DataLost> data_lost;  // by level; empty: it has no data
 };

@@ -39,6 +39,15 @@ bool is_reported(const model::Service& service, const capacity::StackRoom& room)
   return constraint && constraint->equal && !node_label_key(constraint->key).empty();
 }
 
+std::string how_to_meet(const std::string& written) {
+  const std::optional<docker::Constraint> constraint = docker::parse_constraint(written);
+  if (!constraint || !constraint->equal || constraint->key != "node.hostname")
+    return "ask for what a node of the layout has: swarmplan labels prints all labels";
+  return fmt::format(
+      R"(name a node that exists, or add this one to a zone of the spec: nodes = [{{ hostname = "{}", role = "worker" }}])",
+      constraint->value);
+}
+
 text::Finding finding_of(const std::string& name, const model::Service& service, const capacity::StackRoom& room,
                          bool runs) {
   if (room.drained > 0 && runs)
@@ -55,7 +64,7 @@ text::Finding finding_of(const std::string& name, const model::Service& service,
   if (room.unmet)
     return {.message = fmt::format("services.{}: no node of the Swarm meets {}: its tasks stay pending forever", name,
                                    *service.constraints[*room.unmet]),
-            .help = "ask for what a node of the layout has: swarmplan labels prints all labels"};
+            .help = how_to_meet(*service.constraints[*room.unmet])};
   return {.message = fmt::format("services.{}: no node of the Swarm meets all of its constraints, though each is met "
                                  "by some: its tasks stay pending forever",
                                  name),

@@ -41,6 +41,7 @@ extern const System kGalera{
     .clients = kMySqlClients,
     .store_images = "mariadb-galera",
     .own_programs = "garbd",
+    .cluster_words = "galera wsrep",
     .rule =
         "More than half of the members, by pc.weight; with pc.ignore_sb half, and with pc.ignore_quorum any one. "
         "The arbitrator garbd votes, but has no data.",

@@ -80,6 +80,7 @@ extern const System kPatroni{
     .servers = "patroni",
     .clients = kPostgresClients,
     .store_images = "spilo patroni",
+    .cluster_words = "patroni spilo",
     .rule =
         "Any one member, while its etcd, Consul or ZooKeeper has a quorum. In synchronous mode all but "
         "synchronous_node_count. Spilo is Patroni.",

@@ -29,6 +29,7 @@ extern const System kRepmgr{
     .images = "repmgr",
     .clients = kPostgresClients,
     .store_images = "postgresql-repmgr",
+    .cluster_words = "repmgr",
     .rule = "The primary, or more than half of the others, with a standby that may take over. A witness counts.",
     .without = "takes no writes",
     .source = "https://www.repmgr.org/docs/current/repmgrd-automatic-failover.html",
