@@ -70,7 +70,8 @@ TEST_CASE("only settings that show synchronous replication promise that nothing 
                                             {"{synchronous_mode: true, tags: {nosync: true}}", "recent"},
                                             {"ttl: 30", "unknown"},
                                             {"", "unknown"}}) {
-    INFO(configuration);
+    const std::string shown = configuration;
+    INFO(shown);
     const GivenStack given(patroni(configuration));
     CHECK(lost_by_level("pg") == by_level(lost, lost));
     CHECK(lost_by_level("pg1").is_null());
@@ -84,7 +85,8 @@ TEST_CASE("storage that outlives the loss does not have the writes that a standb
   const std::string cache = "  cache: {image: 'redis:7', volumes: ['/mnt/nfs/cache:/data']}\n";
   for (const auto& [configuration, lost] :
        {std::pair{"synchronous_mode: true", "none"}, {"synchronous_mode: false", "recent"}, {"", "unknown"}}) {
-    INFO(configuration);
+    const std::string shown = configuration;
+    INFO(shown);
     const GivenStack given(std::regex_replace(patroni(configuration), std::regex("'data"), "'/mnt/nfs/pg") + cache);
     CHECK(lost_by_level("pg") == by_level(lost, lost));
     CHECK(lost_by_level("cache") == by_level("recent", "recent"));

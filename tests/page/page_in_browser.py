@@ -199,7 +199,8 @@ def check_good_and_bad(browser, folder):
 
 
 def check_for_who_decides(browser, folder):
-    """The first screen has the verdict, the figures and the first fix, nothing in green contradicts it, and it prints short."""
+    """The first screen has the verdict, the figures and the first fix. Nothing in green contradicts it, and it
+    prints on at most two sheets."""
     spec = folder / "rated.toml"
     spec.write_text('[availability]\nnode = { mtbf = "1y", mttr = "2h" }\n'
                     + "".join(f"[r.{zone}]\nmanagers = 1\nworkers = 2\n" for zone in "abc"))
@@ -218,7 +219,8 @@ def check_for_who_decides(browser, folder):
         .map((each) => getComputedStyle(each).getPropertyValue("--sign"))""")
     assert marks and not any("✓" in mark for mark in marks), marks
     assert "keeps working" not in browser.evaluate(SHOWN)["verdict"]
-    findings = browser.evaluate("""() => [...document.querySelectorAll(".findings li")].map((each) => each.checkVisibility())""")
+    findings = browser.evaluate("""() => [...document.querySelectorAll(".findings li")]
+        .map((each) => each.checkVisibility())""")
     assert findings and not any(findings)
     sheets = re.findall(rb"/Type\s*/Page\b", base64.b64decode(browser.call("Page.printToPDF")["data"]))
     assert 1 <= len(sheets) <= 2, len(sheets)

@@ -1,5 +1,5 @@
-"""pull_requests.py SWARMPLAN: the snippets of docs/ci.md compare pull requests with their base, in a git repository with three
-stacks. Each job gets a clone of depth 1, as on GitHub and GitLab."""
+"""pull_requests.py SWARMPLAN: the snippets of docs/ci.md compare pull requests with their base, in a git
+repository with three stacks. Each job gets a clone of depth 1, as on GitHub and GitLab."""
 import json
 import os
 import pathlib
@@ -20,7 +20,8 @@ APP = """services:
     image: shop/web:1
     deploy: {replicas: 3, placement: {preferences: [{spread: node.labels.zone}]}}
 """
-FILES = {"cluster.toml": CLUSTER, "proxy.yml": PROXY, "data.yml": DATA, "app.yml": APP, ".gitattributes": "*.yml export-ignore\n"}
+FILES = {"cluster.toml": CLUSTER, "proxy.yml": PROXY, "data.yml": DATA, "app.yml": APP,
+         ".gitattributes": "*.yml export-ignore\n"}
 
 # The files of the base that differ from FILES, those of the pull request, the exit code, and words of the result.
 REQUESTS = [
@@ -62,10 +63,12 @@ def github(clone, base):
     assert action["inputs"]["base"]["default"] == "${{ github.event.pull_request.base.sha }}"
     inputs = {**given, "base": base}
     step = next(step for step in action["runs"]["steps"] if "COMPARE" in step.get("env", {}))
-    variables = {name: inputs[re.fullmatch(r"\$\{\{ inputs\.(\w+) \}\}", value).group(1)] for name, value in step["env"].items()}
+    variables = {name: inputs[re.fullmatch(r"\$\{\{ inputs\.(\w+) \}\}", value).group(1)]
+                 for name, value in step["env"].items()}
     summary = clone.parent / "summary.md"
     summary.write_text("")
-    done = shell(step["run"], clone, {**variables, "GITHUB_ACTION_PATH": str(ROOT), "GITHUB_STEP_SUMMARY": str(summary)}, "bash")
+    variables.update(GITHUB_ACTION_PATH=str(ROOT), GITHUB_STEP_SUMMARY=str(summary))
+    done = shell(step["run"], clone, variables, "bash")
     return done, summary.read_text()
 
 
@@ -89,7 +92,7 @@ def check_request(work, of_base, of_request, code, words):
     for run_job in (github, gitlab):
         assert shell(f"git clone -q --depth 1 {origin.as_uri()} {run_job.__name__}", work).returncode == 0
         done, result = run_job(work / run_job.__name__, base)
-        assert done.returncode == code and words in " ".join(result.split()), (run_job.__name__, of_request, done, result)
+        assert done.returncode == code and words in " ".join(result.split()), (run_job.__name__, done, result)
 
 
 def check_by_hand(work):

@@ -71,7 +71,7 @@
  * @property {boolean} decentralized
  * @property {boolean} hasLayout Otherwise the nodes are made up, and the managers are not shown.
  * @property {boolean} hasApplication The input has services of its own that run in a Swarm.
- * @property {number[][]} hosts Runs: place, role, the nodes that each host counts for, 1 if down now, the number of hosts.
+ * @property {number[][]} hosts Runs: place, role, the nodes that each host counts for, 1 if down now, their number.
  * @property {number[]} parents By place.
  * @property {number[]} levels By place.
  * @property {Record<number, {hosts: Runs, places: number[]}>} domains
