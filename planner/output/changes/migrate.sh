@@ -304,7 +304,8 @@ do_promote() {
   change node promote "$id"
   holds_within "$patience" works_as_manager ||
     die "$node is not a reachable manager after $patience seconds: $trouble. The other managers must reach its port" \
-      '2377. An engine before 26.1.4 may also need a restart'
+      '2377. An engine before 26.1.4 may also need a restart. If its log says "failed to renew the certificate",' \
+      'restart docker on the leader while all other managers are reachable'
   reached=$passed voters=${stages[passed]}
   emptied=yes settle
 }
