@@ -105,6 +105,7 @@ add_oracle_test(NAME scripts_on_model COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/test
 set(RANDOM_SCRIPTS ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/migration/random_scripts.py $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME random_scripts COMMAND ${RANDOM_SCRIPTS} 12)
 add_oracle_test(NAME many_random_scripts SLOW tools COMMAND ${RANDOM_SCRIPTS} 1000)
+set_tests_properties(many_random_scripts PROPERTIES PROCESSORS 2 TIMEOUT 3600)  # CTest's default is 25 minutes
 set(STACK_ON_ENGINE ${SWARM}/stack_on_engine $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/examples)
 add_oracle_test(NAME stack_on_engine ENGINE SLOW deploy COMMAND ${STACK_ON_ENGINE})
 add_oracle_test(NAME stack_on_newer_engine NEWER COMMAND ${STACK_ON_ENGINE} ${NEWER_ENGINE})
