@@ -36,6 +36,8 @@ struct FileAndLayout {
   const model::Cluster& layout;                     // of the spec given with the file; otherwise empty
   std::span<const stackfile::StackFile> files;      // all that are judged together, as docker stack deploy -c A -c B
   const Facts* facts = nullptr;                     // from facts_of_file; null if that has none
+  /// traefiks_in(files), so that each of many files need not search all others. Null: a rule searches them itself.
+  const std::vector<const model::Service*>* traefiks = nullptr;
 };
 
 /// A stack with a known capacity: the spec's own, or a stack file given with the spec.

@@ -24,17 +24,29 @@ TraefikProviders providers_of(const model::Service& service) {
   return {swarm || swarm_mode, docker && !swarm_mode};
 }
 
-TraefikProviders providers_in(const stackfile::StackFile& stack, std::span<const stackfile::StackFile> others) {
+std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackFile> files) {
+  std::vector<const model::Service*> traefiks;
+  for (const stackfile::StackFile& file : files)
+    for (const model::Service& service : file.services)
+      if (const TraefikProviders own = providers_of(service); own.services || own.containers)
+        traefiks.push_back(&service);
+  return traefiks;
+}
+
+std::vector<const model::Service*> traefiks_for(const FileAndLayout& in) {
+  const std::vector<const model::Service*> own = traefiks_in({&in.stack, 1});
+  std::vector<const model::Service*> all = own;
+  for (const model::Service* traefik : in.traefiks != nullptr ? *in.traefiks : traefiks_in(in.files))
+    if (std::ranges::count(own, traefik) == 0) all.push_back(traefik);
+  return all;
+}
+
+TraefikProviders providers_in(const FileAndLayout& in) {
   TraefikProviders all;
-  const auto add = [&](const stackfile::StackFile& file) {
-    for (const model::Service& service : file.services) {
-      const TraefikProviders own = providers_of(service);
-      all = {all.services || own.services, all.containers || own.containers};
-    }
-  };
-  add(stack);
-  for (const stackfile::StackFile& file : others)
-    if (&file != &stack) add(file);
+  for (const model::Service* traefik : traefiks_for(in)) {
+    const TraefikProviders own = providers_of(*traefik);
+    all = {all.services || own.services, all.containers || own.containers};
+  }
   return all;
 }
 

@@ -5,6 +5,7 @@
 
 #include "planner/base/model/service.hpp"
 #include "planner/input/stackfile/stack_file.hpp"
+#include "planner/rules/rule.hpp"
 
 namespace planner::rules {
 
@@ -16,8 +17,14 @@ struct TraefikProviders {
 
 TraefikProviders providers_of(const model::Service& service);
 
-/// Those of all services of the file, and of the files that are deployed with it.
-TraefikProviders providers_in(const stackfile::StackFile& stack, std::span<const stackfile::StackFile> others);
+/// The services that have one of these providers.
+std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackFile> files);
+
+/// Those of the file, and then those of the files that are deployed with it.
+std::vector<const model::Service*> traefiks_for(const FileAndLayout& in);
+
+/// Those of all of these.
+TraefikProviders providers_in(const FileAndLayout& in);
 
 /// True for the name of a label, in lower case, that belongs to a router.
 bool is_traefik_route(std::string_view key);

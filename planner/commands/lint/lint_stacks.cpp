@@ -12,6 +12,7 @@
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/on_all_cores.hpp"
 #include "planner/rules/file_on_layout.hpp"
+#include "planner/rules/traefik_providers.hpp"
 
 namespace planner::lint {
 
@@ -48,8 +49,12 @@ std::vector<rules::Checked> StackJudge::check(std::span<const stackfile::StackFi
 
 std::vector<rules::Checked> StackJudge::check_each(const std::vector<rules::FileAndLayout>& files) const {
   std::vector<rules::Checked> checked(files.size());
+  const std::span<const stackfile::StackFile> all =
+      files.empty() ? std::span<const stackfile::StackFile>() : files.front().files;
+  const std::vector<const model::Service*> traefiks = rules::traefiks_in(all);
   on_all_cores(files.size(), [&](std::size_t i) {
     rules::FileAndLayout in = files[i];
+    if (in.files.data() == all.data()) in.traefiks = &traefiks;
     std::optional<capacity::StackOnLayout> scheduled;
     if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
       in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));

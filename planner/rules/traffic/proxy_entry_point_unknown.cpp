@@ -25,19 +25,15 @@ bool may_have_static_file(const model::Service& proxy) {
 /// Of all proxies that read the labels of services, in lower case. Empty if the flags may not show them all.
 std::set<std::string> entry_points_in(const FileAndLayout& in) {
   constexpr std::string_view kPrefix = "--entrypoints.";
-  std::vector<const stackfile::StackFile*> files{&in.stack};
-  for (const stackfile::StackFile& file : in.files)
-    if (&file != &in.stack) files.push_back(&file);
   std::set<std::string> names;
-  for (const stackfile::StackFile* file : files)
-    for (const model::Service& proxy : file->services) {
-      if (!providers_of(proxy).services) continue;
-      std::vector<std::string> flags = words_of(proxy);
-      std::erase_if(flags, [&](const std::string& word) { return !word.starts_with(kPrefix); });
-      if (flags.empty() || may_have_static_file(proxy)) return {};
-      for (const std::string& flag : flags)
-        names.insert(flag.substr(kPrefix.size(), flag.find('.', kPrefix.size()) - kPrefix.size()));
-    }
+  for (const model::Service* proxy : traefiks_for(in)) {
+    if (!providers_of(*proxy).services) continue;
+    std::vector<std::string> flags = words_of(*proxy);
+    std::erase_if(flags, [&](const std::string& word) { return !word.starts_with(kPrefix); });
+    if (flags.empty() || may_have_static_file(*proxy)) return {};
+    for (const std::string& flag : flags)
+      names.insert(flag.substr(kPrefix.size(), flag.find('.', kPrefix.size()) - kPrefix.size()));
+  }
   const auto has_variable = [](const std::string& name) { return name.find('$') != std::string::npos; };
   return std::ranges::any_of(names, has_variable) ? std::set<std::string>() : names;
 }

@@ -30,15 +30,12 @@ bool looks_often_enough(const model::Service& proxy) {
 
 /// Null if some Traefik looks often enough, because labels do not say for which proxy they are.
 const model::Service* slow_proxy(const FileAndLayout& in) {
-  std::vector<const stackfile::StackFile*> files{&in.stack};
-  for (const stackfile::StackFile& file : in.files) files.push_back(&file);
   const model::Service* slow = nullptr;
-  for (const stackfile::StackFile* file : files)
-    for (const model::Service& service : file->services) {
-      if (!providers_of(service).services) continue;
-      if (looks_often_enough(service)) return nullptr;
-      if (slow == nullptr) slow = &service;
-    }
+  for (const model::Service* proxy : traefiks_for(in)) {
+    if (!providers_of(*proxy).services) continue;
+    if (looks_often_enough(*proxy)) return nullptr;
+    if (slow == nullptr) slow = proxy;
+  }
   return slow;
 }
 

@@ -80,7 +80,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
   const auto is_for_traefik = [](const model::Pair& label) {
     return text::lower_case(*label.name).starts_with(kPrefix);
   };
-  const TraefikProviders traefik = providers_in(in.stack, in.files);
+  const TraefikProviders traefik = providers_in(in);
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
     const model::Service& service = in.stack.services[i];

@@ -62,16 +62,12 @@ text::Bearing bearing_on(const model::Service& proxy, const model::Service& serv
 /// The services of all files that have the provider docker. None if another one has only the provider swarm, because
 /// labels do not say for which proxy they are.
 std::vector<const model::Service*> proxies_of_containers(const FileAndLayout& in) {
-  std::vector<const stackfile::StackFile*> files{&in.stack};
-  for (const stackfile::StackFile& file : in.files)
-    if (&file != &in.stack) files.push_back(&file);
   std::vector<const model::Service*> proxies;
-  for (const stackfile::StackFile* file : files)
-    for (const model::Service& service : file->services) {
-      const TraefikProviders providers = providers_of(service);
-      if (providers.services && !providers.containers) return {};
-      if (providers.containers) proxies.push_back(&service);
-    }
+  for (const model::Service* proxy : traefiks_for(in)) {
+    const TraefikProviders providers = providers_of(*proxy);
+    if (providers.services && !providers.containers) return {};
+    if (providers.containers) proxies.push_back(proxy);
+  }
   return proxies;
 }
 
