@@ -143,6 +143,28 @@ TEST_CASE("members that may use different roles get advice without lines") {
   CHECK(says(fix_of(spec, "q"), "no change that swarmplan tried"));
 }
 
+std::string members_held_by(const std::string& key) {
+  std::string spec = kZones + "[goals]\napplication = { zone = 1 }\n";
+  for (const int member : {1, 2, 3})
+    spec += fmt::format(
+        "[services.mongo-{0}]\nimage = 'mongo:7'\nreplicas = 1\ncommand = 'mongod --replSet rs'\n"
+        "volumes = ['data-{0}:/data/db']\nwhere = '{1} == m{0}'\nenv.MONGO_INIT_ARBITRATOR_NODES = 'mongo-3'\n",
+        member, key);
+  return spec;
+}
+
+TEST_CASE("members get the labels that they ask for, also if it is not known what they then survive") {
+  const json fix = fix_of(members_held_by("node.labels.db"), "mongo");
+  CHECK(lines_of(fix) ==
+        "[cluster.labels]\n\"db=m1\" = [\"eu-a-worker-1\"]\n\"db=m2\" = [\"eu-b-worker-1\"]\n"
+        "\"db=m3\" = [\"eu-c-worker-1\"]\n");
+  CHECK(says(fix, "it is not known whether mongo survives"));
+}
+
+TEST_CASE("members that are held to hosts which do not exist are told so") {
+  CHECK(says(fix_of(members_held_by("node.hostname"), "mongo"), "first give each member of mongo a node"));
+}
+
 TEST_CASE("the lines keep a stack file deployable, and a proxy on the managers") {
   const std::string etcd =
       "version: '3.4'\nx-shared: &shared {replicas: 3}\nservices:\n"

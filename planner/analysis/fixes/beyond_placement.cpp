@@ -138,8 +138,11 @@ std::string reason_of(const Asked& asked) {
 std::string open_question(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::Cluster& cluster = asked.cluster();
-  if (asked.service && part.members.up == 0 && !cluster.live && nodes_of(asked).empty())
+  const bool lacks_nodes = part.members.up == 0 && !cluster.live && nodes_of(asked).empty();
+  if (asked.service && lacks_nodes)
     return fmt::format("first give {} a node that may run it, because now none of its tasks starts", part.id);
+  if (part.kind == Kind::quorum && part.members.total > 0 && lacks_nodes)
+    return fmt::format("first give each member of {} a node that may run it, because now none of them starts", part.id);
   const bool labels_guessed = !cluster.has_layout() || cluster.topology.labels_unknown;
   if (asked.service && labels_guessed && asked.cause == Cause::pinned && !part.service.data.storage.empty())
     return fmt::format(

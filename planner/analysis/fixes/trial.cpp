@@ -82,8 +82,9 @@ VerdictSummary summary_of(const Judged& judged) {
   for (const application::Part* part : verdict.stopped) {
     const auto found = summary.parts.find(id_of(*part));
     const bool lacks_nodes = part->basis.coverage == application::Coverage::idle && !part->hindered();
-    if (!lacks_nodes || found == summary.parts.end() || !found->second.own.empty()) continue;
+    if (!lacks_nodes || found == summary.parts.end()) continue;
     found->second.stops.insert("one node");
+    if (!found->second.own.empty()) continue;  // it misses a goal
     found->second.own.insert("one node");
     summary.idle.insert(found->first);
   }
