@@ -34,7 +34,7 @@ start_swarm() {
 }
 
 # deploy_files FILE...
-deploy_files() { run 0 ask stack deploy --resolve-image never "${@/#/--compose-file=}" shop; }
+deploy_files() { engine_change "$witness" stack deploy --resolve-image never "${@/#/--compose-file=}" shop || fail "deploy of $*"; }
 
 # block HEADING NUMBER: prints that block of commands of OPERATIONS.md.
 block() {
