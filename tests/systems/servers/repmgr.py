@@ -9,6 +9,7 @@ from .postgres import AS_POSTGRES, PATH, Postgres
 CREATE = """initdb --no-sync -U postgres -A trust
 echo "listen_addresses = '*'
 shared_preload_libraries = 'repmgr'
+wal_keep_size = '256MB'  # the clone of one standby must not remove what another still needs
 unix_socket_directories = '/mnt'
 dynamic_shared_memory_type = mmap" >>$PGDATA/postgresql.conf
 printf 'host %s all 10.0.0.0/24 trust\\n' all replication >>$PGDATA/pg_hba.conf
