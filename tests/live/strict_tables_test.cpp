@@ -107,6 +107,23 @@ TEST_CASE_FIXTURE(Files, "tasks and services are read by their headings, or refu
   CHECK(has(lint(given_up + "ccccccccccc1 web replicated 1/1 x:1\n").out, "no findings"));
 }
 
+TEST_CASE_FIXTURE(Files, "a row that is cut inside its id does not pass for the end of the ports above it") {
+  const std::string services =
+      "ID             NAME   MODE         REPLICAS   IMAGE   PORTS\n"
+      "ccccccccccc1   web    replicated   2/2        x:1     *:80->80/tcp, *:53->53/";
+  const std::string tasks =
+      "ID             NAME    IMAGE   NODE   DESIRED STATE   CURRENT STATE         ERROR   PORTS\n"
+      "bbbbbbbbbbb1   web.1   x:1     m1     Running         Running 2 hours ago           *:80->80/tcp,*:53->53/";
+  for (const std::string& table : {services, tasks}) {
+    INFO(table);
+    CHECK(has(ask({"report"}, {kUp, table + "udp\n32bct09\n"}).err, "b: skipped line 3 "));
+    for (const char* end : {"udp\n", "sctp\n", "u\ndp\n", "ud\n"}) {
+      const Outcome outcome = ask({"report"}, {kUp, table + end});
+      CHECK_MESSAGE((outcome.code == 0 && outcome.err.empty()), end, outcome.err);
+    }
+  }
+}
+
 TEST_CASE_FIXTURE(Files, "the newer description of a node counts, or the conflict is reported") {
   const std::string two = inspected(1, false, 5) + inspected(2, false, 6);
   const std::string monday = two + inspected(3, false, 7), tuesday = two + inspected(3, true, 9);

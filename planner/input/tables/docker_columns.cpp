@@ -40,11 +40,21 @@ bool is_count(const Word& word) {
 
 bool is_port(const Word& word) { return word.raw.starts_with("*:") || word.text.find("->") != std::string::npos; }
 
+/// A window may cut the protocol short. If more follows it, the next line was joined to a row that had ended.
+bool is_port_alone(const Word& word) {
+  const std::size_t slash = word.text.rfind('/');
+  if (slash == std::string::npos) return is_port(word);
+  const std::string rest = text::lower_case(word.text.substr(slash + 1));
+  const std::string protocol = rest.substr(0, rest.find(','));
+  return is_port(word) && std::ranges::any_of(Vocabulary{"tcp", "udp", "sctp"},
+                                              [&](std::string_view known) { return known.starts_with(protocol); });
+}
+
 bool holds_name(Words cell) { return cell.size() == 1 && !has_any_of(cell[0], ":/=\"<>*"); }
 bool holds_id(Words cell) { return holds_name(cell) && !is_state_word(cell[0]); }
 bool holds_task_name(Words cell) { return holds_name(cell) && has_any_of(cell[0], "."); }
 bool holds_image(Words cell) { return cell.size() == 1 && !is_port(cell[0]) && !is_state_word(cell[0]); }
-bool holds_ports(Words cell) { return std::ranges::all_of(cell, is_port); }
+bool holds_ports(Words cell) { return std::ranges::all_of(cell, is_port_alone); }
 bool holds_no_state(Words cell) { return std::ranges::none_of(cell, is_state_word); }
 bool holds_nothing(Words /*cell*/) { return false; }
 bool holds_availability(Words cell) { return cell.size() == 1 && is_one_of(cell[0], {"Active", "Pause", "Drain"}); }
