@@ -1,11 +1,13 @@
-# Toolchain: compiles for arm64 on amd64 with Debian's cross compiler. The headers are the system's own; the C
-# libraries come from release/arm64_libraries.
+# Toolchain: compiles for arm64 on amd64 with Debian's cross compiler. The C libraries come from
+# release/arm64_libraries, as does gmp.h, which differs between architectures. All other headers are the system's own.
 set(CMAKE_SYSTEM_NAME Linux)
 set(CMAKE_SYSTEM_PROCESSOR aarch64)
 set(CMAKE_CXX_COMPILER aarch64-linux-gnu-g++)
 set(CMAKE_PREFIX_PATH /usr/lib/x86_64-linux-gnu/cmake)
+cmake_path(SET arm64_usr NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../build/arm64/usr)
+set(CMAKE_CXX_STANDARD_INCLUDE_DIRECTORIES ${arm64_usr}/include/aarch64-linux-gnu)
 foreach(library yaml nettle hogweed gmp)
   string(TOUPPER "${library}" name)
   string(REPLACE YAML LIBYAML name ${name})
-  set(${name}_LIBRARY ${CMAKE_CURRENT_LIST_DIR}/../build/arm64/usr/lib/aarch64-linux-gnu/lib${library}.a CACHE FILEPATH "")
+  set(${name}_LIBRARY ${arm64_usr}/lib/aarch64-linux-gnu/lib${library}.a CACHE FILEPATH "")
 endforeach()
