@@ -117,7 +117,7 @@ TEST_CASE_FIXTURE(Files, "a row that is cut inside its id does not pass for the 
   for (const std::string& table : {services, tasks}) {
     INFO(table);
     CHECK(has(ask({"report"}, {kUp, table + "udp\n32bct09\n"}).err, "b: skipped line 3 "));
-    for (const char* end : {"udp\n", "sctp\n", "u\ndp\n", "ud\n"}) {
+    for (const char* end : {"udp\n", "sctp\n", "u\ndp\n", "ud\n", "$\n", "ud$\n", "udp^M\n", "udp;\n", "udp</pre>\n"}) {
       const Outcome outcome = ask({"report"}, {kUp, table + end});
       CHECK_MESSAGE((outcome.code == 0 && outcome.err.empty()), end, outcome.err);
     }

@@ -40,12 +40,12 @@ bool is_count(const Word& word) {
 
 bool is_port(const Word& word) { return word.raw.starts_with("*:") || word.text.find("->") != std::string::npos; }
 
-/// A window may cut the protocol short. If more follows it, the next line was joined to a row that had ended.
+/// A window may cut the protocol short. Other letters or digits are from a line that was wrongly joined to the row.
 bool is_port_alone(const Word& word) {
-  const std::size_t slash = word.text.rfind('/');
+  const std::size_t slash = word.text.find('/', word.text.rfind("->"));
   if (slash == std::string::npos) return is_port(word);
   const std::string rest = text::lower_case(word.text.substr(slash + 1));
-  const std::string protocol = rest.substr(0, rest.find(','));
+  const std::string protocol(rest.begin(), std::ranges::find_if_not(rest, text::is_ascii_alnum));
   return is_port(word) && std::ranges::any_of(Vocabulary{"tcp", "udp", "sctp"},
                                               [&](std::string_view known) { return known.starts_with(protocol); });
 }
