@@ -118,14 +118,15 @@ enum class Cause {
   attempts,     // its restart attempts may be used up on nodes that Swarm has not yet found dead
   volume,       // its task on a dead node keeps the cluster volume
   // Only of State::unknown.
-  not_checked,  // PartBasis::not_checked says why
-  place,        // it depends on something whose place is not known
-  cluster,      // it may be a cluster of an unknown system
-  storage,      // it is not known which nodes reach its data
-  placement,    // the input does not show its constraints or mounts
-  addresses,    // an overlay network may have no address for a new task
-  limit,        // there are too many losses to try them all
-  settings,     // its settings or labels may keep it from working as its system should
+  not_checked,    // PartBasis::not_checked says why
+  place,          // it depends on something whose place is not known
+  cluster,        // it may be a cluster of an unknown system
+  storage,        // it is not known which nodes reach its data
+  placement,      // the input does not show its constraints or mounts
+  addresses,      // an overlay network may have no address for a new task
+  limit,          // there are too many losses to try them all
+  settings,       // its settings or labels may keep it from working as its system should
+  empty_primary,  // its primary may come back empty, and its replicas would copy that
 };
 
 /// Which of two parts that the same loss stops matters more, the first one first.
@@ -183,10 +184,12 @@ struct PartService {
 /// Indices in Application::parts, sorted. They name a quorum in place of its members, and also a member that is the
 /// only one named.
 struct PartDependencies {
-  std::vector<std::size_t> uses;      // it cannot work without these, unless they are optional
-  std::vector<std::size_t> routes;    // of a proxy: it passes requests to these, and works without them
-  std::vector<std::size_t> includes;  // of the entry: the proxies, or else the services that publish ports
-  std::vector<std::size_t> supplies;  // of a registry: the services whose images come from it
+  std::vector<std::size_t> uses;       // it cannot work without these, unless they are optional
+  std::vector<std::size_t> routes;     // of a proxy: it passes requests to these, and works without them
+  std::vector<std::size_t> includes;   // of the entry: the proxies, or else the services that publish ports
+  std::vector<std::size_t> supplies;   // of a registry: the services whose images come from it
+  std::vector<std::size_t> replicas;   // of a primary: the services that copy it, and that nothing promotes
+  std::optional<std::size_t> primary;  // of such a replica
 };
 
 /// The loss of any one of these stops the part until it is back. Both lists are sorted.

@@ -1,5 +1,7 @@
 #include "planner/analysis/application/conditions.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <tuple>
@@ -17,10 +19,29 @@ std::vector<model::Condition> conditions_of(const Part& part) {
   });
   if (!part.service.data.storage.empty() && !judged)
     conditions.push_back({"the storage behind {} outlives the loss", part.service.data.storage});
+  if (!part.service.data.condition.empty()) conditions.push_back({part.service.data.condition});
   return conditions;
 }
 
+/// Real nodes can be lost in any number, and the judge does not know which of them have the labels.
+model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) {
+  const std::string labels = text::join(asked.labels, " and ");
+  if (asked.nodes == 1) return {"you have labelled nodes with {}", {labels}};
+  return {fmt::format("at least {} nodes have the label{} {}{}", asked.nodes, asked.labels.size() == 1 ? "" : "s",
+                      labels, has_layout && !asked.pins ? ", and the loss spares one of them" : "")};
+}
+
 }  // namespace
+
+void add_label_conditions(const model::Cluster& cluster, Application& application) {
+  if (!cluster.as_written) return;
+  std::map<std::string_view, const model::AskedLabels*> by_service;
+  for (const model::AskedLabels& asked : cluster.as_written->labels)
+    for (const std::string& service : asked.services) by_service.emplace(service, &asked);
+  for (Part& part : application.parts)
+    if (const auto asked = by_service.find(part.id); part.kind == Kind::service && asked != by_service.end())
+      part.basis.conditions.push_back(condition_on(*asked->second, cluster.has_layout()));
+}
 
 std::set<std::size_t> required_quorums(const Application& application) {
   std::set<std::size_t> quorums;
@@ -51,6 +72,10 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   for (const Part& part : application.parts)
     if (counts_for_verdict(part, quorums) || (on_hosts && part.kind == Kind::service))
       for (const model::Condition& condition : conditions_of(part)) add(part.id, condition);
+  // The address of a store is often in a file or a secret, so its users may not be known.
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].optional == model::Optional::off && cluster.roles[i].store)
+      add("", {"the application needs nothing from {}, with 0 replicas", {cluster.services[i].name}});
   if (cluster.as_written)
     for (const std::string& clause : cluster.as_written->conditions) add("", {clause});
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });

@@ -22,6 +22,9 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
 std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Application& application,
                                   const std::optional<HeartbeatRisk>& risk);
 
+/// Gives each service the condition that nodes have the labels which it asks for, if the input does not show them.
+void add_label_conditions(const model::Cluster& cluster, Application& application);
+
 /// "every node has ./kiosk.conf"
 std::string clause_of(const model::Condition& condition);
 

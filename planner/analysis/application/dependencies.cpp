@@ -107,6 +107,11 @@ void PartLinker::add_named(const std::vector<std::string>& names, std::vector<st
 void PartLinker::add_edges() {
   for (std::size_t i = 0; i < parts_.size(); ++i) {
     if (roles_[i] == nullptr) continue;
+    for (const std::string& name : roles_[i]->replicas)
+      if (const auto replica = services_.find(name); replica != services_.end()) {
+        parts_[i].dependencies.replicas.push_back(replica->second);
+        parts_[replica->second].dependencies.primary = i;
+      }
     for (const std::size_t part : {i, standing_for(i)}) {
       add_named(roles_[i]->uses, parts_[part].dependencies.uses);
       add_named(roles_[i]->routes, parts_[part].dependencies.routes);

@@ -9,6 +9,7 @@
 #include <tuple>
 #include <unordered_map>
 
+#include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/dependencies.hpp"
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/outside_parts.hpp"
@@ -35,7 +36,8 @@ class PartFinder {
     for (std::size_t i = 0; i < stack.services.size(); ++i) deployed_[stack.services[i].declared_name()].push_back(i);
     for (std::size_t i = 0; i < cluster.roles.size(); ++i)
       if (cluster.roles[i].sealed != model::Sealed::no) sealed_[cluster.services[i].name] = cluster.roles[i].sealed;
-    for (const model::ServiceRole& role : cluster.roles) used_.insert(role.uses.begin(), role.uses.end());
+    for (const model::ServiceRole& role : cluster.roles)
+      if (role.optional != model::Optional::off) used_.insert(role.uses.begin(), role.uses.end());
 
     if (stackfile::EligibleNodes* nodes = tasks_.nodes()) addresses_ = capacity::address_risks(cluster, stack, *nodes);
   }
@@ -296,7 +298,7 @@ void PartFinder::add_quorum(std::size_t index) {
 void PartFinder::add_scaled_to_zero(const model::Service& declared) {
   const std::size_t number = at(&declared - cluster_.services.data());
   const model::Optional optional = cluster_.roles.empty() ? model::Optional::no : cluster_.roles[number].optional;
-  if (optional == model::Optional::declared || quorum_of_.contains(declared.name)) return;
+  if (optional >= model::Optional::off || quorum_of_.contains(declared.name)) return;
   if (optional != model::Optional::no && !used_.contains(declared.name)) return;
   const std::string_view declaration =
       cluster_.live || cluster_.as_written ? "the label swarmplan.optional=true" : "`optional = true`";
@@ -366,6 +368,8 @@ Application find_parts(const model::Cluster& cluster, const stackfile::Stack& st
   index_domains(cluster, application);
   link_parts(cluster, application);
   for (Part& part : application.parts) need_separate_data(cluster, application, part);
+  doubt_empty_primaries(cluster, application);
+  add_label_conditions(cluster, application);
   return application;
 }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "planner/analysis/application/member_hosts.hpp"
+#include "planner/analysis/application/part_data.hpp"
 #include "planner/base/catalogue/database_engines.hpp"
 
 namespace planner::application {
@@ -44,6 +45,14 @@ DataLost lost_of_service(const Part& part, const Outcome& outcome, DataLost of_v
   return part.importance == Importance::cache && outcome.left < part.members.up ? DataLost::recent : DataLost::none;
 }
 
+/// The replicas of Redis follow a primary that comes back empty. Those of a database stop instead, and keep their data.
+bool keeps_a_replica(const Application& application, const Part& primary, const HostLoss& loss) {
+  if (primary.importance == Importance::cache && may_start_empty(primary)) return false;
+  return std::ranges::any_of(primary.dependencies.replicas, [&](std::size_t replica) {
+    return outcome_of(application, application.parts[replica], loss).left > 0;
+  });
+}
+
 /// For members that keep each piece of the data on only some of them.
 DataLost lost_of_pieces(const model::DataQuorum& quorum, const Part& part, int left) {
   if (left < part.members.needs) return quorum.copies == 1 ? DataLost::all : DataLost::unknown;
@@ -63,7 +72,7 @@ int holders_left(const Application& application, const model::DataQuorum& quorum
 DataLost lost_of_quorum(const model::DataQuorum& quorum, const Part& part, int left) {
   const int taken = part.members.up - left;
   if (taken == 0) return DataLost::none;
-  if (left == 0) return DataLost::all;
+  if (left == 0 || (part.doubts.if_lost && part.doubts.if_lost->cause == Cause::empty_primary)) return DataLost::all;
   if (part.doubts.if_lost) return DataLost::unknown;
   if (quorum.copies > 0) return lost_of_pieces(quorum, part, left);
   switch (quorum.replication) {
@@ -94,6 +103,10 @@ std::vector<HostLoss> worst_machines(const Application& application, const Part&
   std::vector<std::pair<HostIndex, int>> holders = most_on_hosts(application, part);
   std::erase_if(holders, [&](const auto& holder) { return !application.hosts[holder.first].machine; });
   if (!holders.empty()) add(std::ranges::max(holders, {}, &std::pair<HostIndex, int>::second).first);
+  if (part.dependencies.replicas.empty()) return losses;
+  // Only a machine that may have the first replica too can take all copies.
+  for (const auto& [host, tasks] : most_on_hosts(application, application.parts[part.dependencies.replicas.front()]))
+    if (application.hosts[host].machine) add(host);
   return losses;
 }
 
@@ -105,7 +118,7 @@ std::string_view name_of(DataLost lost) {
 }
 
 bool has_data(const model::Cluster& cluster, const Part& part) {
-  if (!part.checked() || part.is_member()) return false;
+  if (!part.checked() || part.is_member() || part.dependencies.primary) return false;
   if (part.kind == Kind::quorum) return cluster.quorums[*part.quorum].replication != Replication::no_data;
   if (part.kind == Kind::database || part.kind == Kind::storage || part.service.data.reach != Reach::none) return true;
   return part.keeps_data_in_memory();
@@ -119,6 +132,7 @@ DataLost data_lost(const model::Cluster& cluster, const Application& application
 
   const DataLost of_volumes =
       lost_of_volumes(cluster.topology, application, part, gone, part.members.up - outcome.left);
+  if (of_volumes == DataLost::all && keeps_a_replica(application, part, gone)) return DataLost::recent;
   if (part.kind == Kind::service) return lost_of_service(part, outcome, of_volumes);
 
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];

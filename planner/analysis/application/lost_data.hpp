@@ -20,7 +20,7 @@ enum class DataLost {
 /// As in JSON: "recent".
 std::string_view name_of(DataLost lost);
 
-/// False for the members of a quorum, which stands for them.
+/// False for the members of a quorum and for the replicas of a primary. The quorum or the primary stands for them.
 bool has_data(const model::Cluster& cluster, const Part& part);
 
 /// With the worst placement. The part must have data.

@@ -1,6 +1,9 @@
 #include "planner/analysis/application/part_data.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "planner/analysis/application/member_hosts.hpp"
@@ -65,6 +68,31 @@ void need_separate_data(const model::Cluster& cluster, const Application& applic
   part.service.separate_data = most_on_hosts(application, part).size() > 1;
   part.members.needs = part.members.up;
   part.service.restart_blocker = RestartBlocker::data;
+}
+
+bool may_start_empty(const Part& part) { return part.service.restarts_empty || part.keeps_data_in_memory(); }
+
+void doubt_empty_primaries(const model::Cluster& cluster, Application& application) {
+  std::set<std::string_view> empty;
+  for (const Part& part : application.parts)
+    if (part.is_member() && may_start_empty(part)) empty.insert(part.id);
+  for (Part& part : application.parts) {
+    if (part.kind != Kind::quorum) continue;
+    const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
+    const auto primary =
+        std::ranges::find_if(quorum.first_primaries, [&](const std::string& name) { return empty.contains(name); });
+    if (primary == quorum.first_primaries.end()) continue;
+    if (quorum.failover_wait_shown)
+      part.doubts.if_lost = {Cause::empty_primary,
+                             fmt::format("Swarm may restart the primary {} without its data before Sentinel promotes a "
+                                         "replica. The replicas then copy the empty server, and all data is gone",
+                                         *primary)};
+    else
+      part.basis.conditions.push_back(
+          {"down-after-milliseconds of Sentinel is at most 5000, because otherwise {} may "
+           "come back empty and wipe its replicas",
+           {*primary}});
+  }
 }
 
 void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks) {

@@ -17,6 +17,12 @@ bool may_leave_data(const Part& part);
 /// Part::required must be final.
 void need_separate_data(const model::Cluster& cluster, const Application& application, Part& part);
 
+/// True if a new task of the service may start without the data of the old one.
+bool may_start_empty(const Part& part);
+
+/// Promises nothing for a cluster whose primary may come back empty before a replica is promoted.
+void doubt_empty_primaries(const model::Cluster& cluster, Application& application);
+
 /// The tasks that share a cluster volume which only one node may use are all on that node.
 void add_held_volume(const std::optional<stackfile::HeldVolume>& volume, Tasks& tasks);
 

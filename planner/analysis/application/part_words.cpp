@@ -38,6 +38,7 @@ std::string why_a_quorum_stops(const PartOutcome& hit, std::string_view where) {
 
 std::string why_data_is_missing(const Part& part) {
   if (part.basis.hazard && part.basis.hazard->harm == model::Harm::comeback) return part.basis.hazard->why;
+  if (!part.service.data.missing_mount.empty()) return part.service.data.what + ", so each new task starts empty";
   if (part.service.data.unmounted)
     return part.service.data.what + ", and without a named volume each new task starts empty";
   if (part.service.separate_data)

@@ -7,6 +7,7 @@
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/shell_word.hpp"
+#include "planner/base/text/wording.hpp"
 
 namespace planner::application {
 namespace {
@@ -93,6 +94,10 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
             "counts with your number",
             part.id);
       return fmt::format("correct the settings of {}; swarmplan lint names those that it can see", part.id);
+    case Cause::empty_primary:
+      return fmt::format(
+          "give {} a named volume, and pin it to the node that has that volume, so that it never starts empty",
+          text::enumerate(cluster.quorums[*part.quorum].first_primaries));
     case Cause::addresses: return "give the network a larger subnet, or divide its services among several networks";
     case Cause::room: return fmt::format("add nodes that may run {}, or lower the reservations", part.id);
     case Cause::partition: return "add a link, so that the members and the managers stay on the same side";

@@ -56,6 +56,9 @@ TaskGroups::TaskGroups(const model::Cluster& cluster, const stackfile::Stack& st
       std::ranges::all_of(stack.services, &model::Service::placeholder))
     return;
   nodes_.emplace(cluster.topology);
+  if (cluster.as_written)
+    for (const model::AskedLabels& asked : cluster.as_written->labels)
+      if (!asked.pins) unpinned_.insert(asked.services.begin(), asked.services.end());
   for (HostIndex host(cluster.topology.nodes.size()); application.hosts.has(host); ++host)
     if (const auto pool = application.hosts[host].pool) first_of_pool_.emplace(*pool, host);
   std::vector<Demand> demands;
@@ -263,6 +266,7 @@ Tasks TaskGroups::of(std::size_t service, bool votes) {
               usable.may_grow,
               placed.eligible.unseen};
   tasks.seen = is_seen(service);
+  if (!tasks.seen && unpinned_.contains(spec.name)) tasks.unseen_labels.clear();  // a condition stands for them
   Group& group = tasks.group;
   if (spec.restart) group.attempts = model::bounded(spec.restart->max_attempts.value_or(0));
   group.waits = restart_waits_of(spec, cluster_.engines);

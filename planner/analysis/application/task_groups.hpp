@@ -91,6 +91,7 @@ class TaskGroups {
   std::optional<Crowding> crowding_;
   std::vector<std::vector<HostIndex>> seen_;  // by service: the nodes of its tasks that are up
   std::map<std::size_t, int> restarts_;       // by service: the fewest restarts that one of those tasks has used
+  std::set<std::string_view> unpinned_;       // services that may move among the nodes with their unseen labels
   std::optional<SetIndex> service_hosts_;     // of a decentralized plan
 };
 

@@ -24,6 +24,14 @@ std::string on_store(const Asked& asked, Fix& fix) {
   const application::Part& part = asked.part;
   fix.replacement = replacement_of_store(asked.cluster(), asked.index, *asked.service,
                                          part.importance == application::Importance::database);
+  std::vector<std::string> replicas;
+  for (const std::size_t replica : part.dependencies.replicas)
+    replicas.push_back(asked.now.application.parts[replica].id);
+  if (!replicas.empty())
+    return fmt::format(
+        "nothing promotes {}, so after the loss of {} a person must do that, and give the clients the new address. The "
+        "application stays up only with an automatic failover in place of these services",
+        text::join(replicas, " or "), part.id);
   if (part.importance != application::Importance::cache)
     return fmt::format("to keep the application up, {} needs standbys", part.id);
   return fmt::format(
@@ -42,9 +50,9 @@ std::string on_data(const Asked& asked, Fix& fix) {
         "keep the images in a registry outside the Swarm. Until then, pull them on every node after each deploy, and "
         "declare {} optional if the application needs nothing else from it",
         part.id);
-  const std::string volume = part.service.data.unmounted && (part.service.held || part.members.total > 1)
-                                 ? fmt::format("give {} a named volume for its data", part.id)
-                                 : "";
+  if (!part.service.data.missing_mount.empty() && part.service.data.staying.empty()) return volume_words(part);
+  const bool lacks_volume = part.service.data.unmounted && (part.service.held || part.members.total > 1);
+  const std::string volume = lacks_volume ? volume_words(part) : "";
   if (part.service.store && part.members.total > 1)
     return then(
         fmt::format("the tasks of {0} are different databases. Run one replica of {0}, on the node that has the data",
@@ -73,6 +81,9 @@ std::string on_held_volume(const Asked& asked, const stackfile::HeldVolume& volu
 std::string on_members(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::DataQuorum& quorum = asked.cluster().quorums[*part.quorum];
+  if (quorum.separate)
+    return "it is declared as a quorum, but its servers know nothing of each other. Give them the settings that form a "
+           "cluster, as the manual of their image describes. Or run one server, and remove the declaration";
   if (!part.members.needs_all.empty() && part.members.total == 1 && (quorum.has_primary || quorum.tolerates))
     return fmt::format("{}. Run a second member with the same role and a copy of the data on another node",
                        part.members.needs_all);
@@ -200,6 +211,12 @@ std::string shared_storage_words(const model::Cluster& cluster, const std::vecto
       "a replicated bucket or a file server outside these nodes. If that data may be lost, say so with {}. "
       "Either way, the service must then not be held to one node",
       text::enumerate(services), how_to_declare(cluster, "disposable"));
+}
+
+std::string volume_words(const application::Part& part) {
+  const std::string& path = part.service.data.missing_mount;
+  if (path.empty()) return fmt::format("give {} a named volume for its data", part.id);
+  return fmt::format("save the data of {} if it runs, and mount its volume at {}", part.id, path);
 }
 
 void say_what_is_left(const Asked& asked, Fix& fix) {

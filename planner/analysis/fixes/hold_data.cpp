@@ -42,6 +42,7 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
   if (!asked.service || !part.service.restarts_empty || part.service.held || part.members.total != 1 ||
       part.is_member() || (part.service.data.staying.empty() && !part.service.data.unmounted && part.basis.hazard))
     return false;
+  if (!part.service.data.missing_mount.empty() && part.service.data.staying.empty()) return false;  // it is shared
   const model::Service& service = asked.cluster().services[*asked.service];
   const std::optional<model::NodeIndex> node = node_with_data(asked);
   if (!node || service.per_zone) return false;
@@ -70,8 +71,7 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
                                             text::enumerate(readers)));
   if (part.service.data.unmounted)
     fix.words =
-        fmt::format("give {} a named volume for its data, because each new task starts empty without one. Then {}",
-                    part.id, fix.words);
+        fmt::format("{}, because each new task starts empty without that. Then {}", volume_words(part), fix.words);
   fix.only_holds = readers.empty() && !part.service.data.unmounted;
   return true;
 }

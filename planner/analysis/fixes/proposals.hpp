@@ -91,4 +91,7 @@ bool may_need_manager(const Asked& asked, const model::Service& service);
 /// True if the service shows that it is meant to keep running.
 bool keeps_running(const Asked& asked);
 
+/// The advice for a service whose data is in no volume that outlives its task.
+std::string volume_words(const application::Part& part);
+
 }  // namespace planner::fixes

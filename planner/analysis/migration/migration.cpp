@@ -70,7 +70,8 @@ class StepList {
   int disturbance(std::size_t host) const {
     if (!result_.all.machines[host].spare) return 0;
     const Effect effect = workload_.effect(host, with_role(host, true));
-    if (!effect.stopped.empty()) return effect.data.empty() && !effect.stops_a_part() ? 2 : kHarmful;
+    if (effect.harms_a_part() || !effect.data.empty()) return kHarmful;
+    if (!effect.stopped.empty()) return 2;
     const Host& named = hosts()[host];
     const model::Topology& topology = (named.to ? to_ : from_).cluster.topology;
     return model::role_of(topology, named.to ? *named.to : *named.from) == model::Role::loadbalancer ? 1 : 0;
@@ -128,7 +129,7 @@ class StepList {
     if (hosts()[host].down || joined.availability != model::Availability::drain)
       label.availability = joined.availability;
     add({.action = Action::join, .host = host}, workload_.state(host));
-    add(std::move(label), std::move(joined));
+    add_if_safe(std::move(label), std::move(joined));
     joined_.insert(host);
   }
 
@@ -166,14 +167,14 @@ class StepList {
     auto [step, next] = relabelling(host);
     if (!changes_node(step)) return true;
     if (step.availability == model::Availability::drain || !workload_.effect(host, next).stopped.empty()) return false;
-    add(std::move(step), std::move(next));
+    add_if_safe(std::move(step), std::move(next));
     return true;
   }
 
   /// Returns false if the step is held back.
   bool add_if_safe(MigrationStep step, NodeState next) {
     Effect effect = workload_.effect(step.host, next);
-    const bool safe = !effect.stops_a_part();
+    const bool safe = !effect.harms_a_part();
     if (safe)
       add(std::move(step), std::move(next));
     else
@@ -217,7 +218,7 @@ Migration plan_migration(const Side& from, const Side& to) {
   Migration all = StepList(from, to, {}).finish();
   std::vector<HeldBack> unsafe;
   for (const MigrationStep& step : all.steps)
-    if (step.changes_role() && step.effect.stops_a_part()) unsafe.push_back({step.host, step.action, step.effect});
+    if (step.changes_role() && step.effect.harms_a_part()) unsafe.push_back({step.host, step.action, step.effect});
   return unsafe.empty() ? std::move(all) : StepList(from, to, std::move(unsafe)).finish();
 }
 

@@ -44,7 +44,7 @@ struct MigrationStep {
   bool changes_role() const { return action == Action::promote || action == Action::demote; }
 };
 
-/// A node that is left as it is, because the change would stop a service or a data quorum.
+/// A node that is left as it is, because the change would stop a service or a data quorum, or let pinned data move.
 struct HeldBack {
   std::size_t host = 0;
   Action action = Action::drain;

@@ -9,6 +9,7 @@
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/application/part_data.hpp"
 #include "planner/analysis/application/part_words.hpp"
+#include "planner/input/stackfile/placement_constraints.hpp"
 
 namespace planner::migration {
 namespace {
@@ -26,6 +27,13 @@ bool has_tasks(const model::Service& service) {
 
 bool allows(const std::vector<docker::Constraint>& constraints, const NodeState& node) {
   return node.availability != model::Availability::drain && docker::may_run(node.attributes, constraints);
+}
+
+/// A node that met the constraints before may have the data, even if it was drained or down.
+bool opens(const std::vector<docker::Constraint>& constraints, const NodeState& before, const NodeState& next,
+           const Host& host) {
+  return allows(constraints, next) && !allows(constraints, before) &&
+         (!host.from || !docker::may_run(before.attributes, constraints));
 }
 
 /// True if no task that starts on another node takes the place of one that stops.
@@ -186,6 +194,25 @@ void Workload::add_service(const Running& running, std::size_t host, Effect& eff
   add_hit(hit, stackfile::deployed_name(base_.stack.name, part.id), effect);
 }
 
+/// The service may then run on one more node. If it is on one node only by chance, its owner has not pinned it.
+void Workload::add_new_place(const Running& running, Effect& effect) const {
+  const Part& part = start_.parts[running.part];
+  if (&base_ != &from_ || !part.service.held || part.service.restarts_empty || running.service->listed ||
+      !application::may_leave_data(part))
+    return;
+  const bool pinned = std::ranges::any_of(running.service->constraints, stackfile::picks_nodes);
+  if (pinned && part.members.up > 0 && part.optional != model::Optional::declared)
+    effect.unpinned.push_back(running.name);
+  else
+    effect.cautions.push_back(fmt::format("{} may then start on this node without its data", running.name));
+}
+
+void Workload::add_quorums_of_host(std::size_t host, Effect& effect) const {
+  for (const model::DataQuorum& quorum : from_.cluster.quorums)
+    if (std::ranges::count(quorum.members, hosts_[host].from, &model::OutsideMember::node) > 0)
+      effect.quorums.push_back(quorum.id);
+}
+
 /// A target without load balancers wants no entry. The proxies are parts of their own.
 void Workload::add_entry(std::size_t host, Effect& effect) const {
   if (model::count_roles(to_.cluster.topology).loadbalancer == 0) return;
@@ -228,13 +255,16 @@ void Workload::add_storage_users(std::size_t host, Effect& effect) const {
 
 Effect Workload::effect(std::size_t host, const NodeState& next) const {
   Effect effect;
-  for (const Running& running : services_)
+  for (const Running& running : services_) {
     if (stops(running, host, next)) add_service(running, host, effect);
+    if (opens(running.constraints, nodes_[host], next, hosts_[host])) add_new_place(running, effect);
+  }
   if (next.availability != model::Availability::drain) return effect;
   if (nodes_[host].availability != model::Availability::drain) add_entry(host, effect);
   if (hosts_[host].to || hosts_[host].down || next.attributes.role != nodes_[host].attributes.role) return effect;
   add_waiting_data(host, effect);  // the host leaves next
   add_storage_users(host, effect);
+  add_quorums_of_host(host, effect);
   return effect;
 }
 
@@ -270,9 +300,11 @@ failure::ApprovedState Workload::approved() const {
     service.mounts.reset();
     service.interchangeable = service.updatable = service.starts_first = false;
   }
-  for (failure::ApprovedQuorum& quorum : state.quorums)  // no step stops a host
+  // A step that takes the host of a member is held back, so these members always stay.
+  for (failure::ApprovedQuorum& quorum : state.quorums)
     quorum.keep -=
         static_cast<int>(std::erase_if(quorum.members, [](const auto& member) { return member.service.empty(); }));
+  std::erase_if(state.quorums, [](const failure::ApprovedQuorum& quorum) { return quorum.members.empty(); });
   return state;
 }
 

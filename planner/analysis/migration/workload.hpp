@@ -28,9 +28,12 @@ struct Effect {
   std::vector<std::string> stops = {};     // other needed parts that stop or may stop, each as a clause
   std::vector<std::string> cautions = {};  // optional parts that stop, and parts of which it is not known; the same
   std::vector<std::string> sealed = {};    // of `stopped`: their last task may stop, and a new one may stay sealed
+  std::vector<std::string> unpinned = {};  // pinned services that could then start on this node, without their data
+  std::vector<std::string> quorums = {};   // declared quorums that have a member on this machine, which leaves
   bool may_be_spared = false;              // a part stops only with some placements
 
-  bool stops_a_part() const { return !stranded.empty() || !stops.empty(); }
+  /// The step is held back.
+  bool harms_a_part() const { return !stranded.empty() || !stops.empty() || !unpinned.empty() || !quorums.empty(); }
 };
 
 class Workload {
@@ -65,6 +68,8 @@ class Workload {
   application::HostRuns runs_of(std::size_t host) const;
   application::PartOutcome hit_on(std::size_t part, std::size_t host) const;
   void add_service(const Running& running, std::size_t host, Effect& effect) const;
+  void add_new_place(const Running& running, Effect& effect) const;
+  void add_quorums_of_host(std::size_t host, Effect& effect) const;
   void add_entry(std::size_t host, Effect& effect) const;
   void add_waiting_data(std::size_t host, Effect& effect) const;
   void add_storage_users(std::size_t host, Effect& effect) const;

@@ -127,4 +127,17 @@ bool holds_no_data(std::string_view source, std::string_view target) {
   return is_system_path(source) || lies_under(source, "/var/log") || is_file || source.ends_with(".sock");
 }
 
+bool is_on_every_host(std::string_view path) {
+  constexpr std::string_view kTrees[] = {"/usr/share/zoneinfo", "/boot/",    "/dev/",
+                                         "/lib/modules/",       "/proc/",    "/run/",
+                                         "/var/lib/docker/",    "/var/run/", "/sys/"};
+  constexpr std::string_view kPaths =
+      " / /boot /dev /etc /etc/group /etc/hostname /etc/hosts /etc/localtime /etc/machine-id /etc/os-release "
+      "/etc/passwd /etc/resolv.conf /etc/ssl/certs /etc/timezone /home /lib/modules /media /mnt /opt /proc /root /run "
+      "/srv /sys /tmp /usr /var /var/lib /var/lib/docker /var/log /var/run /var/tmp ";
+  if (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
+  return text::is_listed(path, kPaths) ||
+         std::ranges::any_of(kTrees, [&](std::string_view tree) { return path.starts_with(tree); });
+}
+
 }  // namespace planner::catalogue

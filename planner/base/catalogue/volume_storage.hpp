@@ -22,6 +22,9 @@ bool serves_network_storage(std::string_view image);
 /// True for sockets, single configuration files, system paths and logs. `source` is empty for a volume.
 bool holds_no_data(std::string_view source, std::string_view target);
 
+/// True for a path that every Linux host with Docker has.
+bool is_on_every_host(std::string_view path);
+
 /// True for the path `root` itself, and for all below it.
 bool lies_under(std::string_view path, std::string_view root);
 

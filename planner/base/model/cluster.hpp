@@ -135,6 +135,14 @@ struct Live {
 
 inline constexpr std::string_view kUnknownStack = "STACK";
 
+/// Node labels that constraints ask for, in an input that does not show which nodes have them.
+struct AskedLabels {
+  std::vector<std::string> labels;    // "db=true", "engine.labels.disk=ssd"; a node must have all of them
+  std::vector<std::string> services;  // that ask for them
+  int nodes = 1;                      // that are taken to have them
+  bool pins = true;                   // false: the tasks may move among these nodes, which are at least two
+};
+
 /// Stack files that are judged as they are written, without what a plan would add to them.
 struct AsWritten {
   std::vector<std::string> files;         // as the user named them
@@ -144,6 +152,7 @@ struct AsWritten {
   std::vector<std::string> conditions = {};  // clauses on those of it that may well be otherwise
   std::vector<std::string> stacks = {};      // by file: GivenStack::stack. The services of one are called NAME_service
   std::vector<std::string> hosts = {};       // of the nodes that are made up, those whose names the constraints give
+  std::vector<AskedLabels> labels = {};
 };
 
 struct Cluster {

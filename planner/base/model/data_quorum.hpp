@@ -42,7 +42,7 @@ struct DataQuorum {
   bool suspected = false;
   /// Of a suspected one: only data that stays on the nodes makes it so.
   bool by_data = false;
-  /// Of a suspected one: the tasks of its one service are not a cluster, and each has data that the others lack.
+  /// Its members are not a cluster, and each has data that the others lack. A suspected one then has one service.
   bool separate = false;
 
   // From the description of its system.
@@ -59,6 +59,9 @@ struct DataQuorum {
   int synchronous_standbys = 0;
   std::vector<std::string> arbiters = {};  // of `services`: they vote, and have no copy of the data
   int copies = 0;                          // of the piece of its data that has the fewest; 0: each member has all data
+  /// These services start as the primary, and may be back before a replica is promoted. The replicas then copy them.
+  std::vector<std::string> first_primaries = {};
+  bool failover_wait_shown = true;  // false: a file says how soon a replica is promoted, which may be soon enough
 
   /// How many of so many members are enough, whichever they are.
   int needed_of(int count) const {

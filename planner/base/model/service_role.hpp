@@ -9,6 +9,7 @@ enum class Optional {
   no,
   tool,      // a known dashboard, exporter or log shipper, or an observer; required if a required service uses it
   job,       // it runs once; the same
+  off,       // it has 0 replicas, publishes nothing, and no service uses it
   declared,  // by the user
 };
 
@@ -19,6 +20,7 @@ struct ServiceRole {
   std::vector<std::string> uses = {};      // names of services and quorums, "database", "storage"
   std::vector<std::string> routes = {};    // of a proxy: the services to which it passes requests
   std::vector<std::string> bound_to = {};  // of `uses`: members of a cluster of which it knows no other
+  std::vector<std::string> replicas = {};  // of a primary: the services that copy it, and that nothing promotes
   Optional optional = Optional::no;
   bool proxy = false;
   bool published = false;  // clients outside the Swarm reach it

@@ -6,11 +6,13 @@
 #include <iterator>
 #include <set>
 
+#include "planner/analysis/application/find_parts.hpp"
 #include "planner/analysis/distribution/manager_advice.hpp"
 #include "planner/analysis/distribution/quorum_advice.hpp"
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/links/analyse_quorum.hpp"
 #include "planner/analysis/links/round_trips.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
@@ -240,6 +242,22 @@ void judge_availability(rules::Facts& facts, const Ask& ask) {
   if (ask.chance) facts.after_fixes = fixes::availability_after(facts.judged(), facts.fixes, facts.advice.managers);
 }
 
+/// Whoever reviews the stack file may not read the report.
+void note_empty_restarts(rules::Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
+  if (cluster.live || cluster.as_written || cluster.control != model::Control::centralized) return;
+  const stackfile::DataPlaces places(facts.stack);
+  const auto has_local_data = [&](const model::Service& service) { return places.of(service).may_stay_behind(); };
+  if (std::ranges::none_of(facts.stack.services, has_local_data)) return;
+  std::vector<std::string> names;
+  for (const application::Part& part : application::find_parts(cluster, facts.stack).parts)
+    if (part.service.restarts_empty && !part.is_member()) names.push_back(part.id);
+  if (!names.empty())
+    facts.stack.notes.push_back(fmt::format(
+        "After the loss of a node, Swarm may start {} without the data. swarmplan report says how to prevent that.",
+        text::enumerate(names)));
+}
+
 /// After the capacity, which knows the losses that leave too little room.
 std::vector<failure::ServiceLoss> judge_service_losses(const rules::Facts& facts) {
   if (facts.dump && live::nothing_runs(*facts.dump)) return {};
@@ -273,6 +291,7 @@ Assessed assess(Opened opened, std::string_view file, const model::InputFiles& i
   if (ask.quorum) judge_quorum(facts, ask);  // facts only
   if (ask.findings) judge_network(facts);
   if (ask.stack) facts.stack = stackfile::make_stack(facts.cluster);
+  if (ask.stack) note_empty_restarts(facts);
   if (ask.findings) find_hazards(facts.cluster, facts.stack, inputs);
   if (ask.findings) judge_fitting(facts);
   if (!facts.cluster.has_layout()) facts.quorum.reset();  // its managers are made up

@@ -1,7 +1,6 @@
 // Question: on which nodes would this stack run? Model: three managers, enough workers that every task finds another
-// node, and nodes of their own for each host name and each set of labels that constraints ask for. A set of labels is
-// on as many nodes as its largest service has replicas, so a single task cannot move unless others ask for its label
-// too.
+// node, and nodes of their own for each host name and each set of labels that constraints ask for. asked_labels.cpp
+// says on how many nodes a set of labels is.
 //
 // Example: db asks for db=true, and web has 3 replicas. The nodes are db-node, manager-1 to 3 and worker-1 to 3.
 //
@@ -19,6 +18,7 @@
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/asked_labels.hpp"
 #include "planner/input/layout/engine_groups.hpp"
 #include "planner/input/systems/recognise_quorums.hpp"
 
@@ -93,6 +93,7 @@ class NodeMaker {
   std::set<std::string> names_;
   std::map<std::string, int> numbers_;                                            // the last one after each stem
   std::map<std::pair<std::string, std::string>, std::vector<std::size_t>> with_;  // the nodes with each value
+  std::map<Wish, model::AskedLabels*> asked_;                                     // null: it has no label
   std::vector<std::string> hosts_, labelled_;                                     // for the sentences
 };
 
@@ -100,13 +101,19 @@ NodeMaker::NodeMaker(const std::vector<model::Service>& services, model::AsWritt
   std::map<Wish, int> wanted;
   std::map<std::pair<Wish, std::string>, int> on_port;  // tasks that take the same port of a node
   std::map<std::string, Wish> hosts;
+  std::map<std::string_view, model::AskedLabels*> by_service;
+  for (model::AskedLabels& asked : written.labels)
+    for (const std::string& service : asked.services) by_service.emplace(service, &asked);
   for (const model::Service& service : services) {
     const Wish wish = wish_of(service);
+    model::AskedLabels* asked = by_service[service.name];
+    if (asked != nullptr) asked_[wish] = asked;
     const std::string port = service.is_global() ? "" : application::host_port_of(service);
     const int own = std::min(service.count(), kMostNodesAssumed);
     int tasks = port.empty() ? own : on_port[{wish, port}] += own;
     if (wish.values.empty() && port.empty())
       tasks = service.max_per_node.value_or(0) > 0 ? model::bounded((tasks - 1) / *service.max_per_node + 1) : 1;
+    if (asked != nullptr && !asked->pins) tasks = std::max(port.empty() ? 0 : tasks, asked->nodes);
     if (wish.host.empty()) {
       wanted[wish] = std::max(wanted[wish], std::min(tasks, kMostNodesAssumed));
       continue;
@@ -161,7 +168,14 @@ void NodeMaker::add_labelled(const Wish& wish, int count) {
     if (label == "role" && value == "worker") count = std::max(count, kPlainNodes);  // nor is the label of a plan
   }
   while (std::ssize(names) < count) add_node(names.emplace_back(free_name(stem + "node", count > 1)), wish);
-  if (names.size() > 1) ask_for_nodes(static_cast<int>(names.size()), labels, written_);
+  model::AskedLabels* asked = asked_[wish];
+  if (asked != nullptr) asked->nodes = std::max(asked->nodes, static_cast<int>(names.size()));
+  const std::string clause = fmt::format("{} nodes have {}", names.size(), text::join(labels, " and "));
+  const bool has_platform = std::ranges::any_of(wish.values, [](const auto& each) { return !is_label(each.first); });
+  if (has_platform && written_.conditions.size() < kMostSetsNamed &&
+      std::ranges::count(written_.conditions, clause) == 0)
+    written_.conditions.push_back(clause);
+  if (asked != nullptr && !asked->pins) return;
   labelled_.push_back(fmt::format("Only {} {} {}.",
                                   names.size() == 1 ? "one node" : fmt::format("{} nodes", names.size()),
                                   names.size() == 1 ? "has" : "have", text::join(labels, " and ")));
@@ -211,12 +225,6 @@ std::vector<std::string> NodeMaker::sentences() const {
 
 }  // namespace
 
-void ask_for_nodes(int count, const std::vector<std::string>& labels, model::AsWritten& written) {
-  std::string clause = fmt::format("{} nodes have {}", count, text::join(labels, " and "));
-  if (written.conditions.size() < kMostSetsNamed && std::ranges::count(written.conditions, clause) == 0)
-    written.conditions.push_back(std::move(clause));
-}
-
 void assume_global_tasks(std::vector<model::Service>& services) {
   std::map<std::string, int> images;
   for (const model::Service& service : services) images[*service.image] += service.is_global() ? 1 : 0;
@@ -241,6 +249,7 @@ void assume_nodes(model::Cluster& cluster) {
       name_nodes(constraint);
     }
   assume_global_tasks(cluster.services);
+  cluster.as_written->labels = find_asked_labels(cluster);
   const NodeMaker maker(cluster.services, *cluster.as_written);
   cluster.topology = maker.topology();
   cluster.engines = layout::engines_of(cluster.topology, "", {});

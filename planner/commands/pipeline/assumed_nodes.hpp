@@ -10,9 +10,6 @@ namespace planner::pipeline {
 /// three, or one where the label pins a single store or a single member of a cluster.
 void assume_global_tasks(std::vector<model::Service>& services);
 
-/// Makes it a condition of the verdict that so many nodes have these labels.
-void ask_for_nodes(int count, const std::vector<std::string>& labels, model::AsWritten& written);
-
 /// Fills in the topology from the services, and says in AsWritten::assumed what that takes for granted. A variable in a
 /// constraint becomes the name of a host or the value of a label.
 void assume_nodes(model::Cluster& cluster);

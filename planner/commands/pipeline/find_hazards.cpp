@@ -9,6 +9,7 @@
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/named_files.hpp"
 #include "planner/input/stackfile/read_stack.hpp"
+#include "planner/input/stackfile/rehearsable.hpp"
 #include "planner/rules/hazards.hpp"
 #include "planner/rules/run_rules.hpp"
 
@@ -96,6 +97,23 @@ std::vector<text::Finding> findings_in_spec(model::Cluster& cluster, stackfile::
   return findings;
 }
 
+void add_required_variables(const yaml::YamlValue& value, std::vector<std::string>& names) {
+  for (const yaml::YamlField& entry : value.entries) add_required_variables(entry.value, names);
+  for (const yaml::YamlValue& item : value.items) add_required_variables(item, names);
+  if (value.text.find('?') != std::string::npos)
+    std::ranges::move(stackfile::variables_required(value.text), std::back_inserter(names));
+}
+
+/// Docker refuses to deploy without such a variable. If values were given, the stack has none left.
+void add_unset_variables(const stackfile::Stack& stack, model::Cluster& cluster) {
+  std::vector<std::string> names;
+  if (!cluster.live || cluster.as_written) add_required_variables(stack.tree, names);
+  if (!names.empty())
+    cluster.hazards.push_back({.service = "",
+                               .harm = model::Harm::start,
+                               .condition = {"you set {} in the shell that deploys", std::move(names)}});
+}
+
 }  // namespace
 
 void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
@@ -111,11 +129,15 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
       !std::ranges::all_of(cluster.services, &model::Service::placeholder))
     std::ranges::move(findings_in_stack(cluster, stack, filter), std::back_inserter(findings));
   cluster.hazards = rules::hazards_of(findings, stack.services);
+  if (!std::ranges::all_of(cluster.services, &model::Service::placeholder)) add_unset_variables(stack, cluster);
 }
 
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
   find_hazards(cluster, stack, inputs);
   std::erase_if(cluster.hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
+  // A planned stop must be safe without a condition, so no label is taken to be on a second node.
+  if (cluster.as_written && cluster.has_layout())
+    for (model::AskedLabels& asked : cluster.as_written->labels) asked.pins = true;
 }
 
 std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster) {

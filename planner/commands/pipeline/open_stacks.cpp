@@ -7,9 +7,11 @@
 #include <set>
 
 #include "planner/base/docker/image_name.hpp"
+#include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/service_origin.hpp"
 #include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/asked_labels.hpp"
 #include "planner/commands/pipeline/assumed_nodes.hpp"
 #include "planner/commands/pipeline/find_quorums.hpp"
 #include "planner/commands/pipeline/memory_needed.hpp"
@@ -18,7 +20,6 @@
 #include "planner/input/layout/place_names.hpp"
 #include "planner/input/live/free_resources.hpp"
 #include "planner/input/live/live_cluster.hpp"
-#include "planner/input/stackfile/eligible_nodes.hpp"
 #include "planner/input/stackfile/stack.hpp"
 
 namespace planner::pipeline {
@@ -165,14 +166,12 @@ void follow_dump(live::Dump& dump, const model::InputFiles& inputs, Opened& open
 void tell_unseen_labels(model::Cluster& cluster) {
   if (!cluster.topology.labels_unknown) return;
   assume_global_tasks(cluster.services);
-  stackfile::EligibleNodes nodes(cluster.topology);
+  cluster.as_written->labels = find_asked_labels(cluster);
   std::set<std::string> labels;
+  for (const model::AskedLabels& asked : cluster.as_written->labels)
+    if (asked.pins) labels.insert(asked.labels.begin(), asked.labels.end());
   bool excludes = false;
   for (const model::Service& service : cluster.services) {
-    const std::set<std::string>& unseen = nodes.of(service).unseen;
-    labels.insert(unseen.begin(), unseen.end());
-    if (!unseen.empty() && service.count() > 1)
-      ask_for_nodes(service.count(), {unseen.begin(), unseen.end()}, *cluster.as_written);
     for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints)
       excludes = excludes || (!each.equal && each.key.find(".labels.") != std::string::npos);
   }

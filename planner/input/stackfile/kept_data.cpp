@@ -9,6 +9,7 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/appwrite_services.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 #include "planner/input/stackfile/proxy_certificates.hpp"
 #include "planner/input/stackfile/read_service.hpp"
@@ -88,6 +89,25 @@ bool is_beside_database(const model::Mount& mount) {
   return target.starts_with("/etc/") ||
          std::ranges::any_of(std::array{"backup", "dump", "initdb", "archive", "script", "/conf"},
                              [&](const char* word) { return target.find(word) != std::string::npos; });
+}
+
+/// The mounts of a store keep its data only if one of them covers its data folder. Returns true if one does.
+bool follow_data_folder(const model::Service& service, KeptData& kept) {
+  DataFolder folder = data_folder_of(service);
+  kept.condition = std::move(folder.condition);
+  if (folder.mounted == DataFolder::Mounted::no) {
+    kept.reach = Reach::node;
+    kept.what = std::move(folder.why);
+    kept.path.clear();
+    kept.storage.clear();
+    kept.assumed.clear();
+    kept.unmounted = true;
+    kept.missing_mount = std::move(folder.mount_at);
+  } else if (folder.mounted == DataFolder::Mounted::unknown && kept.reach == Reach::all) {
+    kept.reach = Reach::unknown;
+    kept.doubt = std::move(folder.why);
+  }
+  return folder.mounted == DataFolder::Mounted::yes && !folder.path.empty();
 }
 
 }  // namespace
@@ -230,8 +250,9 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
   }
   const auto is_anonymous = [](const MountData& mount) { return mount.name == kAnonymousVolume; };
   kept.unmounted = !kept.staying.empty() && std::ranges::all_of(kept.staying, is_anonymous);
-  if (const std::string_view database = has_place || kept.reach == Reach::node ? "" : database_served(service);
-      !database.empty()) {
+  const std::string_view database = has_place ? "" : database_served(service);
+  if (kept.reach != Reach::none && (has_place || !database.empty()) && follow_data_folder(service, kept)) return kept;
+  if (!database.empty() && kept.reach != Reach::node) {
     kept.reach = Reach::node;
     kept.what = fmt::format("its image is the database {}", database);
     kept.unmounted = true;
@@ -247,6 +268,7 @@ KeptData DataPlaces::of(const model::Service& service) const {
             fmt::format("its label {} is \"{}\", which is not one of {}", model::kDataLabel,
                         text::shortened(service.label(model::kDataLabel)), fmt::join(model::kDataValues, ", "))};
   KeptData shown = shown_by(service);
+  if (!shown.missing_mount.empty() && *stated != Reach::none) return shown;  // the label is about its mounts
   KeptData kept{
       *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
   kept.held = std::move(shown.held);

@@ -46,6 +46,8 @@ struct KeptData {
   bool unmounted = false;                 // it has no named volume and no path for its data, so each task starts anew
   bool certificates = false;              // of a proxy, on its node: it requests them again elsewhere
   std::optional<HeldVolume> held = {};
+  std::string missing_mount = {};  // where a store needs a volume, if it has mounts and none covers its data folder
+  std::string condition = {};      // what it depends on whether a mount covers that folder, a clause; may be empty
 
   /// True if a task that moves to another node may find its data missing.
   bool may_stay_behind() const { return reach > Reach::all; }

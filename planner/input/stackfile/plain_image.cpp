@@ -2,8 +2,11 @@
 // program that is meant.
 #include "planner/input/stackfile/plain_image.hpp"
 
+#include <algorithm>
+
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 
 namespace planner::stackfile {
 namespace {
@@ -42,6 +45,32 @@ std::string image_word(const model::Service& service) {
   std::string image = plain_image(service);
   image.erase(0, image.rfind('/') + 1);
   return image.substr(0, image.find_first_of(":@"));
+}
+
+std::string image_owner(const model::Service& service) {
+  std::string path = plain_image(service);
+  path.erase(std::min(path.find('@'), path.size()));
+  const std::size_t name = path.rfind('/');
+  if (name == std::string::npos) return "";
+  path.erase(name);
+  const std::string owner = path.substr(path.rfind('/') + 1);
+  return owner == "library" || owner == "docker.io" ? "" : owner;
+}
+
+std::string image_tag(const model::Service& service) {
+  std::string image = plain_image(service);
+  image.erase(std::min(image.find('@'), image.size()));
+  const std::size_t colon = image.find(':', image.rfind('/') + 1);
+  return colon == std::string::npos ? "" : image.substr(colon + 1);
+}
+
+bool is_public_image(const model::Service& service) {
+  constexpr std::string_view kOwners =
+      " apache bitnami bitnamilegacy clickhouse cockroachdb confluentinc coreos elasticsearch etcd-development "
+      "hashicorp linuxserver minio mysql opensearchproject percona pgvector postgis redpandadata scylladb timescale "
+      "valkey ";
+  const std::string owner = image_owner(service), name = image_word(service);
+  return !name.empty() && !name.starts_with('$') && (owner.empty() || text::is_listed(owner, kOwners));
 }
 
 }  // namespace planner::stackfile

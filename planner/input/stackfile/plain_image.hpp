@@ -13,4 +13,14 @@ std::string plain_image(const model::Service& service);
 /// The last part of its name: "etcd" for "quay.io/coreos/etcd:v3.5@sha256:…".
 std::string image_word(const model::Service& service);
 
+/// What stands before that part, without a registry: "coreos". It is empty for an official image.
+std::string image_owner(const model::Service& service);
+
+/// "v3.5"; empty if the image has no tag.
+std::string image_tag(const model::Service& service);
+
+/// True for an official image, and for one from Bitnami or from the makers of a store. Any other image may have its own
+/// settings built in.
+bool is_public_image(const model::Service& service);
+
 }  // namespace planner::stackfile

@@ -167,7 +167,8 @@ class Groups {
     }
     if (clusters.size() > 1 || (clusters.empty() && strays.size() < 3)) return;
     const bool complete = !clusters.empty() && clusters.begin()->second % 2 == 1;
-    if (complete && is_name_from_manual(servers_[servers.front()].config.cluster)) return;
+    if (complete && is_name_from_manual(servers_[servers.front()].config.cluster))  // but an arbiter is never alone
+      std::erase_if(strays, [&](std::size_t i) { return servers_[i].config.holds_data; });
     for (const std::size_t i : strays) join(clusters.empty() ? strays.front() : clusters.begin()->first, i);
   }
 

@@ -61,6 +61,7 @@ struct MemberConfig {
   int synchronous_standbys = 0;                        // as in model::DataQuorum
   std::string assumption = {};                         // as in model::DataQuorum
   std::string doubt = {};                              // the same
+  std::string founds = {};                             // the setting with which it founds a new cluster at each start
 };
 
 /// For a system that keeps each piece of its data on only some of its members.

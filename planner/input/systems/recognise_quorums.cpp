@@ -13,8 +13,10 @@
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/input/stackfile/stack.hpp"
 #include "planner/input/systems/count_members.hpp"
+#include "planner/input/systems/first_primaries.hpp"
 #include "planner/input/systems/named_hosts.hpp"
 #include "planner/input/systems/traps.hpp"
+#include "planner/input/systems/unjoined_servers.hpp"
 #include "planner/input/systems/unread_settings.hpp"
 #include "planner/input/systems/unusable_labels.hpp"
 
@@ -285,7 +287,9 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
     for (std::vector<Member>& group :
          sorted_by_name(group_servers(std::move(servers), services, system->voting == Voting::primary)))
       if (!is_declared(group, *system, by_service)) recogniser.add(*system, std::move(group), declared);
+  mark_unjoined(services, declared);
   for (auto& [first, quorum] : recogniser.take()) declared.push_back(std::move(quorum));
+  mark_first_primaries(services, declared);
   return declared;
 }
 

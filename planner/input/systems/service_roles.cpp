@@ -13,6 +13,7 @@
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/named_hosts.hpp"
+#include "planner/input/systems/plain_replicas.hpp"
 #include "planner/input/systems/side_services.hpp"
 #include "planner/input/systems/store_hosts.hpp"
 #include "planner/input/systems/unusable_labels.hpp"
@@ -47,10 +48,12 @@ class RoleFinder {
     }
     for (const NamedService& named : services) roles_.of.push_back(role_of(named));
     mark_side_services(services, roles_.of);
+    for (const auto& [replica, primary] : find_plain_replicas(services, names_)) {
+      roles_.of[primary].replicas.push_back(services[replica].service->declared_name());
+      mark_bystander(replica);
+    }
     for (std::size_t i = 0; i < services.size(); ++i)
-      if (model::ServiceRole& role = roles_.of[i];
-          bystanders_.contains(services[i].service->name) && !role.published && role.optional == model::Optional::no)
-        role.optional = model::Optional::tool;
+      if (bystanders_.contains(services[i].service->name)) mark_bystander(i);
   }
 
   Roles find() {
@@ -67,11 +70,14 @@ class RoleFinder {
         infer_uses(i);
       if (roles_.of[i].proxy) add_routes(i);
     }
+    mark_turned_off();
     return std::move(roles_);
   }
 
  private:
   model::ServiceRole role_of(const NamedService& named) const;
+  void mark_bystander(std::size_t service);
+  void mark_turned_off();
   static std::vector<model::Text> names_in(const model::Pair& label);
   void check_labels(std::size_t service);
   void follow_uses(std::size_t user, const std::vector<model::Text>& names, std::string_view key,
@@ -110,6 +116,33 @@ model::ServiceRole RoleFinder::role_of(const NamedService& named) const {
                 asks_for_requests(service, "nginx-proxy");
   role.server = server_of(service).has_value();
   return role;
+}
+
+/// A server without which its cluster or its primary goes on. It is still required if a required service uses it.
+void RoleFinder::mark_bystander(std::size_t service) {
+  model::ServiceRole& role = roles_.of[service];
+  if (!role.published && role.optional == model::Optional::no) role.optional = model::Optional::tool;
+}
+
+/// A table of tasks counts as replicas only those that have a node, so it cannot show that a service is turned off.
+void RoleFinder::mark_turned_off() {
+  const auto has_no_replicas = [](const model::Service& service) {
+    return !service.is_global() && service.count() == 0 && !service.listed;
+  };
+  std::set<std::string_view> used;
+  for (std::size_t i = 0; i < services_.size(); ++i) {
+    if (has_no_replicas(*services_[i].service)) continue;
+    used.insert(roles_.of[i].uses.begin(), roles_.of[i].uses.end());
+    used.insert(roles_.of[i].routes.begin(), roles_.of[i].routes.end());
+  }
+  for (std::size_t i = 0; i < services_.size(); ++i) {
+    const model::Service& service = *services_[i].service;
+    model::ServiceRole& role = roles_.of[i];
+    if (has_no_replicas(service) && role.optional == model::Optional::no && !role.published && !role.routed &&
+        role.doubt.empty() && !used.contains(service.declared_name()) && !members_.contains(service.name) &&
+        label_named(service, model::kOptionalLabel) == nullptr)
+      role.optional = model::Optional::off;
+  }
 }
 
 std::vector<model::Text> RoleFinder::names_in(const model::Pair& label) {

@@ -5,16 +5,20 @@
 
 namespace planner::systems {
 
-StoreHosts::StoreHosts(std::span<const NamedService> services, const ServiceNames& names)
-    : services_(services), names_(names) {
+std::set<Variable> common_variables(std::span<const NamedService> services) {
   std::map<Variable, std::string> first_image;
+  std::set<Variable> common;
   for (const NamedService& named : services) {
     const std::string image = image_word(*named.service);
     for (const auto& [name, value] : named.service->env)
       if (const auto first = first_image.try_emplace({*name, *value}, image).first; first->second != image)
-        shared_.insert(first->first);
+        common.insert(first->first);
   }
+  return common;
 }
+
+StoreHosts::StoreHosts(std::span<const NamedService> services, const ServiceNames& names)
+    : services_(services), names_(names), shared_(common_variables(services)) {}
 
 const System* StoreHosts::system_of(std::size_t service) {
   const auto [known, fresh] = systems_.try_emplace(service, nullptr);

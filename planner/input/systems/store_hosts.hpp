@@ -11,6 +11,11 @@
 
 namespace planner::systems {
 
+using Variable = std::pair<std::string_view, std::string_view>;  // its name and its value
+
+/// The variables that services with different images have, with the same value.
+std::set<Variable> common_variables(std::span<const NamedService> services);
+
 class StoreHosts {
  public:
   /// Keeps references to both.
@@ -21,8 +26,6 @@ class StoreHosts {
   std::vector<HostWord> of(const NamedService& store);
 
  private:
-  using Variable = std::pair<std::string_view, std::string_view>;  // its name and its value
-
   const System* system_of(std::size_t service);
 
   std::span<const NamedService> services_;

@@ -13,7 +13,9 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
+#include "planner/input/systems/plain_replicas.hpp"
 #include "planner/input/systems/traps.hpp"
+#include "planner/input/systems/unjoined_servers.hpp"
 
 namespace planner::systems {
 namespace {
@@ -44,6 +46,7 @@ bool is_lone_database(const model::Service& service) {
 /// True if nothing suggests that its tasks copy their data to each other.
 bool works_alone(const model::Service& service) {
   if (!stackfile::database_served(service).empty()) return is_lone_database(service);
+  if (is_unjoined(service)) return true;
   return is_web_application(service) || (service.is_global() && !is_store(service) && !server_of(service));
 }
 
@@ -111,10 +114,6 @@ bool is_primary_with_standbys(const Siblings& siblings) {
   return std::ranges::count_if(siblings, is_primary) == 1 && std::ranges::all_of(siblings, is_plain);
 }
 
-bool promotes_standbys(const NamedService& named) {
-  return has_word(image_word(*named.service), {"pgpool", "maxscale", "orchestrator", "replication-manager"});
-}
-
 class Suspects {
  public:
   Suspects(std::span<const NamedService> services, const stackfile::DataPlaces& data,
@@ -125,6 +124,8 @@ class Suspects {
       members_.insert(quorum.services.begin(), quorum.services.end());
       ids_.insert(quorum.id);
     }
+    for (const auto& [replica, primary] : find_plain_replicas(services, ServiceNames(services)))
+      members_.insert(services[replica].service->name);
   }
 
   bool is_free(const model::Service& service) const {
@@ -137,7 +138,8 @@ class Suspects {
     // Whoever says of a service that its data is on its node says that no sibling stands in for it.
     const auto shares = [&](const NamedService* each) {
       return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
-             !is_lone_database(*each->service) && stackfile::stated_reach(*each->service) != stackfile::Reach::node;
+             !is_lone_database(*each->service) && !is_unjoined(*each->service) &&
+             stackfile::stated_reach(*each->service) != stackfile::Reach::node;
     };
     if (!named && std::ranges::count_if(siblings, shares) < 2) return;
     std::vector<std::string> names;

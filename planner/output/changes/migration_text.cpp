@@ -86,7 +86,7 @@ Section verdict_of(const Migrated& migrated) {
     section.blocks.emplace_back(Paragraph{std::move(words), std::move(lead), "", 0});
   };
   if (!plan.held_back.empty())
-    add("INCOMPLETE:", fmt::format("{} cannot be changed without stopping a service. See the end of the steps.",
+    add("INCOMPLETE:", fmt::format("{} cannot be changed without harm to a service. See the end of the steps.",
                                    text::counted(static_cast<int>(plan.held_back.size()), "node")));
   if (!plan.all.disputed.empty())
     add("INCOMPLETE:", fmt::format("the layouts put {} into different failure domains, and no step moves a machine. "
@@ -152,6 +152,11 @@ Section held_back_of(const Migrated& migrated) {
   section.blocks.emplace_back(
       plain("After the steps, move these services and their data to nodes that stay, or remove them. Then plan the "
             "rest from a new snapshot."));
+  if (std::ranges::any_of(plan.held_back, [](const auto& held) { return !held.effect.quorums.empty(); }))
+    section.blocks.emplace_back(
+        plain(fmt::format("Replace the members of a quorum one at a time, with the commands of its system. Then "
+                          "correct its `members` in {}.",
+                          migrated.from.file)));
   const auto may_be_spared = [](const migration::HeldBack& held) { return held.effect.may_be_spared; };
   const bool seen = migrated.from.cluster.live && migrated.from.cluster.live->shows_tasks;
   if (!seen && std::ranges::any_of(plan.held_back, may_be_spared)) {
@@ -211,6 +216,11 @@ std::string reason_of(const Migration& plan, const migration::HeldBack& held) {
   std::vector<std::string> reasons = held.effect.stops;
   if (!held.effect.stranded.empty())
     reasons.push_back("no other node may run " + text::enumerate(held.effect.stranded));
+  if (!held.effect.unpinned.empty())
+    reasons.push_back(fmt::format("{} could then start there without its data, instead of waiting for its own node",
+                                  text::join(held.effect.unpinned, " or ")));
+  for (const std::string& quorum : held.effect.quorums)
+    reasons.push_back(fmt::format("it runs a member of the quorum {}", quorum));
   constexpr std::size_t kReasonsShown = 5;
   if (const std::size_t all = reasons.size(); all > kReasonsShown + 1) {
     reasons.resize(kReasonsShown);

@@ -127,8 +127,9 @@ std::vector<AddedSetting> added_settings(const model::Cluster& cluster, const st
 Terminal emit_stack_changes(const report::Report& report) {
   const model::Cluster& cluster = report.facts.cluster;
   if (cluster.compose.empty())
-    return terminal_lines(with_notes(
-        "The spec defines all services and names no compose file, so there are no changes.\n", report.facts.stack));
+    return terminal_lines(
+        with_notes("The spec defines all services and names no compose file.\n" + additions(cluster, report.facts.stack),
+                   report.facts.stack));
   std::string out =
       fmt::format("{}: {}\n", text::visible_text(report.facts.file), changes_in_short(cluster, report.facts.stack));
   for (const model::ComposeChange& change : cluster.changes)

@@ -18,6 +18,7 @@
 #include "planner/output/dns/dns_files.hpp"
 #include "planner/output/emit/data_steps.hpp"
 #include "planner/output/emit/emitter.hpp"
+#include "planner/output/emit/preparation_step.hpp"
 #include "planner/output/languages/languages.hpp"
 #include "planner/output/languages/markdown_text.hpp"
 #include "planner/output/machines/machine_files.hpp"
@@ -338,6 +339,9 @@ Markdown centralized(const report::Report& report) {
   if (data.empty() && has_placeholder(facts.cluster.services)) data = unplanned_data_step(number);
   text += data;
   if (!data.empty()) ++number;
+  const Markdown preparation = preparation_step(facts, number);
+  text += preparation;
+  if (!preparation.empty()) ++number;
   text += deploy_step(report, number) + verify_step(facts, number + 1);
   number += 2;
   const Markdown at_edges = edge_services_step(facts.cluster, number);

@@ -144,13 +144,15 @@ std::string flow_words(const Application& application) {
   return fmt::to_string(fmt::join(sentences, " "));
 }
 
-std::string unneeded_words(const Application& application) {
+std::string unneeded_words(const model::Cluster& cluster, const Application& application) {
   std::vector<std::string> names, jobs;
   for (const Part& part : application.parts)
     if (part.optional != model::Optional::no && !part.is_member() &&
         required_names(application, part.dependencies.supplies).empty())
       (part.optional == model::Optional::job ? jobs : names).push_back(part.id);
   for (const std::string& job : jobs) names.push_back("the job " + job);
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (cluster.roles[i].optional == model::Optional::off) names.push_back(cluster.services[i].name + " (0 replicas)");
   return names.empty() ? "" : fmt::format("The application does not need {}.", text::enumerate(names));
 }
 

@@ -30,6 +30,6 @@ std::vector<std::string> condition_clauses(const model::Cluster& cluster, const 
 std::string flow_words(const application::Application& application);
 
 /// "The application does not need portainer and the job migrate." May be empty.
-std::string unneeded_words(const application::Application& application);
+std::string unneeded_words(const model::Cluster& cluster, const application::Application& application);
 
 }  // namespace planner::report

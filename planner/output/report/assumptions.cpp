@@ -74,11 +74,47 @@ void add_unchecked_topics(const Report& report, Unchecked& list) {
   }
 }
 
+std::string declared_data_words(stackfile::Reach reach, const std::string& services) {
+  if (reach == stackfile::Reach::none) return fmt::format("the data of {} may be lost", services);
+  if (reach == stackfile::Reach::all) return fmt::format("all nodes reach the data of {}", services);
+  const bool in_zone = reach == stackfile::Reach::zone;
+  return fmt::format("the data of {} stays {}", services,
+                     reach == stackfile::Reach::node ? "on its node"
+                     : in_zone                       ? "in its zone"
+                                                     : "in its region");
+}
+
+/// What the user says of services and paths. Empty if there is nothing.
+std::string declared_words(const model::Cluster& cluster) {
+  std::vector<std::string> optional, users, clauses;
+  std::map<stackfile::Reach, std::vector<std::string>> by_reach;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
+    const model::Service& service = cluster.services[i];
+    if (service.placeholder) continue;
+    if (cluster.roles[i].optional == model::Optional::declared) optional.push_back(service.name);
+    if (service.uses || !service.label(model::kUsesLabel).empty()) users.push_back(service.name);
+    if (const auto reach = stackfile::stated_reach(service); reach && *reach != stackfile::Reach::unknown)
+      by_reach[*reach].push_back(service.name);
+  }
+  if (!optional.empty()) clauses.push_back("the application works without " + text::enumerate(optional));
+  for (const auto& [reach, names] : by_reach) clauses.push_back(declared_data_words(reach, text::enumerate(names)));
+  if (!cluster.shared.empty())
+    clauses.push_back("all nodes see the same files under " + text::enumerate(cluster.shared));
+  if (!users.empty())
+    clauses.push_back(
+        fmt::format("{} {} only what `uses` names", text::enumerate(users), users.size() == 1 ? "needs" : "need"));
+  return clauses.empty() ? "" : fmt::format("As declared, {}.", fmt::join(clauses, "; "));
+}
+
 }  // namespace
 
 std::string assumed_words(const model::Cluster& cluster, const application::Part& part) {
-  if (!part.basis.assumed || !part.checked() || !part.quorum || part.doubts.suspected) return "";
+  if (part.kind != application::Kind::quorum || !part.checked() || part.doubts.suspected) return "";
   const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
+  if (quorum.separate) return "";
+  if (!part.basis.assumed)
+    return fmt::format("As declared, {} is a cluster that works with {} of its {}.", part.id, part.members.needs,
+                       text::counted(part.members.total, "member"));
   std::vector<std::string> assumed{quorum.assumption};
   const systems::System* system = systems::find_system(quorum.system);
   if (quorum.has_primary && (system == nullptr || !system->clients_learn) && quorum.needs_all.empty())
@@ -109,12 +145,16 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   std::vector<std::string> sentences, empty, proxies;
   for (const application::Part& part : application.parts) sentences.push_back(assumed_words(cluster, part));
   std::erase(sentences, "");
-  if (!sentences.empty())
+  const auto is_recognised = [&](const application::Part& part) {
+    return part.basis.assumed && !assumed_words(cluster, part).empty();
+  };
+  if (std::ranges::any_of(application.parts, is_recognised))
     sentences.push_back(
         cluster.as_written || cluster.live
             ? "To correct a cluster, give its services the labels swarmplan.quorum=NAME and swarmplan.needs=N."
             : "To correct a cluster, declare it in [quorums.NAME] of the spec; `needs = 1` says that one member is "
               "enough.");
+  if (std::string declared = declared_words(cluster); !declared.empty()) sentences.push_back(std::move(declared));
   for (const application::Part& part : application.parts) {
     if (part.checked() && !part.basis.note.empty() && !part.doubts.unsure && part.members.unseen == 0)
       sentences.push_back(text::upper(part.basis.note.substr(0, 1)) + part.basis.note.substr(1) + ".");
@@ -136,7 +176,7 @@ Section assumed_section(const model::Cluster& cluster, const application::Applic
   if (!cluster.compose.empty() && planned != nullptr && std::ranges::any_of(planned->services, gets_spread))
     sentences.emplace_back("You deploy the output of `swarmplan stack`, which adds a spread to services without one.");
   std::ranges::move(assumed_storage(application), std::back_inserter(sentences));
-  if (cluster.live && lacks_values(cluster) && !unneeded_words(application).empty())
+  if (cluster.live && lacks_values(cluster) && !unneeded_words(cluster, application).empty())
     sentences.emplace_back(
         "No variable names a tool. The dump has no values of variables; `swarmplan snapshot --env` keeps them.");
   if (cluster.as_written) std::ranges::copy(cluster.as_written->assumed, std::back_inserter(sentences));

@@ -38,11 +38,20 @@ bool has_unknown_state(const application::Verdict& verdict) {
                              [](const auto& each) { return each.second == application::State::unknown; });
 }
 
-std::string left_out_words(const model::Cluster& cluster) {
+/// True if a part rests on storage whose server is not a node of the layout.
+bool has_outside_storage(const application::Part& part) {
+  const auto has_server = [](const application::Group& group) { return !group.servers.empty(); };
+  return part.required && !part.service.data.storage.empty() && std::ranges::none_of(part.members.groups, has_server);
+}
+
+std::string left_out_words(const rules::Facts& facts) {
+  const model::Cluster& cluster = facts.cluster;
   std::vector<std::string> topics{"bad deploys", "bugs", "overload"};
   if (!cluster.node_p) topics.emplace_back("failures of single nodes");
   if (std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.p.has_value(); }))
     topics.emplace_back("failures of links");
+  if (std::ranges::any_of(facts.application.parts, has_outside_storage))
+    topics.emplace_back("failures of the network storage");
   if (!has_frequencies(cluster)) topics.emplace_back("the time of restarts, which needs `mtbf`");
   return fmt::format("The figure leaves out {}.", text::join(topics, " and "));
 }
@@ -65,7 +74,7 @@ std::vector<Block> availability_blocks(const rules::Facts& facts) {
   if (found.counts_failovers)
     words +=
         fmt::format(" Each failover of a database counts as {}.", text::downtime(availability::kFailoverSeconds / 60));
-  return {Paragraph{words + " " + left_out_words(facts.cluster), "Availability:", "", 0}};
+  return {Paragraph{words + " " + left_out_words(facts), "Availability:", "", 0}};
 }
 
 Section missing_rates_section(const rules::Facts& facts, bool details) {

@@ -12,6 +12,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/output/report/availability_section.hpp"
 #include "planner/output/report/fix_lines.hpp"
+#include "planner/output/report/label_steps.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/replacement_steps.hpp"
 #include "planner/rules/placement_fix.hpp"
@@ -223,6 +224,18 @@ std::vector<AdviceStep> fixes_of_parts(const Survey& survey, const ProxyAdvice& 
   return advice;
 }
 
+void add_label_step(const rules::Facts& facts, std::vector<AdviceStep>& advice) {
+  std::vector<std::string> commands = label_commands(facts);
+  if (commands.empty()) return;
+  advice.push_back(
+      {"Label the nodes before you deploy, or the tasks that ask for these labels stay pending. Skip a "
+       "label that your nodes have already, because tasks would move away from their data.",
+       {},
+       {},
+       {{facts.cluster.has_layout() ? "On a manager, run:" : "On a manager, run this with your node names:", "", "sh",
+         std::move(commands)}}});
+}
+
 void add_heartbeat_fix(const rules::Facts& facts, std::vector<AdviceStep>& advice) {
   if (const auto risk = application::find_heartbeat_risk(facts.cluster, facts.application))
     advice.push_back(
@@ -323,8 +336,10 @@ Section changes_section(const Survey& survey, const std::vector<text::Finding>& 
   const ProxyAdvice proxy(survey.facts);
   std::vector<AdviceStep> fixes = fixes_of_parts(survey, proxy, all);
   add_settling(survey, proxy, fixes);
-  if (survey.verdict.weakest == nullptr)
+  if (survey.verdict.weakest == nullptr) {
+    add_label_step(survey.facts, fixes);
     add_hazard_fixes("To remove a condition for", services_with_conditions(survey.facts, proxy), fixes);
+  }
   add_heartbeat_fix(survey.facts, fixes);
   std::set<std::pair<std::string, std::string>> fixed;  // rule and service
   for (const model::Hazard& hazard : survey.facts.cluster.hazards)

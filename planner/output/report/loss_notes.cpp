@@ -140,7 +140,7 @@ std::vector<std::string> loss_notes(const Survey& survey, const Table& table) {
     legend.emplace_back("\"May stop\" depends on which ones you lose, or on where Swarm has put the tasks.");
   notes.push_back(fmt::to_string(fmt::join(legend, " ")));
   notes.push_back(flow_words(facts.application));
-  notes.push_back(unneeded_words(facts.application));
+  notes.push_back(unneeded_words(facts.cluster, facts.application));
   std::vector<std::string> whole;
   for (const model::DomainIndex index : survey.verdict.whole)
     if (const model::FailureDomain& domain = facts.cluster.topology.domains[index]; domain.level == "region")

@@ -56,6 +56,21 @@ bool is_all_in(const application::Application& application, const application::P
   });
 }
 
+/// The members of quorums that may run on the nodes of the batch, and that a finding keeps from joining again.
+std::vector<std::string> members_that_stay_away(const application::Application& application,
+                                                const failure::RebootBatch& batch) {
+  const auto is_in_batch = [&](const std::pair<application::HostIndex, int>& holder) {
+    const std::optional<model::NodeIndex>& node = application.hosts[holder.first].node;
+    return node && std::ranges::count(batch.nodes, *node) > 0;
+  };
+  std::vector<std::string> names;
+  for (const application::Part& part : application.parts)
+    if (part.is_member() && part.basis.hazard && part.basis.hazard->harm == model::Harm::comeback &&
+        std::ranges::any_of(application::most_on_hosts(application, part), is_in_batch))
+      names.push_back(fmt::format("{}, which does not join its cluster again: {}", part.id, part.basis.hazard->why));
+  return names;
+}
+
 }  // namespace
 
 std::vector<std::string> batch_effects(const application::Application& application, const failure::RebootBatch& batch) {
@@ -84,6 +99,7 @@ std::vector<std::string> batch_effects(const application::Application& applicati
     effects.push_back("is not known to be safe for " + text::enumerate(names[State::unknown]));
   if (batch.needs.traffic) effects.emplace_back("stops the last load balancer");
   if (batch.needs.room && stopped.empty()) effects.emplace_back("leaves some tasks without a node");
+  for (const std::string& member : members_that_stay_away(application, batch)) effects.push_back("restarts " + member);
   if (effects.empty() && !batch.goals) effects.emplace_back("leaves no reserve for a failure that your goals cover");
   return effects;
 }

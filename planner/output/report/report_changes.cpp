@@ -98,7 +98,7 @@ class ReportComparer {
 
   void add_removed_part(PartSummary part) {
     if (!part.runs.has_value() || part.kind == "entry") return;
-    if (*part.runs && after_.jobs_without_replicas.contains(part.id)) {
+    if (*part.runs && after_.without_replicas.contains(part.id)) {
       part.runs = false;
       part.why_not = "it has 0 replicas";
       return add_runs(part, named(State::works));

@@ -81,11 +81,11 @@ Json json_backups(const model::Cluster& cluster) {
 }
 
 /// These are not parts, so a comparison could not tell them from deleted services.
-std::vector<std::string> scaled_to_zero(const model::Cluster& cluster) {
+std::vector<std::string> scaled_to_zero(const model::Cluster& cluster, model::Optional kind) {
   std::vector<std::string> names;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     if (const model::Service& service = cluster.services[i];
-        cluster.roles[i].optional == model::Optional::job && !service.is_global() && service.count() == 0)
+        cluster.roles[i].optional == kind && !service.is_global() && service.count() == 0)
       names.push_back(service.name);
   return names;
 }
@@ -167,8 +167,10 @@ Json json_application(const rules::Facts& facts) {
                {"unless_shared", facts.unless_shared.paths},
                {"fixes", json_fixes(facts)},
                {"backups", json_backups(facts.cluster)}};
-  if (std::vector<std::string> jobs = scaled_to_zero(facts.cluster); !jobs.empty())
+  if (std::vector<std::string> jobs = scaled_to_zero(facts.cluster, model::Optional::job); !jobs.empty())
     json["jobs_without_replicas"] = jobs;
+  if (std::vector<std::string> off = scaled_to_zero(facts.cluster, model::Optional::off); !off.empty())
+    json["turned_off"] = off;
   if (facts.availability) json["availability"] = json_availability(facts);
   return json;
 }

@@ -41,7 +41,8 @@ class SummaryReader {
       summary_.managers_survive[level] = count.get<int>();
     if (application_.contains("availability"))
       summary_.minutes_per_year = application_.at("availability").at("minutes_per_year").get<double>();
-    summary_.jobs_without_replicas = application_.value("jobs_without_replicas", std::set<std::string>());
+    for (const char* key : {"jobs_without_replicas", "turned_off"})
+      summary_.without_replicas.merge(application_.value(key, std::set<std::string>()));
     if (application_.contains("only_if")) read_conditions();
     return std::move(summary_);
   }

@@ -44,7 +44,7 @@ struct ReportSummary {
   std::map<std::string, application::State> verdict;
   std::vector<PartSummary> parts;               // without the members of quorums, and without those that are absent
   std::map<std::string, int> managers_survive;  // by level
-  std::set<std::string> jobs_without_replicas;
+  std::set<std::string> without_replicas;       // jobs, and services that are turned off
   bool services_unread = false;
   std::optional<double> minutes_per_year;
   std::optional<std::set<std::pair<std::string, std::string>>> conditions;  // the part or "", and the text

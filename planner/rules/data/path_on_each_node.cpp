@@ -2,7 +2,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 #include <map>
 
 #include "planner/base/docker/docker_values.hpp"
@@ -14,48 +13,6 @@
 
 namespace planner::rules::path_on_each_node {
 namespace {
-
-/// Every Linux host with Docker has these, and what lies below those that end with a slash.
-bool is_everywhere(std::string_view path) {
-  if (path.size() > 1 && path.ends_with('/')) path.remove_suffix(1);
-  constexpr std::array<std::string_view, 9> trees{
-      "/usr/share/zoneinfo", "/boot/",   "/dev/", "/lib/modules/", "/proc/", "/run/", "/sys/",
-      "/var/lib/docker/",    "/var/run/"};
-  constexpr std::array<std::string_view, 32> single{"/",
-                                                    "/etc/ssl/certs",
-                                                    "/var/lib",
-                                                    "/var/tmp",
-                                                    "/boot",
-                                                    "/dev",
-                                                    "/etc",
-                                                    "/etc/group",
-                                                    "/etc/hostname",
-                                                    "/etc/hosts",
-                                                    "/etc/localtime",
-                                                    "/etc/machine-id",
-                                                    "/etc/os-release",
-                                                    "/etc/passwd",
-                                                    "/etc/resolv.conf",
-                                                    "/etc/timezone",
-                                                    "/home",
-                                                    "/lib/modules",
-                                                    "/media",
-                                                    "/mnt",
-                                                    "/opt",
-                                                    "/proc",
-                                                    "/root",
-                                                    "/run",
-                                                    "/srv",
-                                                    "/sys",
-                                                    "/tmp",
-                                                    "/usr",
-                                                    "/var",
-                                                    "/var/lib/docker",
-                                                    "/var/log",
-                                                    "/var/run"};
-  return std::ranges::find(single, path) != single.end() ||
-         std::ranges::any_of(trees, [&](std::string_view tree) { return path.starts_with(tree); });
-}
 
 /// A volume of the local driver with o: bind is a mount of the folder that `device` names.
 model::Mount without_volume(const stackfile::StackFile& stack, model::Mount mount) {
@@ -84,7 +41,7 @@ std::optional<Kind> kind_of(const model::Service& service, const model::Mount& m
   if ((mount.type != "bind" && mount.type != "device") || source.empty() || of_windows) return std::nullopt;
   const bool anywhere = source.starts_with('$');
   if (!source.starts_with('/') && !anywhere) return mount.type == "bind" ? Kind::relative : Kind::relative_device;
-  if (is_everywhere(source) || reach == stackfile::Reach::all) return std::nullopt;
+  if (catalogue::is_on_every_host(source) || reach == stackfile::Reach::all) return std::nullopt;
   const bool stays = service.mode == "replicated" && reach > stackfile::Reach::all && !anywhere;
   return stays ? Kind::with_data : Kind::needed;
 }

@@ -7,6 +7,18 @@
 namespace planner::systems::known {
 namespace {
 
+/// Bitnami's image obeys its variable only with an empty volume, unless it is forced.
+std::string founding_setting(const ProgramSettings& in) {
+  if (chooses_options(in)) return "";
+  if (const Setting* flag = in.find({"wsrep_new_cluster"}); is_on(flag) && flag->is_shown()) return flag->written;
+  const Setting* address = in.find({"wsrep_cluster_address", "galera_cluster_address"});
+  if (address != nullptr && address->value.substr(0, address->value.find('?')) == "gcomm://")
+    return address->written + "=gcomm://";
+  const Setting *first = in.find({"galera_cluster_bootstrap"}), *forced = in.find({"force_safetobootstrap"});
+  const bool each_time = in.files.empty() || (forced != nullptr && forced->is_true());
+  return first != nullptr && first->is_true() && each_time ? first->written : "";
+}
+
 Found read_galera(const ProgramSettings& in, std::string_view image, std::string_view /*name*/) {
   const Words joins{"cluster_address", "cluster_join", "db_service_name"};
   const Words names{"wsrep_cluster_name", "galera_cluster_name", "cluster_name", "group"};
@@ -22,6 +34,7 @@ Found read_galera(const ProgramSettings& in, std::string_view image, std::string
   config.peers = addresses_in(in.all(joins) + std::string(url.substr(0, url.find_first_of(" \n\"'?"))));
   if (const auto node = std::ranges::find(in.words, "node"); node != in.words.end() && node + 1 != in.words.end())
     config.peers = addresses_in(node[1]);  // mariadb-galera-swarm: "node tasks.seed,tasks.node"
+  config.founds = founding_setting(in);
   config.weight = number_in(after(in.text, "pc.weight"), 1);
   config.holds_data = !in.runs({"garbd"}) && !has_word(image, {"garb", "garbd", "arbitrator"});
   const ProgramSettings all = with_nested_settings(in);

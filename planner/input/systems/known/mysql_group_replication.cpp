@@ -2,6 +2,16 @@
 #include "planner/input/systems/known/readers.hpp"
 
 namespace planner::systems::known {
+namespace {
+
+Found read_group_replication(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
+  const Setting* founds = in.find({"group_replication_bootstrap_group"});
+  const Setting* at_start = in.find({"group_replication_start_on_boot"});
+  if (!is_on(founds) || !founds->is_shown() || chooses_options(in)) return MemberConfig();
+  return MemberConfig{.founds = at_start == nullptr || is_on(at_start) ? founds->written : ""};
+}
+
+}  // namespace
 
 extern const System kGroupReplication{
     .name = "MySQL group replication",
@@ -14,6 +24,7 @@ extern const System kGroupReplication{
     .peers = "group_replication_group_seeds",
     .signs = "group_replication_group_name",
     .cluster = "group_replication_group_name",
+    .read = read_group_replication,
     .replication = model::Replication::majority,
     .settings = {.prefixes = "group loose",
                  .marks = "semi_sync",

@@ -21,6 +21,11 @@ inline std::string name_of(const Setting* setting) { return setting == nullptr ?
 
 inline bool is_on(const Setting* setting) { return setting != nullptr && !setting->is_off(); }
 
+/// True if the command is a script that may decide at each start which options the server gets.
+inline bool chooses_options(const ProgramSettings& in) {
+  return contains_any(in.command, {"if ", "case ", "||", "&&"});
+}
+
 /// The value of a key in JSON or HCL: a word, or the content of a list.
 std::string_view configured(std::string_view text, std::string_view key);
 

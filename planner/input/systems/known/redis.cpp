@@ -18,9 +18,13 @@ Found read_sentinel(const ProgramSettings& in, std::string_view image, std::stri
   const bool program = in.runs({"redis-sentinel", "valkey-sentinel", "--sentinel", "sentinel.conf"}) ||
                        (has_word(name, {"sentinel"}) &&
                         (std::ranges::any_of(in.words, is_script) || has_word(in.files, {"sentinel.conf"})));
-  if (!program && !has_word(image, {"sentinel"}) && quorum == nullptr) return {};
+  // An image of the user's own may choose its program by a variable, or in a file that is built in.
+  const bool is_own_image = !in.image.starts_with("redis:") && in.image != "redis" && !has_word(in.image, {"bitnami"});
+  const bool by_role = in.value({"role", "mode", "type"}) == "sentinel";
+  const bool by_name = is_own_image && name.substr(0, name.find_last_not_of("-_0123456789") + 1).ends_with("sentinel");
+  if (!program && !has_word(image, {"sentinel"}) && quorum == nullptr && !by_role && !by_name) return {};
   if (!program && !has_word(image, {"sentinel"}) &&
-      (in.runs({"redis-server", "valkey-server"}) || !has_word(name, {"sentinel"})))
+      (in.runs({"redis-server", "valkey-server"}) || !(by_role || has_word(name, {"sentinel"}))))
     return {};  // the data servers often share the variables
   MemberConfig config{.sign = quorum != nullptr ? quorum->written
                               : program         ? "its command"

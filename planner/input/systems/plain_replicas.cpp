@@ -1,0 +1,55 @@
+// A replica names its primary in a setting, and both run the same product. Members of a known system do not count,
+// because they elect their primary.
+#include "planner/input/systems/plain_replicas.hpp"
+
+#include <algorithm>
+
+#include "planner/input/stackfile/database_server.hpp"
+
+namespace planner::systems {
+namespace {
+
+/// The host that the service copies; empty if it shows none.
+std::string followed_host(const model::Service& service) {
+  const std::optional<Server> server = server_of(service);
+  if (server && server->system->promoted_by_uses) return server->config.peers.empty() ? "" : server->config.peers[0];
+  if ((server && !server->config.sign.empty()) || stackfile::database_served(service).empty()) return "";
+  const ProgramSettings settings = settings_of(service);
+  if (const std::string mode = settings.value({"replication_mode"}); mode == "master" || mode == "primary") return "";
+  const std::string host = settings.value({"master_host", "primary_host", "replicate_from"});
+  return host.empty() && settings.runs({"pg_basebackup"}) ? settings.value({"h", "host"}) : host;
+}
+
+bool is_redis_sentinel(const NamedService& named) {
+  const std::optional<Server> server = server_of(*named.service);
+  return server && server->system->replication == model::Replication::no_data;
+}
+
+}  // namespace
+
+bool promotes_standbys(const NamedService& named) {
+  return has_word(image_word(*named.service), {"pgpool", "maxscale", "orchestrator", "replication-manager"});
+}
+
+std::map<std::size_t, std::size_t> find_plain_replicas(std::span<const NamedService> services,
+                                                       const ServiceNames& names) {
+  std::map<std::size_t, std::size_t> primaries;
+  for (std::size_t i = 0; i < services.size(); ++i) {
+    const model::Service& replica = *services[i].service;
+    const std::string host = is_store(replica) ? followed_host(replica) : "";
+    const std::span<const std::size_t> named = names.resolve(host, services[i].stack);
+    if (host.empty() || named.size() != 1 || named.front() == i) continue;
+    const model::Service& primary = *services[named.front()].service;
+    if (is_store(primary) && stackfile::database_served(primary) == stackfile::database_served(replica))
+      primaries.emplace(i, named.front());
+  }
+  if (primaries.empty()) return primaries;
+  const bool has_sentinel = std::ranges::any_of(services, is_redis_sentinel);
+  const bool has_promoter = std::ranges::any_of(services, promotes_standbys);
+  std::erase_if(primaries, [&](const auto& each) {
+    return stackfile::database_served(*services[each.first].service).empty() ? has_sentinel : has_promoter;
+  });
+  return primaries;
+}
+
+}  // namespace planner::systems

@@ -1,0 +1,74 @@
+// Only what is certain counts. Whatever may hold a setting that swarmplan cannot read leaves a declaration in force.
+#include "planner/input/systems/unjoined_servers.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/kept_data.hpp"
+#include "planner/input/systems/traps.hpp"
+
+namespace planner::systems {
+namespace {
+
+bool may_hide_settings(const model::Service& service) {
+  const ProgramSettings settings = settings_of(service);
+  const auto may_join = [](const Setting& setting) {
+    return has_listed_word(setting.key,
+                           "cluster autocluster join peer peers seed seeds discovery members nodes servers replica "
+                           "replication master primary raft config conf args flags opts options");
+  };
+  return service.listed || !stackfile::is_public_image(service) || !service.configs.empty() ||
+         contains_any(settings.command, {"$", "sh -"}) || std::ranges::any_of(settings.settings, may_join) ||
+         has_word(settings.files + settings.command, {".sh", "conf", "config", ".cnf", ".cfg", ".yml", ".yaml", ".json",
+                                                      ".hcl", ".toml", ".properties", "/etc", "initdb"});
+}
+
+/// With `needs = 1` the user says that any one is enough. That can hold for caches and queues, but the clients of a
+/// database would each see other data.
+bool claims_a_cluster(const model::DataQuorum& quorum, const model::Service& member) {
+  if (stackfile::stated_reach(member) == stackfile::Reach::none && quorum.needs == 1) return false;
+  return quorum.needs != 1 || !stackfile::database_served(member).empty();
+}
+
+std::string product_of(const model::Service& service) {
+  if (const std::string_view database = stackfile::database_served(service); !database.empty())
+    return std::string(database);
+  const std::optional<Server> server = server_of(service);
+  return server ? std::string(server->system->name) : "";
+}
+
+}  // namespace
+
+bool is_unjoined(const model::Service& service) {
+  const std::optional<Server> server = server_of(service);
+  const bool alone =
+      server ? server->config.sign.empty() && server->config.peers.empty() : is_database_without_replication(service);
+  return alone && !may_hide_settings(service);
+}
+
+void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& declared) {
+  std::map<std::string_view, const model::Service*> by_name;
+  for (const NamedService& named : declared.empty() ? std::span<const NamedService>() : services)
+    by_name.emplace(named.service->declared_name(), named.service);
+  for (model::DataQuorum& quorum : declared) {
+    const auto is_separate = [&](const std::string& name) {
+      const auto member = by_name.find(name);
+      return member != by_name.end() && claims_a_cluster(quorum, *member->second) && is_unjoined(*member->second);
+    };
+    if (quorum.suspected || quorum.services.empty() || !quorum.members.empty() ||
+        !std::ranges::all_of(quorum.services, is_separate))
+      continue;
+    const model::Service& first = *by_name.at(quorum.services.front());
+    if (quorum.services.size() == 1 && first.count() < 2 && !first.is_global() && !first.per_zone) continue;
+    quorum.separate = true;
+    quorum.tolerates = 0;
+    quorum.copies = 1;
+    quorum.needs_all = fmt::format("it is not a cluster: no setting joins its members, so they are separate {} servers",
+                                   product_of(first));
+  }
+}
+
+}  // namespace planner::systems

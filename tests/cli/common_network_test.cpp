@@ -1,0 +1,52 @@
+// A service cannot use another with which it shares no network.
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::common_network_test {
+namespace {
+
+/// The application of web, which has these keys, and of api, which is on the network back.
+nlohmann::json application_with(const std::string& web, const std::string& api = "networks: [back]") {
+  const GivenStack given("");
+  given.folder.write("stack.yml", fmt::format(R"(services:
+  web: {{image: 'shop/web:1', ports: ['80:80'], deploy: {{replicas: 2}}, {}}}
+  api: {{image: 'shop/api:1', deploy: {{replicas: 2}}, {}}}
+networks: {{front: {{}}, back: {{name: inner}}, same: {{name: inner, external: true}}}}
+)",
+                                              web, api));
+  const nlohmann::json application = GivenStack::application();
+  CHECK(GivenStack::application({"cluster.toml"})["verdict"]["node"] == application["verdict"]["node"]);
+  return application;
+}
+
+std::string state_with(const std::string& web, const std::string& api = "networks: [back]") {
+  return application_with(web, api)["verdict"]["node"];
+}
+
+TEST_CASE("an address on another network stops its user") {
+  CHECK(state_with("environment: ['API_URL=http://api:8080'], networks: [front]") == "stops");
+  CHECK(state_with("environment: [API_HOST=api]") == "stops");
+  CHECK(state_with("command: 'serve tasks.api:8080', networks: [front]") == "stops");
+  CHECK(state_with("environment: [API_HOST=rest], networks: [front]",
+                   "networks: {front: {}, back: {aliases: [rest]}}") == "stops");
+}
+
+TEST_CASE("a common network, or a name that is not an address, changes nothing") {
+  CHECK(state_with("environment: [API_HOST=api], networks: [front, back]") == "works");
+  CHECK(state_with("environment: [API_HOST=api], networks: [same]") == "works");
+  CHECK(state_with("environment: [API_HOST=api], networks: [front], extra_hosts: ['api:192.0.2.7']") == "works");
+  CHECK(state_with("environment: [ROLE=api, 'CORS_ORIGIN=http://api:8080'], networks: [front]") == "works");
+  CHECK(state_with("environment: ['API_URL=https://api.example.com'], networks: [front]") == "works");
+}
+
+TEST_CASE("a variable that all services get may not be read, so it is a condition") {
+  const nlohmann::json application = application_with("environment: [API_HOST=api], networks: [front]",
+                                                      "environment: [API_HOST=api], networks: [back]");
+  CHECK(application["verdict"]["node"] == "works");
+  CHECK(has(application["only_if"].dump(), "web works without api, with which it shares no network"));
+}
+
+}  // namespace
+}  // namespace cli::test::common_network_test

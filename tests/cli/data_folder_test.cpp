@@ -1,0 +1,74 @@
+// The data of a store is safe only if a mount covers its data folder.
+#include <doctest/doctest.h>
+#include <fmt/format.h>
+
+#include "tests/cli/given_stack.hpp"
+
+namespace cli::test::data_folder_test {
+namespace {
+
+std::string store_on_nfs(const std::string& image, const std::string& target, const std::string& more = "") {
+  return fmt::format("  db: {{image: '{}', volumes: ['/mnt/nfs/db:{}'], {}}}\n", image, target, more);
+}
+
+struct Mounted {
+  const char *image, *target, *more, *state;
+};
+
+TEST_CASE("the folder depends on the product, its major version and its settings") {
+  const std::vector<Mounted> cases{
+      {"postgres:17", "/var/lib/postgresql/data", "", "recovers"},
+      {"postgres:17", "/var/lib/postgresql/data/", "", "recovers"},
+      {"postgres:17", "/import", "", "may_stop"},
+      {"postgres:17-alpine", "/var/lib/postgresql", "", "may_stop"},
+      {"postgres:17", "/var/lib/postgresql", "environment: [PGDATA=/var/lib/postgresql/main]", "recovers"},
+      {"postgres:17", "/var/lib/postgresql/data", "environment: [PGDATA=/srv/pg]", "may_stop"},
+      {"postgres:17", "/srv", "command: 'postgres -c data_directory=/srv/pg'", "recovers"},
+      {"postgres:18.1", "/var/lib/postgresql", "", "recovers"},
+      {"postgres:18.1", "/var/lib/postgresql/data", "", "may_stop"},
+      {"postgres:18.1", "/var/lib/postgresql/data", "environment: [PGDATA=/var/lib/postgresql/data]", "recovers"},
+      {"pgvector/pgvector:0.8.0-pg17", "/var/lib/postgresql", "", "may_stop"},
+      {"bitnami/postgresql:16", "/var/lib/postgresql/data", "", "may_stop"},
+      {"bitnami/postgresql:16", "/bitnami/postgresql", "", "recovers"},
+      {"mysql:8.4", "/var/lib/mysql-files", "", "may_stop"},
+      {"mysql:8.4", "/db", "command: --datadir=/db/files", "recovers"},
+      {"mariadb:11", "/var/lib/mysql", "", "recovers"},
+      {"linuxserver/mariadb", "/config", "", "recovers"},
+      {"mongo:7", "/data", "", "may_stop"},
+      {"mongo:7", "/data/db", "", "recovers"},
+      {"redis:7", "/var/lib/redis", "", "may_stop"},
+      {"redis:7", "/var/lib/redis", "command: 'redis-server --dir /var/lib/redis'", "recovers"},
+      {"shop/postgres:17", "/import", "", "unknown"},
+      {"shop/postgres:17", "/bitnami/postgresql", "", "recovers"},
+      {"postgres:17", "/srv", "environment: ['PGDATA=${WHERE}']", "unknown"},
+      {"postgres:17", "/import", "deploy: {labels: [swarmplan.data=all]}", "may_stop"},
+      {"shop/postgres:17", "/import", "deploy: {labels: [swarmplan.data=all]}", "recovers"},
+  };
+  for (const Mounted& each : cases) {
+    const std::string service = store_on_nfs(each.image, each.target, each.more);
+    const GivenStack given(service);
+    CHECK_MESSAGE(GivenStack::application({"cluster.toml"})["verdict"]["node"] == each.state, service);
+  }
+}
+
+TEST_CASE("the report and lint name the folder, and the data counts as lost") {
+  const GivenStack given(store_on_nfs("postgres:17", "/var/lib/postgresql"));
+  const nlohmann::json db = GivenStack::part(GivenStack::application(), "db");
+  CHECK(db["restarts_empty"] == true);
+  CHECK(db["data_lost"]["node"] == "all");
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "mount its volume at /var/lib/postgresql/data"));
+  CHECK(has(GivenStack::words({"lint", "stack.yml"}), "data-folder-not-mounted"));
+}
+
+TEST_CASE("a tag that does not show the major version makes it a condition") {
+  const auto report = [](const char* image, const char* target) {
+    const GivenStack given(store_on_nfs(image, target));
+    return GivenStack::words({"report", "stack.yml"});
+  };
+  CHECK(has(report("postgres", "/var/lib/postgresql/data"), "db runs PostgreSQL 17 or older"));
+  CHECK(has(report("postgres:${TAG}", "/var/lib/postgresql"), "db runs PostgreSQL 18 or later"));
+  CHECK_FALSE(has(report("postgres", "/var/lib/postgresql"), "runs PostgreSQL"));
+}
+
+}  // namespace
+}  // namespace cli::test::data_folder_test
