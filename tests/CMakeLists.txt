@@ -120,6 +120,8 @@ add_oracle_test(NAME conversion_on_newer_engine NEWER COMMAND ${CONVERSION_ON_EN
 set(RESTART_ATTEMPTS ${SWARM}/restart_attempts_on_engine $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME restart_attempts_on_engine ENGINE SLOW deploy COMMAND ${RESTART_ATTEMPTS})
 add_oracle_test(NAME restart_attempts_on_newer_engine NEWER COMMAND ${RESTART_ATTEMPTS} ${NEWER_ENGINE})
+add_oracle_test(NAME folders_and_names_on_engine ENGINE
+  COMMAND ${SWARM}/folders_and_names_on_engine $<TARGET_FILE:swarmplan>)
 set(CUT_OFF ${SWARM}/cut_off_on_engines $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME cut_off_on_engines ENGINE SLOW drills COMMAND ${CUT_OFF})
 add_oracle_test(NAME cut_off_on_newer_engines NEWER COMMAND ${CUT_OFF} ${NEWER_ENGINE})
@@ -192,6 +194,7 @@ foreach(name quorums_on_servers checks_on_lone_members)
   add_oracle_test(NAME more_${name} ENGINE SLOW stores COMMAND ${SYSTEMS}/${name} $<TARGET_FILE:swarmplan> stores)
   set_tests_properties(more_${name} PROPERTIES FIXTURES_REQUIRED stores)
 endforeach()
+add_oracle_test(NAME returning_members ENGINE COMMAND ${SYSTEMS}/returning_members $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME dns_on_servers ENGINE COST 2000 COMMAND ${CMAKE_SOURCE_DIR}/tests/geodns/dns_on_servers
   $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/tests/geodns/world.toml)
 
