@@ -13,7 +13,7 @@ nlohmann::json application_with(const std::string& web, const std::string& api =
   given.folder.write("stack.yml", fmt::format(R"(services:
   web: {{image: 'shop/web:1', ports: ['80:80'], deploy: {{replicas: 2}}, {}}}
   api: {{image: 'shop/api:1', deploy: {{replicas: 2}}, {}}}
-networks: {{front: {{}}, back: {{name: inner}}, same: {{name: inner, external: true}}}}
+networks: {{front: {{}}, shop_front: {{external: true}}, back: {{name: inner}}, same: {{name: inner, external: true}}}}
 )",
                                               web, api));
   const nlohmann::json application = GivenStack::application();
@@ -36,6 +36,7 @@ TEST_CASE("an address on another network stops its user") {
 TEST_CASE("a common network, or a name that is not an address, changes nothing") {
   CHECK(state_with("environment: [API_HOST=api], networks: [front, back]") == "works");
   CHECK(state_with("environment: [API_HOST=api], networks: [same]") == "works");
+  CHECK(state_with("environment: [API_HOST=api], networks: [shop_front]", "networks: [front]") == "works");
   CHECK(state_with("environment: [API_HOST=api], networks: [front], extra_hosts: ['api:192.0.2.7']") == "works");
   CHECK(state_with("environment: [ROLE=api, 'CORS_ORIGIN=http://api:8080'], networks: [front]") == "works");
   CHECK(state_with("environment: ['API_URL=https://api.example.com'], networks: [front]") == "works");

@@ -181,7 +181,8 @@ TEST_CASE("labels that no node has are given to the machines that are there") {
 
 TEST_CASE("a label called role, and two members with one label, get advice") {
   for (const std::string& services :
-       {std::string("  ui: {image: shop/ui:1, deploy: {placement: {constraints: [node.labels.role == web]}}}\n"),
+       {std::string("  ui: {image: shop/ui:1, deploy: {placement: {constraints: [node.labels.role == web,\n"
+                    "                                                               node.labels.host == a]}}}\n"),
         etcd("e1", "db == 1") + etcd("e2", "db == 1") + etcd("e3", "db == 2")}) {
     CAPTURE(services);
     const GivenStack given(services);

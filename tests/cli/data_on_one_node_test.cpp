@@ -123,9 +123,10 @@ TEST_CASE("folders that only share / or /var stay apart") {
 TEST_CASE("there is no question if sharing does not help, or if a service is held to its node") {
   const std::string files = "  web: {image: shop/web:1, volumes: ['/srv/shop/files:/files']}\n";
   const std::string held = "{placement: {constraints: [node.labels.db == true]}}";
+  const std::string on_host = "{placement: {constraints: [node.hostname == door]}}";
   for (const std::string& services : {files + database("data"), files + database("/srv/shop/db", held),
                                       files + database("./db"), files + database("/srv/shop/db", "{replicas: 2}"),
-                                      files + "  gate: {image: shop/gate:1, deploy: " + held + "}\n"}) {
+                                      files + "  gate: {image: shop/gate:1, deploy: " + on_host + "}\n"}) {
     CAPTURE(services);
     const GivenStack given(services);
     CHECK(GivenStack::application()["unless_shared"].empty());

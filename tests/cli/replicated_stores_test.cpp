@@ -25,7 +25,7 @@ TEST_CASE("a primary with standbys needs one member, and whatever elects it") {
        {members("pg", {"a1", "a2", "b1"}, repmgr + "}"), "works", "stops"},
        {members("pg", kThree, repmgr + ", REPMGR_FAILOVER: manual}"), "stops", "stops"},
        {kSentinels + kRedis, "works", "works"},
-       {kRedis, "unknown", "unknown"}});
+       {kRedis, "stops", "stops"}});
   const GivenStack given(kEtcd + members("pg", {"a2", "b2", "c2"}, spilo));
   const nlohmann::json after = GivenStack::json_of({"simulate", "cluster.toml", "--fail", "a1", "--fail", "b1"});
   CHECK(GivenStack::part(after, "pg")["state"] == "works");

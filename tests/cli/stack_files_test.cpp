@@ -56,17 +56,19 @@ TEST_CASE("a stack file alone is judged for the loss of one node, without the ma
   for (const char* format : {"markdown", "html"}) CHECK(run({"report", "stack.yml", "--format", format}).code == 0);
 }
 
-TEST_CASE("made-up nodes never let a task move that the file may hold to one node") {
+TEST_CASE("made-up nodes let a task move only if the file does not pin it to one node") {
   const std::vector<std::pair<std::string, const char*>> stacks{
       {"  app: {image: x}\n", "recovers"},
       {"  app: {image: x, deploy: {replicas: 7, placement: {max_replicas_per_node: 1}}}\n", "works"},
       {"  app: {image: x, deploy: {placement: {constraints: [node.role == manager]}}}\n", "recovers"},
       {"  app: {image: x, deploy: {placement: {constraints: [node.platform.os == windows]}}}\n", "recovers"},
-      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.app == yes]}}}\n", "stops"},
-      {"  app: {image: x, deploy: {placement: {constraints: [engine.labels.app == yes]}}}\n", "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.app == yes]}}}\n", "recovers"},
+      {"  app: {image: x, volumes: ['data:/d'], deploy: {placement: {constraints: [node.labels.app == yes]}}}\n",
+       "stops"},
+      {"  app: {image: x, deploy: {placement: {constraints: [engine.labels.app == yes]}}}\n", "recovers"},
       {"  app: {image: x, deploy: {placement: {constraints: [node.id == 2ivku8v2gvtg4]}}}\n", "stops"},
       {"  app: {image: x, deploy: {placement: {constraints: ['node.hostname == ${NODE}']}}}\n", "stops"},
-      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.app == yes]}}}\n"
+      {"  app: {image: x, deploy: {placement: {constraints: [node.labels.name == a]}}}\n"
        "  other: {image: x, deploy: {mode: global, placement: {constraints: [node.labels.web == yes]}}}\n",
        "stops"},
       {"  db: {image: postgres, deploy: {mode: global, placement: {constraints: [node.labels.db == yes]}}}\n", "stops"},

@@ -44,7 +44,7 @@ bool says(const json& fix, const std::string& words) {
 TEST_CASE("one piece of advice places etcd, and lint has nothing against the result") {
   const std::string etcd = kZones +
                            "[quorums.etcd]\nservices = ['etcd']\n[services.etcd]\nimage = 'etcd:v3.5.9'\n"
-                           "replicas = 3\nvolumes = ['etcd:/data']\n";
+                           "env = { ETCD_DISCOVERY_SRV = 'example.com' }\nreplicas = 3\nvolumes = ['etcd:/data']\n";
   const std::string labels =
       "[cluster.labels]\n\"etcd=true\" = [\"eu-a-worker-1\", \"eu-b-worker-1\", \"eu-c-worker-1\"]\n";
   const std::string keys = "where = [\"node.labels.etcd == true\"]\nmax_per_node = 1\n";

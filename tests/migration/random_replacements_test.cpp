@@ -49,6 +49,7 @@ struct Drawn {
   std::string stack = "volumes: {data: {}}\nservices:\n";
   std::map<std::string, const Kind*> kinds;
   Names leaving;
+  Names old_with_ssd, new_with_ssd;
 
   explicit Drawn(int seed) {
     placement::Random random(static_cast<std::uint64_t>(seed));
@@ -60,8 +61,10 @@ struct Drawn {
     for (int i = 1; i <= old_nodes + new_nodes; ++i) {
       const bool is_old = i <= old_nodes;
       const std::string name = fmt::format("{}{}", is_old ? "old" : "new", i);
+      const bool has_ssd = i == 2 || random.below(3) == 0;
+      if (has_ssd) (is_old ? old_with_ssd : new_with_ssd).push_back(name);
       const std::string node = fmt::format("[[fra.a.nodes]]\nhostname = \"{}\"\nrole = \"worker\"\n{}", name,
-                                           i == 2 || random.below(3) == 0 ? "labels = { disk = \"ssd\" }\n" : "");
+                                           has_ssd ? "labels = { disk = \"ssd\" }\n" : "");
       const bool leaves = is_old && random.below(3) > 0;
       if (leaves) leaving.push_back(name);
       if (is_old) start += node;
@@ -71,6 +74,9 @@ struct Drawn {
     for (int more = 1 + random.below(3); more > 0; --more)
       add(kKinds[at(random.below(static_cast<int>(kKinds.size())))], random);
   }
+
+  /// These stay drained, because their label would let the database start away from its only node.
+  Names waiting() const { return kinds.contains("db") && old_with_ssd.size() == 1 ? new_with_ssd : Names(); }
 
   void add(const Kind& kind, placement::Random& random) {
     if (!kinds.emplace(kind.name, &kind).second) return;
@@ -86,8 +92,10 @@ struct Drawn {
 Names stopped_by(const Drawn& drawn, const Names& drained, const model::InputFiles& inputs) {
   Names stopped;
   for (const bool stays : {false, true}) {
+    Names away = stays ? Names() : drawn.waiting();
+    away.insert(away.end(), drained.begin(), drained.end());
     const pipeline::WhatIfAnswer answer =
-        pipeline::simulate(stays ? drawn.start : drawn.both, "cluster.toml", {{}, drained, {}, "", 1}, "json", inputs);
+        pipeline::simulate(stays ? drawn.start : drawn.both, "cluster.toml", {{}, away, {}, "", 1}, "json", inputs);
     const json told = json::parse(answer.content);
     for (const json& part : told["parts"]) {
       const auto kind = drawn.kinds.find(part["id"]);
@@ -120,7 +128,11 @@ void compare(const Drawn& drawn, Seen& seen) {
     for (const std::string& kind : stopped) ++seen["held back for " + kind];
     if (!stopped.empty()) drained.pop_back();
   }
-  REQUIRE(answer.complete == (drained == drawn.leaving));
+  Names unlabelled;
+  for (const json& held : plan["held_back"])
+    if (held["action"] == "label") unlabelled.push_back(held["node"]);
+  REQUIRE(unlabelled == drawn.waiting());
+  REQUIRE(answer.complete == (drained == drawn.leaving && unlabelled.empty()));
   if (drained.size() < 2) return;
   for (const auto& each : drawn.kinds) ++seen["several drains with " + each.first];
 }

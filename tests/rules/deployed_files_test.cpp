@@ -246,8 +246,12 @@ TEST_CASE("numbers that reach the container as another text") {
 
 TEST_CASE("databases for one writer") {
   const Rules twice{"database-run-twice"};
-  const std::string volume = "    volumes: ['data:/d']\n", volumes = "volumes: {data: }\n";
+  const std::string volumes = "volumes: {data: }\n";
   const auto database = [&](const std::string& image, const std::string& deploy, const std::string& more = "") {
+    const std::string folder = image.starts_with("mysql")   ? "/var/lib/mysql"
+                               : image.starts_with("mongo") ? "/data/db"
+                                                            : "/var/lib/postgresql/data";
+    const std::string volume = "    volumes: ['data:" + folder + "']\n";
     const std::string placed = "placement: {constraints: [node.labels.d == a]}";
     return rules_of(judged(
         file("  s:\n    image: " + image + "\n" + volume + more + "    deploy: {" + deploy + placed + "}\n", volumes)));

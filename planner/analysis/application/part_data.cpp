@@ -77,7 +77,7 @@ void doubt_empty_primaries(const model::Cluster& cluster, Application& applicati
   for (const Part& part : application.parts)
     if (part.is_member() && may_start_empty(part)) empty.insert(part.id);
   for (Part& part : application.parts) {
-    if (part.kind != Kind::quorum) continue;
+    if (part.kind != Kind::quorum || part.doubts.if_lost) continue;
     const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
     const auto primary =
         std::ranges::find_if(quorum.first_primaries, [&](const std::string& name) { return empty.contains(name); });

@@ -82,8 +82,8 @@ std::string on_members(const Asked& asked) {
   const application::Part& part = asked.part;
   const model::DataQuorum& quorum = asked.cluster().quorums[*part.quorum];
   if (quorum.separate)
-    return "it is declared as a quorum, but its servers know nothing of each other. Give them the settings that form a "
-           "cluster, as the manual of their image describes. Or run one server, and remove the declaration";
+    return "its servers know nothing of each other. Give them the settings that form a cluster, as the manual of their "
+           "image describes. Or run one server, and declare no quorum";
   if (!part.members.needs_all.empty() && part.members.total == 1 && (quorum.has_primary || quorum.tolerates))
     return fmt::format("{}. Run a second member with the same role and a copy of the data on another node",
                        part.members.needs_all);

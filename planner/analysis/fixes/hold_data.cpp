@@ -71,7 +71,7 @@ bool hold_to_data(const Asked& asked, std::map<std::string, NodeLabel>& labels, 
                                             text::enumerate(readers)));
   if (part.service.data.unmounted)
     fix.words =
-        fmt::format("{}, because each new task starts empty without that. Then {}", volume_words(part), fix.words);
+        fmt::format("{}, because each new task starts empty without one. Then {}", volume_words(part), fix.words);
   fix.only_holds = readers.empty() && !part.service.data.unmounted;
   return true;
 }

@@ -16,6 +16,7 @@ struct NamedService {
   std::string stack = {};     // of a running service: its short name is valid there
   std::vector<model::Pair> container_labels = {};
   bool on_host_network = false;
+  bool has_unread_variables = false;  // of an env file
 };
 
 struct Member {

@@ -256,8 +256,12 @@ void Recogniser::add(const System& system, std::vector<Member> group, const std:
 
 NamedService with_hostname(const model::Service& service, const yaml::YamlValue& keys, std::string stack) {
   if (stack.empty()) stack = service.stack();
-  return {&service, plain_text(docker::read_text(keys.get("hostname"))), std::move(stack),
-          stackfile::read_pairs(keys.get("labels"))};
+  return {&service,
+          plain_text(docker::read_text(keys.get("hostname"))),
+          std::move(stack),
+          stackfile::read_pairs(keys.get("labels")),
+          false,
+          keys.get("env_file") != nullptr};
 }
 
 void mark_host_networks(std::span<NamedService> services, std::span<const yaml::YamlField> networks) {
@@ -287,8 +291,8 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
     for (std::vector<Member>& group :
          sorted_by_name(group_servers(std::move(servers), services, system->voting == Voting::primary)))
       if (!is_declared(group, *system, by_service)) recogniser.add(*system, std::move(group), declared);
-  mark_unjoined(services, declared);
   for (auto& [first, quorum] : recogniser.take()) declared.push_back(std::move(quorum));
+  mark_unjoined(services, declared);
   mark_first_primaries(services, declared);
   return declared;
 }

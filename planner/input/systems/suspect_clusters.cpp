@@ -44,9 +44,10 @@ bool is_lone_database(const model::Service& service) {
 }
 
 /// True if nothing suggests that its tasks copy their data to each other.
-bool works_alone(const model::Service& service) {
+bool works_alone(const NamedService& named) {
+  const model::Service& service = *named.service;
   if (!stackfile::database_served(service).empty()) return is_lone_database(service);
-  if (is_unjoined(service)) return true;
+  if (is_unjoined(named)) return true;
   return is_web_application(service) || (service.is_global() && !is_store(service) && !server_of(service));
 }
 
@@ -138,7 +139,7 @@ class Suspects {
     // Whoever says of a service that its data is on its node says that no sibling stands in for it.
     const auto shares = [&](const NamedService* each) {
       return keeps_own_data(*each->service, data_) && !is_web_application(*each->service) &&
-             !is_lone_database(*each->service) && !is_unjoined(*each->service) &&
+             !is_lone_database(*each->service) && !is_unjoined(*each) &&
              stackfile::stated_reach(*each->service) != stackfile::Reach::node;
     };
     if (!named && std::ranges::count_if(siblings, shares) < 2) return;
@@ -161,7 +162,7 @@ class Suspects {
     }
     add(service, service.name, {service.name}, "each task keeps data");
     quorums_.back().by_data = !named_peers && rests_on_mounts(service);
-    quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(service) &&
+    quorums_.back().separate = !named_peers && !has_mount_of_slot(service, data_) && works_alone(named) &&
                                (data_.of(service).reach == stackfile::Reach::node || is_lone_database(service));
   }
 

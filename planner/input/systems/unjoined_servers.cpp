@@ -42,26 +42,29 @@ std::string product_of(const model::Service& service) {
 
 }  // namespace
 
-bool is_unjoined(const model::Service& service) {
+bool is_unjoined(const NamedService& named) {
+  const model::Service& service = *named.service;
   const std::optional<Server> server = server_of(service);
   const bool alone =
       server ? server->config.sign.empty() && server->config.peers.empty() : is_database_without_replication(service);
-  return alone && !may_hide_settings(service);
+  return alone && !named.has_unread_variables && !names_known_cluster(image_word(service)) &&
+         !may_hide_settings(service);
 }
 
-void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& declared) {
-  std::map<std::string_view, const model::Service*> by_name;
-  for (const NamedService& named : declared.empty() ? std::span<const NamedService>() : services)
-    by_name.emplace(named.service->declared_name(), named.service);
-  for (model::DataQuorum& quorum : declared) {
+void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums) {
+  std::map<std::string_view, const NamedService*> by_name;
+  for (const NamedService& named : quorums.empty() ? std::span<const NamedService>() : services)
+    by_name.emplace(named.service->declared_name(), &named);
+  for (model::DataQuorum& quorum : quorums) {
     const auto is_separate = [&](const std::string& name) {
       const auto member = by_name.find(name);
-      return member != by_name.end() && claims_a_cluster(quorum, *member->second) && is_unjoined(*member->second);
+      return member != by_name.end() && claims_a_cluster(quorum, *member->second->service) &&
+             is_unjoined(*member->second);
     };
     if (quorum.suspected || quorum.services.empty() || !quorum.members.empty() ||
         !std::ranges::all_of(quorum.services, is_separate))
       continue;
-    const model::Service& first = *by_name.at(quorum.services.front());
+    const model::Service& first = *by_name.at(quorum.services.front())->service;
     if (quorum.services.size() == 1 && first.count() < 2 && !first.is_global() && !first.per_zone) continue;
     quorum.separate = true;
     quorum.tolerates = 0;

@@ -10,9 +10,9 @@ namespace planner::systems {
 
 /// True for a server of a known system that runs its public image, and has no setting, file or script that could join
 /// it to another server.
-bool is_unjoined(const model::Service& service);
+bool is_unjoined(const NamedService& named);
 
-/// Marks each declared quorum of such servers as DataQuorum::separate, so that it needs all of its members.
-void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& declared);
+/// Marks each quorum of such servers as DataQuorum::separate, so that it needs all of its members.
+void mark_unjoined(std::span<const NamedService> services, std::vector<model::DataQuorum>& quorums);
 
 }  // namespace planner::systems

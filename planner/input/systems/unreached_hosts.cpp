@@ -29,6 +29,11 @@ std::vector<std::string> connected_hosts(const Setting& setting) {
   return hosts;
 }
 
+/// Docker calls the network "back" of a stack STACK_back, and another file may join it under that name.
+bool may_be_same_network(const std::string& one, const std::string& other) {
+  return one == other || one.ends_with("_" + other) || other.ends_with("_" + one) || contains_any(one + other, {"$"});
+}
+
 class NetworkNames {
  public:
   NetworkNames(std::span<const NamedService> services, std::span<const yaml::YamlField> networks) {
@@ -54,7 +59,8 @@ class NetworkNames {
     const auto found = bearers_.find({user.stack, host});
     if (found == bearers_.end() || host == user.hostname) return std::nullopt;
     for (const model::Attachment& network : attachments_of(*user.service))
-      if (found->second.contains(real_name(*network.name))) return std::nullopt;
+      for (const auto& [other, bearer] : found->second)
+        if (may_be_same_network(real_name(*network.name), other)) return std::nullopt;
     return found->second.begin()->second;
   }
 

@@ -74,6 +74,7 @@ Markdown network_items(const stackfile::Stack& stack) {
 }
 
 Markdown condition_items(const rules::Facts& facts) {
+  if (!report::has_application(facts.cluster)) return "";
   Markdown text;
   for (const std::string& clause : report::condition_clauses(facts.cluster, facts.application))
     text += Markdown("   - The report holds only if {}.\n", markdown_sentence(clause));
