@@ -132,7 +132,7 @@ TEST_CASE("a goal that is written as a fraction is refused") {
 }
 
 TEST_CASE("a required service with 0 replicas does not work, and a scheduled job is not required") {
-  const GivenStack given(kWeb + R"(  api: {image: shop/api:1, deploy: {replicas: 0}}
+  const GivenStack given(kWeb + R"(  api: {image: shop/api:1, ports: ['81:81'], deploy: {replicas: 0}}
   cron: {image: shop/cron:1, deploy: {replicas: 0, restart_policy: {condition: none}}}
   spare: {image: shop/spare:1, deploy: {replicas: 0, labels: [swarmplan.optional=true]}}
 )",

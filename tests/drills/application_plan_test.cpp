@@ -113,12 +113,12 @@ TEST_CASE("a stack file alone gets the nodes that the report assumes") {
   const drills::RehearsalPlan plan =
       planned("", "services:\n  db: {image: redis, deploy: {placement: {constraints: [engine.labels.disk == ssd]}}}\n")
           .plan;
-  CHECK(plan.engines.size() == 7);
+  CHECK(plan.engines.size() == 8);
   CHECK(plan.engines.front().engine_labels == Names{"disk=ssd"});
   CHECK(plan.application->services.front().deployed == "shop_db");
 }
 
-TEST_CASE("labels that a list of nodes does not show are given to as many nodes as there are tasks") {
+TEST_CASE("labels that a list of nodes does not show are given to as many nodes as the report assumes") {
   const std::string nodes =
       "ID                          HOSTNAME   STATUS    AVAILABILITY   MANAGER STATUS\n"
       "aaaaaaaaaaaaaaaaaaaaaaaaa   m1         Ready     Active         Leader\n"
@@ -131,7 +131,7 @@ TEST_CASE("labels that a list of nodes does not show are given to as many nodes 
   Names labelled;
   for (const drills::RehearsedEngine& engine : plan.engines)
     if (engine.assumed_labels == Names{"db=yes"}) labelled.push_back(engine.name);
-  CHECK(labelled == Names{"w1"});
+  CHECK(labelled == Names{"w1", "w2"});
   CHECK(plan.engines.size() == 3);
 }
 

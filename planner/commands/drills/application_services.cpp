@@ -94,7 +94,13 @@ std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines)
   return bytes;
 }
 
-std::string assume_labels(const model::Topology& topology, const stackfile::Stack& stack, RehearsedEngines& engines) {
+std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack& stack, RehearsedEngines& engines) {
+  const model::Topology& topology = cluster.topology;
+  std::map<std::string_view, int> nodes_for;  // by service, as the report assumes
+  if (cluster.as_written)
+    for (const model::AskedLabels& asked : cluster.as_written->labels)
+      for (const std::string& service : asked.pins ? std::span<const std::string>() : asked.services)
+        nodes_for.emplace(service, asked.nodes);
   stackfile::EligibleNodes eligible(topology);
   std::map<std::string, std::set<std::string>> nodes_with;  // by label
   for (const model::Service& service : stack.services) {
@@ -108,7 +114,8 @@ std::string assume_labels(const model::Topology& topology, const stackfile::Stac
     std::ranges::stable_sort(candidates, {}, [&](const RehearsedEngine* engine) {
       return std::pair(!nodes_with[*its.unseen.begin()].contains(engine->name), engine->assumed_labels.size());
     });
-    candidates.resize(std::min(candidates.size(), static_cast<std::size_t>(service.count())));
+    const int nodes = nodes_for.try_emplace(service.name, service.count()).first->second;
+    candidates.resize(std::min(candidates.size(), at(nodes)));
     for (RehearsedEngine* engine : candidates)
       for (const std::string& label : its.unseen)
         if (nodes_with[label].insert(engine->name).second) engine->assumed_labels.push_back(label);

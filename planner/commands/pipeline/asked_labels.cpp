@@ -84,4 +84,9 @@ std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster)
   return all;
 }
 
+void take_labels_for_pins(model::Cluster& cluster) {
+  if (!cluster.as_written || !cluster.has_layout()) return;
+  for (model::AskedLabels& asked : cluster.as_written->labels) asked.pins = true;
+}
+
 }  // namespace planner::pipeline

@@ -9,4 +9,7 @@ namespace planner::pipeline {
 /// Has each set of labels once.
 std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster);
 
+/// For a planned stop, which must be safe without a condition: no label of a real node is taken to be on a second one.
+void take_labels_for_pins(model::Cluster& cluster);
+
 }  // namespace planner::pipeline

@@ -135,9 +135,6 @@ void find_hazards(model::Cluster& cluster, stackfile::Stack& stack, const model:
 void find_hazards_of_stops(model::Cluster& cluster, stackfile::Stack& stack, const model::InputFiles& inputs) {
   find_hazards(cluster, stack, inputs);
   std::erase_if(cluster.hazards, [](const model::Hazard& each) { return each.harm != model::Harm::comeback; });
-  // A planned stop must be safe without a condition, so no label is taken to be on a second node.
-  if (cluster.as_written && cluster.has_layout())
-    for (model::AskedLabels& asked : cluster.as_written->labels) asked.pins = true;
 }
 
 std::vector<text::Finding> findings_after_deploy(const model::Cluster& cluster) {

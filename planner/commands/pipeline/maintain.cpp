@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "planner/base/text/wording.hpp"
+#include "planner/commands/pipeline/asked_labels.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/open_running.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
@@ -115,6 +116,7 @@ StepsAnswer maintain(const NamedText& layout, const std::string& engine, const S
   if (std::optional<text::Finding> refused = refuse_script(opened, layout.name); refused && wanted.format == "sh")
     return {{std::move(*refused)}};
   stackfile::Stack stack = stackfile::make_stack(*opened.cluster);
+  take_labels_for_pins(*opened.cluster);
   find_hazards_of_stops(*opened.cluster, stack, inputs);
   const migration::Side side{std::string(layout.name), *opened.cluster, stack, opened.dump ? &*opened.dump : nullptr};
   changes::Maintained maintained = plan_order(side);

@@ -182,7 +182,7 @@ void Describer::add_clients(const ApplicationQuestion& question) const {
 void Describer::note_assumptions() const {
   if (!facts.cluster.has_layout())
     note(fmt::format("No nodes were given, so these were made up: {}.", names_of_engines(planned.plan)));
-  note(drills::assume_labels(facts.cluster.topology, facts.stack, planned.plan.engines));
+  note(drills::assume_labels(facts.cluster, facts.stack, planned.plan.engines));
   if (const std::vector<std::string>& empty = facts.cluster.compose_source.empty_variables; !empty.empty())
     note(fmt::format("These variables were empty: {}. --env-file or --interpolate gives them values.",
                      text::enumerate(empty)));

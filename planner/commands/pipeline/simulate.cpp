@@ -11,6 +11,7 @@
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/visible_text.hpp"
+#include "planner/commands/pipeline/asked_labels.hpp"
 #include "planner/commands/pipeline/assess.hpp"
 #include "planner/commands/pipeline/find_hazards.hpp"
 #include "planner/commands/pipeline/rebalance_swarm.hpp"
@@ -141,6 +142,7 @@ WhatIfAnswer simulate(std::string_view text, std::string_view file, const WhatIf
   if (!failure.errors.empty()) return {true, {}, model::visible(std::move(failure.errors)), {}, false};
 
   stackfile::Stack stack = stackfile::make_stack(cluster);
+  if (!question.max.empty()) take_labels_for_pins(*opened.cluster);
   find_hazards(*opened.cluster, stack, inputs);
   report::Simulated simulated{
       std::string(file), cluster, failure::simulate_failure(cluster, failure.asked, failure.failure), {}, {}, {}, {}};
