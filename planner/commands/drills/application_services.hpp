@@ -21,7 +21,7 @@ std::vector<ApplicationService> application_services(const stackfile::Stack& sta
 std::int64_t memory_of_tasks(const stackfile::Stack& stack, std::size_t engines);
 
 /// Where the input does not show the labels of the nodes, gives those that constraints ask for to as many nodes as the
-/// service has tasks. Returns a sentence on it; empty if there was no need.
+/// report assumes. Returns a sentence on it; empty if there was no need.
 std::string assume_labels(const model::Cluster& cluster, const stackfile::Stack& stack, RehearsedEngines& engines);
 
 }  // namespace planner::drills
