@@ -41,15 +41,6 @@ std::vector<const model::Service*> traefiks_for(const FileAndLayout& in) {
   return all;
 }
 
-TraefikProviders providers_in(const FileAndLayout& in) {
-  TraefikProviders all;
-  for (const model::Service* traefik : traefiks_for(in)) {
-    const TraefikProviders own = providers_of(*traefik);
-    all = {all.services || own.services, all.containers || own.containers};
-  }
-  return all;
-}
-
 bool is_traefik_route(std::string_view key) {
   return key.starts_with("traefik.http.routers.") || key.starts_with("traefik.tcp.routers.") ||
          key.starts_with("traefik.udp.routers.");

@@ -23,9 +23,6 @@ std::vector<const model::Service*> traefiks_in(std::span<const stackfile::StackF
 /// Those of the file, and then those of the files that are deployed with it.
 std::vector<const model::Service*> traefiks_for(const FileAndLayout& in);
 
-/// Those of all of these.
-TraefikProviders providers_in(const FileAndLayout& in);
-
 /// True for the name of a label, in lower case, that belongs to a router.
 bool is_traefik_route(std::string_view key);
 

@@ -4,13 +4,12 @@
 #include <algorithm>
 #include <array>
 
-#include "planner/base/docker/image_name.hpp"
 #include "planner/base/docker/release.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_words.hpp"
-#include "planner/rules/traefik_providers.hpp"
+#include "planner/rules/traefik_setup.hpp"
 
 namespace planner::rules::proxy_keeps_stopped_tasks {
 namespace {
@@ -63,8 +62,7 @@ std::string refresh_advice(const model::Service& proxy, bool is_version_2) {
 
 /// The labels traefik.swarm.* came with 3.2.2.
 bool lacks_swarm_labels(const model::Service& proxy) {
-  const std::string tag = docker::parse_image_name(*proxy.image).value_or(docker::ImageName()).tag;
-  const std::optional<docker::Releases> releases = docker::parse_releases(tag.substr(tag.starts_with('v') ? 1 : 0));
+  const std::optional<docker::Releases> releases = tagged_traefik_releases(proxy);
   return releases && releases->until <= docker::Release{3, 2, 2};
 }
 

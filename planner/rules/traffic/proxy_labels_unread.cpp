@@ -1,29 +1,17 @@
-// Traefik labels that its provider for Swarm does not read, or that lack the port.
+// Traefik labels that its provider for Swarm does not read.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
-#include "planner/rules/traefik_providers.hpp"
+#include "planner/rules/traefik_unread.hpp"
 
 namespace planner::rules::proxy_labels_unread {
 namespace {
-
-constexpr std::string_view kPrefix = "traefik.";
-
-/// "tcp" of traefik.tcp.routers.api.rule.
-std::string protocol_of(std::string_view route) {
-  return text::lower_case(route.substr(kPrefix.size(), route.find('.', kPrefix.size()) - kPrefix.size()));
-}
-
-/// Of version 1: traefik.port and traefik.SEGMENT.port.
-bool is_port(std::string_view key) {
-  return key.ends_with(".port") || key.find(".loadbalancer.server.") != std::string_view::npos;
-}
 
 /// Without a Traefik in the files, its provider is not known. A service with a port of its own has other clients too.
 text::Bearing bearing_of(const model::Service& service, const TraefikProviders& traefik, std::string why,
@@ -34,40 +22,45 @@ text::Bearing bearing_of(const model::Service& service, const TraefikProviders& 
   return {text::Bearing::Kind::certain, std::move(why)};
 }
 
-std::optional<text::Finding> without_port(const model::Service& service, const std::vector<model::Pair>& labels,
-                                          const TraefikProviders& traefik) {
-  const model::Pair* first = route_label(labels);
-  const auto gives_port = [](const model::Pair& label) {
-    const std::string key = text::lower_case(*label.name);
-    return key.starts_with(kPrefix) && is_port(key);
-  };
-  if (first == nullptr || std::ranges::any_of(labels, gives_port)) return std::nullopt;
-  const bool route = is_traefik_route(text::lower_case(*first->name));
-  return text::Finding{
-      .severity = text::Severity::warning,
-      .message = fmt::format("services.{}: Traefik ignores this route, because no label gives the port of the "
-                             "service (\"port is missing\")",
-                             service.name),
-      .where = first->value.is_given() ? first->value.where : first->name.where,
-      .place = service.name,
-      .help = fmt::format("add traefik.{}.services.{}.loadbalancer.server.port=PORT to deploy.labels",
-                          route ? protocol_of(*first->name) : "http", service.name),
-      .bearing = bearing_of(service, route ? traefik : TraefikProviders(),
-                            "Traefik ignores its route, because no label gives its port",
-                            "no client needs the route to {}, which lacks the label with the port")};
+/// Also in the labels of Traefik 1.
+bool has_rule(const TraefikLabels& labels) {
+  return !labels.routers.empty() || std::ranges::any_of(labels.all, [](const model::Pair& label) {
+    return text::lower_case(*label.name).ends_with(".rule");
+  });
 }
 
-std::optional<text::Finding> on_containers(const model::Service& service, const yaml::YamlField& written,
-                                           const TraefikProviders& traefik) {
-  const std::vector<model::Pair> labels = split_defaults(stackfile::read_pairs(written.value.get("labels")));
-  const model::Pair* label = route_label(labels);
-  if (label == nullptr || traefik.containers) return std::nullopt;
-  return text::Finding{
+bool is_turned_off(const TraefikLabels& labels) {
+  const model::Pair* enable = labels.find("traefik.enable");
+  return enable != nullptr && text::is_listed(text::lower_case(*enable->value), " false f 0 ");
+}
+
+std::optional<text::Finding> on_service(const model::Service& service, const TraefikLabels& labels,
+                                        const TraefikSetup& setup) {
+  if (!has_rule(labels) && route_label(labels.all) == nullptr) return std::nullopt;
+  const std::optional<UnreadLabels> unread = why_unread(service, labels, setup);
+  if (!unread) return std::nullopt;
+  const bool is_certain = unread->unless.empty();
+  text::Bearing bearing =
+      bearing_of(service, is_certain && has_rule(labels) ? setup.reads : TraefikProviders(),
+                 "Traefik ignores its route, because " + unread->why,
+                 is_certain ? "no client needs the route that Traefik ignores to {}" : unread->unless);
+  return unless_set(unread->assumed && bearing.kind != text::Bearing::Kind::none,
+                    {.severity = is_certain ? text::Severity::warning : text::Severity::info,
+                     .message = fmt::format("services.{}: Traefik {} this route, because {}", service.name,
+                                            is_certain ? "ignores" : "may ignore", unread->why),
+                     .where = unread->where,
+                     .place = service.name,
+                     .help = unread->help,
+                     .bearing = std::move(bearing)});
+}
+
+text::Finding on_containers(const model::Service& service, const model::Pair& label, const TraefikProviders& traefik) {
+  return {
       .severity = text::Severity::warning,
       .message = fmt::format("services.{}: these Traefik labels are on the containers, but in a Swarm Traefik reads "
                              "the labels of the service: every request gets 404",
                              service.name),
-      .where = label->value.is_given() ? label->value.where : label->name.where,
+      .where = where_of_label(label),
       .place = service.name,
       .help = "move the Traefik labels to deploy.labels",
       .bearing = bearing_of(service, traefik,
@@ -76,21 +69,23 @@ std::optional<text::Finding> on_containers(const model::Service& service, const 
                             "the Traefik that serves {} has the provider docker, and runs on the same node")};
 }
 
+std::optional<text::Finding> finding_on(const model::Service& service, const yaml::YamlField& written,
+                                        const TraefikSetup& setup) {
+  const TraefikLabels own = read_traefik_labels(service.labels);
+  if (is_turned_off(own)) return std::nullopt;
+  const TraefikLabels of_containers = read_traefik_labels(stackfile::read_pairs(written.value.get("labels")));
+  const model::Pair* route = route_label(of_containers.all);
+  if (route == nullptr || has_rule(own) || (!own.all.empty() && !has_rule(of_containers)))
+    return on_service(service, own, setup);
+  return setup.reads.containers ? std::nullopt : std::optional(on_containers(service, *route, setup.reads));
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
-  const auto is_for_traefik = [](const model::Pair& label) {
-    return text::lower_case(*label.name).starts_with(kPrefix);
-  };
-  const TraefikProviders traefik = providers_in(in);
+  const TraefikSetup setup = traefik_setup_of(in);
   std::vector<text::Finding> findings;
-  for (std::size_t i = 0; i < in.stack.services.size(); ++i) {
-    const model::Service& service = in.stack.services[i];
-    const std::vector<model::Pair> labels = split_defaults(service.labels);
-    std::optional<text::Finding> finding =
-        std::ranges::any_of(labels, is_for_traefik)
-            ? without_port(service, labels, traefik)
-            : on_containers(service, stackfile::written_services(in.stack)[i], traefik);
-    if (finding) findings.push_back(std::move(*finding));
-  }
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i)
+    if (auto finding = finding_on(in.stack.services[i], stackfile::written_services(in.stack)[i], setup))
+      findings.push_back(std::move(*finding));
   return findings;
 }
 
@@ -102,7 +97,6 @@ extern const Rule rule{
     .name = "proxy-labels-unread",
     .severity = text::Severity::warning,
     .harm = model::Harm::reach,
-
     .page = page,
     .check = check,
 };

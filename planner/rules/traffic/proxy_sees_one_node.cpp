@@ -1,4 +1,4 @@
-// Traefik with the provider docker, which sees only the containers on its own node.
+// A proxy that finds its routes among the containers on its own node.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,6 +6,7 @@
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/read_service.hpp"
 #include "planner/rules/assumed.hpp"
+#include "planner/rules/container_proxies.hpp"
 #include "planner/rules/rule.hpp"
 #include "planner/rules/service_constraints.hpp"
 #include "planner/rules/traefik_providers.hpp"
@@ -71,10 +72,10 @@ std::vector<const model::Service*> proxies_of_containers(const FileAndLayout& in
   return proxies;
 }
 
-std::vector<text::Finding> check(const FileAndLayout& in) {
+std::vector<text::Finding> behind_traefik(const FileAndLayout& in) {
   const std::vector<model::Service>& services = in.stack.services;
   const std::vector<const model::Service*> proxies = proxies_of_containers(in);
-  if (proxies.empty() || in.layout.topology.nodes.size() == 1) return {};
+  if (proxies.empty()) return {};
   std::vector<text::Finding> findings;
   for (std::size_t i = 0; i < services.size(); ++i) {
     const yaml::YamlField& written = stackfile::written_services(in.stack)[i];
@@ -97,6 +98,60 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
              proxy->name),
          .bearing = std::move(bearing)});
   }
+  return findings;
+}
+
+text::Bearing bearing_behind(const model::Service& proxy, const model::Service& service) {
+  if (&service == &proxy || always_meet(proxy, service)) return {text::Bearing::Kind::none};
+  if (!service.ports.empty())
+    return {text::Bearing::Kind::condition, fmt::format("no client needs the route through {} to {{}}", proxy.name)};
+  const std::string sees = fmt::format("{} sees only the containers on its own node", proxy.name);
+  if (never_meet(proxy, service)) return {text::Bearing::Kind::certain, sees + ", and the two never share a node"};
+  return {text::Bearing::Kind::doubt, sees + ", so requests arrive only while Swarm happens to run both on one node"};
+}
+
+/// `proxies` are all of this kind. Without one, the proxy is in another stack, and may be a program that knows Swarm.
+std::optional<text::Finding> finding_behind(const ContainerProxy& kind,
+                                            const std::vector<const model::Service*>& proxies,
+                                            const model::Service& service) {
+  text::Finding finding{.severity = text::Severity::info, .where = service.where, .place = service.name};
+  finding.help = kind.help;
+  if (proxies.empty()) {
+    finding.message =
+        fmt::format("services.{} asks for a route with {}, but {} sees only the containers on its own node",
+                    service.name, kind.sign, kind.program);
+    finding.bearing = {text::Bearing::Kind::condition,
+                       fmt::format("the proxy that reads {} sees the containers of {{}} on every node", kind.sign)};
+    return service.is_global() ? std::nullopt : std::optional(finding);
+  }
+  const model::Service* proxy =
+      std::ranges::min(proxies, {}, [&](const model::Service* each) { return bearing_behind(*each, service).kind; });
+  finding.severity = text::Severity::warning;
+  finding.message = fmt::format(
+      "services.{} has a route in {}, which sees only the containers on its own node: "
+      "requests fail unless it finds one there",
+      service.name, proxy->name);
+  finding.bearing = bearing_behind(*proxy, service);
+  return finding.bearing.kind == text::Bearing::Kind::none ? std::nullopt : std::optional(finding);
+}
+
+void add_findings_behind(const ContainerProxy& kind, const FileAndLayout& in, std::vector<text::Finding>& findings) {
+  std::vector<const model::Service*> routed;
+  for (std::size_t i = 0; i < in.stack.services.size(); ++i)
+    if (kind.asks(in.stack.services[i], stackfile::written_services(in.stack)[i]))
+      routed.push_back(&in.stack.services[i]);
+  if (routed.empty()) return;
+  const std::vector<const model::Service*> proxies = services_running(kind, in);
+  if (proxies.empty() && has_some_proxy(in.stack)) return;  // what it asks for is left from another setup
+  for (const model::Service* service : routed)
+    if (std::optional<text::Finding> finding = finding_behind(kind, proxies, *service))
+      findings.push_back(std::move(*finding));
+}
+
+std::vector<text::Finding> check(const FileAndLayout& in) {
+  if (in.layout.topology.nodes.size() == 1) return {};
+  std::vector<text::Finding> findings = behind_traefik(in);
+  for (const ContainerProxy& kind : container_proxies()) add_findings_behind(kind, in, findings);
   return findings;
 }
 

@@ -1,0 +1,87 @@
+// A flag of another major version, with which Traefik does not start.
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
+#include "planner/rules/assumed.hpp"
+#include "planner/rules/rule.hpp"
+#include "planner/rules/traefik_setup.hpp"
+
+namespace planner::rules::proxy_flag_refused {
+namespace {
+
+constexpr int kLatestMajor = 3;
+
+struct FlagOfVersion {
+  std::string_view name;  // it also stands for the options below it
+  int major;              // the only version that has it
+  std::string_view help;
+};
+
+constexpr std::string_view kUseSwarm = "write providers.swarm in place of providers.docker, and remove swarmMode";
+constexpr std::string_view kUseOtlp = "remove it; Traefik 3 sends traces only with tracing.otlp";
+
+constexpr FlagOfVersion kFlags[] = {
+    {"docker", 1, "use the image traefik:v1.7, or write the flags and labels of the later version"},
+    {"providers.docker.swarmmode", 2, kUseSwarm},
+    {"providers.docker.swarmmoderefreshseconds", 2, "write providers.swarm.refreshSeconds instead"},
+    {"experimental.http3", 2, "remove it; the option http3 of an entry point is enough"},
+    {"pilot", 2, "remove it"},
+    {"tracing.jaeger", 2, kUseOtlp},
+    {"tracing.zipkin", 2, kUseOtlp},
+    {"tracing.datadog", 2, kUseOtlp},
+    {"providers.swarm", 3, "use Traefik 3, or write providers.docker instead and add providers.docker.swarmMode=true"},
+};
+
+const FlagOfVersion* refused_row(const TraefikFlag& flag, int major) {
+  const FlagOfVersion* row = std::ranges::find_if(kFlags, [&](const FlagOfVersion& each) {
+    return each.major != major && (flag.name + ".").starts_with(std::string(each.name) + ".");
+  });
+  return row == std::end(kFlags) ? nullptr : row;
+}
+
+text::Finding finding_on(const model::Service& proxy, const TraefikFlag& flag, const FlagOfVersion& row,
+                         std::optional<int> major) {
+  const std::string version = major ? fmt::format("Traefik {}", *major) : "the latest Traefik";
+  const std::string why = fmt::format("{} does not start with the option {}, which belongs to version {}", version,
+                                      text::shortened(flag.name), row.major);
+  const std::string still_old = fmt::format("every node has Traefik {} as the image of {{}}", row.major);
+  return {.severity = text::Severity::warning,
+          .message = fmt::format("services.{}: {}", proxy.name, why),
+          .where = flag.written->where,
+          .help = major ? std::string(row.help) : fmt::format("give the image a tag of Traefik {}", row.major),
+          .bearing = major ? text::Bearing{text::Bearing::Kind::certain, why}
+                           : text::Bearing{text::Bearing::Kind::condition, still_old}};
+}
+
+std::vector<text::Finding> check(const ServiceInFile& in) {
+  const model::Service& proxy = in.service;
+  if (stackfile::image_word(proxy) != "traefik" || may_have_static_file(proxy)) return {};
+  const std::optional<docker::Releases> releases = tagged_traefik_releases(proxy);
+  const std::string image = stackfile::plain_image(proxy);
+  if (releases ? releases->from.major == 1 : image != "traefik" && image != "traefik:latest") return {};
+  const std::optional<int> major = releases ? std::optional(releases->from.major) : std::nullopt;
+  for (const TraefikFlag& flag : traefik_flags_of(proxy)) {
+    const FlagOfVersion* row = refused_row(flag, major.value_or(kLatestMajor));
+    const bool is_default = flag.written->is_assumed() && flag.written->written.starts_with('$');
+    if (row != nullptr)
+      return {unless_set(is_default || proxy.image.is_assumed(), finding_on(proxy, flag, *row, major))};
+  }
+  return {};
+}
+
+}  // namespace
+
+extern const RulePage page;  // proxy_flag_refused.md
+
+extern const Rule rule{
+    .name = "proxy-flag-refused",
+    .severity = text::Severity::warning,
+    .harm = model::Harm::start,
+    .page = page,
+    .check = check,
+};
+
+}  // namespace planner::rules::proxy_flag_refused
