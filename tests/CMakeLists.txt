@@ -149,6 +149,10 @@ foreach(case pinned_database unpinned_database readme traefik_providers traefik_
 endforeach()
 # The fixes need nodes that react within 2 s, which other engines would prevent.
 set_tests_properties(rehearsed_traefik_update rehearsed_traefik_update_on_newer_engines PROPERTIES RUN_SERIAL ON)
+foreach(release 2.11.2 3.0.0 3.7.1)
+  add_oracle_test(NAME routes_on_traefik_${release} SLOW applications COMMAND
+    ${CMAKE_SOURCE_DIR}/tests/routes/routes_on_traefik.py $<TARGET_FILE:swarmplan> ${CMAKE_SOURCE_DIR}/build/traefiks ${release})
+endforeach()
 include(tests/recipes/recipes.cmake)
 set(TIMES ${SWARM}/times_on_engines $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME times_on_engines ENGINE SLOW times COMMAND ${TIMES} 5 3)
