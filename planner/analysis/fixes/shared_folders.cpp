@@ -15,6 +15,7 @@
 
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/input/stackfile/sqlite_file.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -73,6 +74,15 @@ bool writes_below(const application::Part& part, const std::vector<std::string>&
   });
 }
 
+/// The rules have judged the stack before its directories were shared.
+void add_sqlite_hazards(const stackfile::DataPlaces& places, model::Cluster& cluster) {
+  for (const model::Service& service : cluster.services)
+    if (const std::optional<stackfile::SqliteFile> file = stackfile::find_sqlite_on_network(service, places))
+      cluster.hazards.push_back({.service = service.name,
+                                 .harm = model::Harm::start,
+                                 .condition = stackfile::sqlite_condition(service, *file)});
+}
+
 model::Cluster with_shared(const Judged& judged, const std::vector<std::string>& directories) {
   model::Cluster cluster = judged.cluster;
   cluster.shared.insert(cluster.shared.end(), directories.begin(), directories.end());
@@ -91,6 +101,7 @@ model::Cluster with_shared(const Judged& judged, const std::vector<std::string>&
   for (model::Hazard& hazard : std::exchange(cluster.hazards, {}))
     if (std::erase_if(hazard.condition.things, is_shared) == 0 || !hazard.condition.things.empty())
       cluster.hazards.push_back(std::move(hazard));
+  add_sqlite_hazards(places, cluster);
   return cluster;
 }
 

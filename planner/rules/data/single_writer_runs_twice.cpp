@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "planner/input/stackfile/sqlite_file.hpp"
 #include "planner/input/systems/known_systems.hpp"
 #include "planner/rules/file_on_layout.hpp"
 #include "planner/rules/service_constraints.hpp"
@@ -32,6 +33,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
     if (room != nullptr && room->known ? room->nodes <= 1 && !room->may_grow : is_pinned(service)) continue;
     const bool stated = stackfile::stated_reach(service) == stackfile::Reach::all;
     const bool alone = systems::must_write_alone(service);
+    if (!alone && stackfile::find_sqlite_on_network(service, places)) continue;  // it has a rule of its own
     const auto shared = std::ranges::find_if(service.volumes, [&](const model::Mount& mount) {
       if (!alone && holds_uploads(mount)) return false;
       const stackfile::Reach reach = places.of(service, mount).reach;

@@ -1,0 +1,191 @@
+// A setting that names SQLite wins. Without one, a known image has SQLite unless a setting names a database server.
+#include "planner/input/stackfile/sqlite_file.hpp"
+
+#include <algorithm>
+#include <initializer_list>
+
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
+
+namespace planner::stackfile {
+namespace {
+
+enum class SqliteUse {
+  by_default,
+  by_choice,  // its installer or its configuration file may choose a server
+  if_named,   // only a setting turns it on
+};
+
+struct SqliteImage {
+  std::string_view names;  // each is the name of an image, or its owner and name
+  std::string_view folder;
+  SqliteUse use = SqliteUse::by_default;
+};
+
+constexpr SqliteImage kSqliteImages[] = {
+    {" sonarr radarr lidarr prowlarr readarr bazarr jellyfin plex pms-docker audiobookshelf ", "/config"},
+    {" home-assistant homeassistant ", "/config", SqliteUse::by_choice},
+    {" vaultwarden vaultwarden/server bitwardenrs/server nginx-proxy-manager navidrome ", "/data"},
+    {" gitea forgejo ", "/data/gitea", SqliteUse::by_choice},
+    {" gitea forgejo ", "/var/lib/gitea/data", SqliteUse::by_choice},
+    {" uptime-kuma ", "/app/data", SqliteUse::by_choice},
+    {" mealie gotify/server ", "/app/data"},
+    {" grafana grafana-oss grafana-enterprise ", "/var/lib/grafana", SqliteUse::by_choice},
+    {" n8n ", "/home/node/.n8n"},
+    {" pocketbase ", "/pb_data"},
+    {" pocketbase ", "/pb/pb_data"},
+    {" linkding ", "/etc/linkding/data"},
+    {" paperless-ngx ", "/usr/src/paperless/data"},
+    {" memos ", "/var/opt/memos"},
+    {" open-webui ", "/app/backend/data"},
+    {" pihole ", "/etc/pihole"},
+    {" headscale ", "/var/lib/headscale", SqliteUse::by_choice},
+    {" pgadmin4 ", "/var/lib/pgadmin", SqliteUse::by_choice},
+    {" ghost ", "/var/lib/ghost/content/data", SqliteUse::if_named},
+    {" nextcloud ", "/var/www/html/data", SqliteUse::if_named},
+};
+
+/// What the variables and the command of a service say.
+struct SqliteSigns {
+  bool named = false;              // a setting names SQLite
+  bool server = false;             // a setting names a database server, or may
+  std::vector<std::string> paths;  // of files that may be SQLite's
+};
+
+bool has_any_part(std::string_view text, std::initializer_list<std::string_view> parts) {
+  return std::ranges::any_of(parts, [&](std::string_view part) { return text.find(part) != std::string_view::npos; });
+}
+
+bool has_any_end(std::string_view text, std::initializer_list<std::string_view> ends) {
+  return std::ranges::any_of(ends, [&](std::string_view end) { return text.ends_with(end); });
+}
+
+/// "/data/a.db" for "sqlite:////data/a.db?mode=rw", "Data Source=/data/a.db;Cache=Shared" and "--db=/data/a.db".
+std::string path_in_setting(std::string value) {
+  value.erase(std::min(value.find_first_of("?;"), value.size()));
+  value.erase(value.find_last_not_of("\"' ") + 1);
+  value.erase(0, value.find_last_of("=:\"' ") + 1);
+  while (value.starts_with("//")) value.erase(0, 1);
+  return value;
+}
+
+void read_sqlite_setting(const std::string& key, const std::string& written, SqliteSigns& signs) {
+  const std::string value = text::lower_case(written);
+  if (has_any_part(value, {":memory:", "mode=memory"})) return;
+  const std::string path = path_in_setting(written);
+  const bool is_url = has_any_part(value, {"sqlite:", "sqlite3:", "sqlite+"});
+  const bool is_file = has_any_end(path, {".sqlite", ".sqlite3"});
+  const bool is_off = value.empty() || text::is_listed(value, " false no off 0 ");
+  const bool is_named =
+      is_url || is_file || has_any_end(value, {"sqlite", "sqlite3"}) || (has_any_part(key, {"sqlite"}) && !is_off);
+  signs.named = signs.named || is_named;
+  const bool is_remote = !is_url && has_any_part(value, {"://"}) && !value.starts_with("file:");
+  if (path.find('/') != std::string::npos && !is_remote && (is_named || has_any_end(path, {".db", ".db3"})))
+    signs.paths.push_back(path);
+  else if (!is_named)
+    signs.server = signs.server || has_any_part(key, {"mysql", "postgres", "mariadb"}) ||
+                   has_any_end(key, {"db_host", "dbhost", "db_hostname", "database_host", "database__host",
+                                     "database_url", "database_url_file", "database_uri", "_dsn"}) ||
+                   value.starts_with("postgres") || value.starts_with("mysql") || value.starts_with("mariadb");
+}
+
+SqliteSigns sqlite_signs_of(const model::Service& service) {
+  SqliteSigns signs;
+  for (const auto& [name, value] : service.env) read_sqlite_setting(text::lower_case(*name), *value, signs);
+  for (const model::Text& line : service.command)
+    for (std::size_t begin = 0, end = 0; begin < line->size(); begin = end + 1) {
+      end = std::min(line->find_first_of(" \n", begin), line->size());
+      const std::string word = line->substr(begin, end - begin);
+      // A word alone may be a package or a program, such as sqlite3.
+      if (has_any_part(word, {"=", "/"})) read_sqlite_setting("", word, signs);
+    }
+  return signs;
+}
+
+/// The innermost one. The working directory is not known, so a relative path may begin in any mount of that name.
+const model::Mount* mount_with_path(const model::Service& service, std::string path) {
+  if (path.starts_with("./")) path.erase(0, 2);
+  const std::string first_folder = "/" + path.substr(0, path.find('/'));
+  const model::Mount* found = nullptr;
+  for (const model::Mount& mount : service.volumes) {
+    const std::string& target = *mount.target;
+    const bool holds = path.starts_with('/') ? catalogue::lies_under(path, target) : target.ends_with(first_folder);
+    if (holds && !target.empty() && (found == nullptr || target.size() > found->target->size())) found = &mount;
+  }
+  return found;
+}
+
+std::optional<SqliteFile> sqlite_in_settings(const model::Service& service, const SqliteSigns& signs) {
+  for (const std::string& path : signs.paths)
+    if (const model::Mount* mount = mount_with_path(service, path)) return SqliteFile{mount, signs.named};
+  // In sqlite:///data/a.db, some libraries read the path as relative.
+  for (const std::string& path : signs.paths)
+    if (const model::Mount* mount = mount_with_path(service, path.substr(path.starts_with('/') ? 1 : 0)))
+      return SqliteFile{mount, false};
+  return std::nullopt;
+}
+
+/// Uptime Kuma got other databases with version 2.
+bool always_has_sqlite(std::string_view image) {
+  return image.ends_with("uptime-kuma:1") || has_any_part(image, {"uptime-kuma:1.", "uptime-kuma:1-"});
+}
+
+std::optional<SqliteFile> sqlite_of_image(const model::Service& service, const SqliteSigns& signs) {
+  const std::string image = plain_image(service);
+  const std::string name = image_word(service);
+  const std::string folders = image.substr(0, image.rfind('/') == std::string::npos ? 0 : image.rfind('/'));
+  const std::string with_owner = folders.substr(folders.rfind('/') + 1) + "/" + name;
+  std::optional<SqliteFile> file;
+  for (const SqliteImage& known : kSqliteImages) {
+    if (!text::is_listed(name, known.names) && !text::is_listed(with_owner, known.names)) continue;
+    if (!signs.named && (signs.server || known.use == SqliteUse::if_named)) return std::nullopt;
+    file = {mount_with_path(service, std::string(known.folder)),
+            signs.named || known.use == SqliteUse::by_default || always_has_sqlite(image)};
+    if (file->mount != nullptr) break;
+  }
+  return file;
+}
+
+/// Where settings name SQLite and not its place, the first mount that keeps data is the best guess.
+SqliteFile sqlite_in_some_mount(const model::Service& service, const SqliteSigns& signs) {
+  const auto is_absolute = [](const std::string& path) { return path.starts_with('/'); };
+  const auto found = std::ranges::find_if(service.volumes, [](const model::Mount& mount) {
+    return !*mount.read_only && !catalogue::holds_no_data(*mount.source, *mount.target);
+  });
+  if (found == service.volumes.end() || std::ranges::any_of(signs.paths, is_absolute)) return {nullptr, false};
+  return {&*found, false};
+}
+
+bool is_network_mount(const model::Service& service, const model::Mount& mount, const DataPlaces& places) {
+  const MountData data = places.of(service, mount);
+  // One node at a time attaches a block device, and has an ordinary file system on it.
+  if (mount.type == "cluster" || has_any_part(data.basis, {"rbd"})) return false;
+  return data.reach == Reach::all || (data.reach != Reach::none && stated_reach(service) == Reach::all);
+}
+
+}  // namespace
+
+std::optional<SqliteFile> find_sqlite(const model::Service& service) {
+  if (stated_reach(service) == Reach::none) return std::nullopt;
+  const SqliteSigns signs = sqlite_signs_of(service);
+  std::optional<SqliteFile> file = sqlite_in_settings(service, signs);
+  if (!file) file = sqlite_of_image(service, signs);
+  if (!file && signs.named) file = sqlite_in_some_mount(service, signs);
+  if (file && file->mount != nullptr && *file->mount->read_only) return std::nullopt;
+  return file;
+}
+
+std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, const DataPlaces& places) {
+  const std::optional<SqliteFile> file = service.volumes.empty() ? std::nullopt : find_sqlite(service);
+  if (!file || file->mount == nullptr || !is_network_mount(service, *file->mount, places)) return std::nullopt;
+  return file;
+}
+
+model::Condition sqlite_condition(const model::Service& service, const SqliteFile& file) {
+  return {file.certain ? "the network storage does not corrupt the SQLite database of {}, which needs a local disk"
+                       : "there is no SQLite database, which needs a local disk, in the network storage of {}",
+          {service.declared_name()}};
+}
+
+}  // namespace planner::stackfile
