@@ -330,6 +330,7 @@ void PartFinder::add_service(const model::Service& declared) {
   // Nothing is promised of a service that is seen not to run.
   if (part.members.up > 0 || !seen_ || part.is_member()) add_conditions(hazards_of(declared.name), part);
   add_attempts_in_window(declared, part);
+  if (!on_hosts()) add_local_image(declared, part);
   if (!part.service.held && !declared.is_global() && has_open_waits(declared))
     part.basis.conditions.push_back(
         {"the variables in the restart delay and the health check interval of {} are at most Docker's defaults",

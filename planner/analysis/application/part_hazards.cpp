@@ -3,6 +3,11 @@
 #include <algorithm>
 #include <set>
 
+#include "planner/base/catalogue/known_programs.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/local_image.hpp"
+#include "planner/input/stackfile/read_service.hpp"
+
 namespace planner::application {
 namespace {
 
@@ -17,11 +22,30 @@ std::set<std::string_view> used_inside(const model::Cluster& cluster) {
   return names;
 }
 
+/// True if it asks a proxy to pass it the requests for a name or a path, on the service or on its containers.
+bool has_public_route(const model::Service& service) {
+  const auto is_route = [](const model::Pair& pair) {
+    return (catalogue::label_names_hosts(*pair.name) || pair.name == "VIRTUAL_HOST") &&
+           pair.value->find("localhost") == std::string::npos;
+  };
+  return std::ranges::any_of(service.labels, is_route) || std::ranges::any_of(service.env, is_route) ||
+         std::ranges::any_of(stackfile::read_pairs(service.other_keys.get("labels")), is_route);
+}
+
+/// Their route has clients of its own, whoever else uses them. The route of a store leads only to its console.
+std::set<std::string_view> used_through_proxy(const model::Cluster& cluster) {
+  std::set<std::string_view> names;
+  for (std::size_t i = 0; i < cluster.roles.size(); ++i)
+    if (!cluster.roles[i].store && has_public_route(cluster.services[i])) names.insert(cluster.services[i].name);
+  return names;
+}
+
 }  // namespace
 
 HazardsByService hazards_by_service(const model::Cluster& cluster) {
   if (cluster.hazards.empty()) return {};
   const std::set<std::string_view> inside = used_inside(cluster);
+  const std::set<std::string_view> routed = used_through_proxy(cluster);
   std::set<std::string_view> disposable;
   for (const model::Service& service : cluster.services)
     if (stackfile::stated_reach(service) == stackfile::Reach::none) disposable.insert(service.name);
@@ -29,7 +53,8 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
   for (model::Hazard hazard : cluster.hazards) {
     const bool decides = hazard.kind != text::Bearing::Kind::condition;
     if (decides && hazard.harm == model::Harm::comeback && disposable.contains(hazard.service)) continue;
-    if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service)) {
+    const bool breaks_public_route = hazard.rule.starts_with("proxy-") && routed.contains(hazard.service);
+    if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service) && !breaks_public_route) {
       hazard.kind = text::Bearing::Kind::condition;
       hazard.condition = {"no client outside the Swarm has to reach {}", {hazard.service}};
     }
@@ -65,6 +90,13 @@ void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
   for (const model::Hazard& hazard : hazards)
     if (hazard.kind == text::Bearing::Kind::condition && !(waits && hazard.harm == model::Harm::comeback))
       part.basis.conditions.push_back(hazard.condition);
+}
+
+void add_local_image(const model::Service& service, Part& part) {
+  if (!part.service.held && stackfile::has_local_image(service))
+    part.basis.conditions.push_back(
+        {"you build or load {} on every node, because no registry has an image of that name",
+         {text::shortened(*service.image)}});
 }
 
 void add_attempts_in_window(const model::Service& service, Part& part) {

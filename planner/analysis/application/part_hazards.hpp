@@ -30,4 +30,7 @@ inline constexpr std::string_view kAttemptsAreLeft = "earlier failures have not 
 /// count when its node is lost, however much later.
 void add_attempts_in_window(const model::Service& service, Part& part);
 
+/// A task that moves needs its image on the new node.
+void add_local_image(const model::Service& service, Part& part);
+
 }  // namespace planner::application

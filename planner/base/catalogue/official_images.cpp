@@ -1,0 +1,31 @@
+// The list has deprecated images too, because they can still be pulled.
+// Source: the names in the folder library of github.com/docker-library/official-images, up to August 2026.
+#include "planner/base/catalogue/official_images.hpp"
+
+#include "planner/base/text/word_list.hpp"
+
+namespace planner::catalogue {
+namespace {
+
+constexpr std::string_view kOfficialImages =
+    " adminer adoptopenjdk aerospike almalinux alpine alt amazoncorretto amazonlinux api-firewall arangodb archlinux "
+    "azul-zulu backdrop bash bonita buildpack-deps busybox caddy cassandra celery centos chronograf cirros "
+    "clearlinux clefos clickhouse clojure composer consul convertigo couchbase couchdb crate crux dart debian "
+    "django docker drupal eclipse-mosquitto eclipse-temurin eggdrop elasticsearch elixir emqx erlang espocrm "
+    "euleros express-gateway fedora flink fluentd friendica fsharp gazebo gcc geonetwork ghost glassfish golang "
+    "gradle groovy haproxy haskell haxe hello-seattle hello-world hipache hitch hola-mundo httpd hylang "
+    "ibm-semeru-runtimes ibmjava influxdb iojs irssi java jenkins jetty jobber joomla jruby julia kaazing-gateway "
+    "kapacitor kibana known kong krakend lightstreamer liquibase logstash mageia mariadb matomo maven mediawiki "
+    "memcached mongo mongo-express monica mono mysql nats nats-streaming neo4j neurodebian nextcloud nginx nim node "
+    "notary nuxeo odoo open-liberty openjdk opensuse oraclelinux orientdb owncloud percona perl photon php "
+    "php-zendserver phpmyadmin piwik plone postfixadmin postgres pypy python r-base rabbitmq rails rakudo-star "
+    "rapidoid redis redmine registry rethinkdb rocket.chat rockylinux ros ruby rust sapmachine satosa sentry "
+    "silverpeas sl solr sonarqube sourcemage spark spiped storm swarm swift swipl teamspeak telegraf thrift tomcat "
+    "tomee traefik ubuntu ubuntu-debootstrap ubuntu-upstart unit varnish vault websphere-liberty wordpress xwiki "
+    "yourls znc zookeeper ";
+
+}  // namespace
+
+bool is_official_image(std::string_view name) { return text::is_listed(name, kOfficialImages); }
+
+}  // namespace planner::catalogue
