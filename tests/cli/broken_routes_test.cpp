@@ -134,7 +134,7 @@ TEST_CASE("what a later Traefik may know or lack is a condition") {
   const std::string web = routed({kHost, "routers.web.novelty=true"});
   CHECK(promise_of(traefik() + web) == "stops");
   CHECK(promise_of(traefik("v3") + web) == "works if Traefik knows the option novelty in the labels of web");
-  CHECK(promise_of(traefik("v3.1", "--providers.docker.swarmMode") + routed({kHost})) == "stops");
+  CHECK(promise_of(traefik("v3.7.1", "--providers.docker.swarmMode") + routed({kHost})) == "stops");
   CHECK(promise_of(traefik("latest", "--providers.docker.swarmMode") + routed({kHost})) ==
         "works if every node has Traefik 2 as the image of edge");
 }

@@ -203,7 +203,7 @@ TEST_CASE("a snapshot asks for the ended tasks of services that Swarm may give u
 
 TEST_CASE("a stack file does not show the attempts that are left, with or without a window") {
   for (const std::string policy : {"max_attempts: 3", "max_attempts: 3, window: 2m"}) {
-    const cli::test::GivenStack stack("  app: {image: x:1, deploy: {restart_policy: {" + policy + "}}}\n");
+    const cli::test::GivenStack stack("  app: {image: shop/x:1, deploy: {restart_policy: {" + policy + "}}}\n");
     const Json conditions = cli::test::GivenStack::application()["only_if"];
     REQUIRE(conditions.size() == 1);
     CHECK(conditions[0]["text"] == "earlier failures have not used up the restart attempts of app");

@@ -85,7 +85,7 @@ TEST_CASE("values for which every node rejects the tasks") {
         "    stop_signal: SIGRTMIN+3\n",
         "    sysctls: {net.core.somaxconn: 1024, kernel.shmmax: 1}\n",
         "    dns: [192.0.2.53, 'fd00::53']\n",
-        "    extra_hosts: ['a:192.0.2.1', 'b:host-gateway', 'c:fd00::1']\n",
+        "    extra_hosts: ['a:192.0.2.1', 'c:fd00::1']\n",
         "    ulimits: {memlock: {soft: 10, hard: -1}, nproc: 5}\n",
         "    sysctls: {net.ipv4.ip_unprivileged_port_start: 0, net.ipv4.tcp_rmem: '1 2 3'}\n",
         "    user: '2147483647:0'\n",
@@ -106,6 +106,7 @@ TEST_CASE("values for which every node rejects the tasks") {
     CAPTURE(keys);
     CHECK(reported(keys).empty());
   }
+  CHECK(reported("    extra_hosts: ['b:host-gateway']\n") == Rules{"own-node-used"});
 }
 
 TEST_CASE("owners of secrets, and kernel settings of the node's network") {
