@@ -7,6 +7,7 @@
 #include "cli/commands.hpp"
 #include "cli/console/colours.hpp"
 #include "cli/disk.hpp"
+#include "cli/input_files.hpp"
 #include "cli/input_text.hpp"
 #include "cli/one_file.hpp"
 #include "planner/base/text/shell_word.hpp"
@@ -99,7 +100,10 @@ void write_recipe_files(const std::filesystem::path& folder, const planner::reci
   std::vector<std::filesystem::path> written;
   try {
     for (const auto& [name, text] : recipe.files) {
-      write_file((folder / name).string(), text, false, false);
+      if (recipe.has_password && name == planner::stackfile::kRecipeStackFile)
+        write_secret_file((folder / name).string(), text);
+      else
+        write_file((folder / name).string(), text, false, false);
       written.push_back(folder / name);
     }
   } catch (const Error&) {
@@ -116,6 +120,7 @@ void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std:
   tell(streams, "wrote {}: the service {}{}\n", stack, ordered.service,
        replaces ? ", with the settings of your own" : ", with the recipe's own settings");
   for (const std::string& note : ordered.written.notes) tell(streams, "{}\n", note);
+  if (ordered.written.has_password) tell(streams, "Only you can read that file, because it may hold a password.\n");
   if (replaces)
     tell(streams, "Take the service {} out of {}.\n", ordered.service, planner::text::enumerate(ordered.found_in));
   if (replaces)
@@ -126,7 +131,9 @@ void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std:
 }
 
 ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
-  const planner::pipeline::RecipeOrder order = order_of(arguments, streams);
+  planner::text::Sources env_files;
+  planner::pipeline::RecipeOrder order = order_of(arguments, streams);
+  order.read = input_files(env_files).read;
   const planner::pipeline::OrderedRecipe ordered = planner::pipeline::order_recipe(order);
   if (!ordered.findings.empty())
     return report_invalid(ordered.findings, {order.files.begin(), order.files.end()}, streams);

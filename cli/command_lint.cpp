@@ -25,6 +25,7 @@
 #include "planner/commands/lint/found_files.hpp"
 #include "planner/commands/lint/lint.hpp"
 #include "planner/commands/lint/lint_settings.hpp"
+#include "planner/output/reference/starter_spec.hpp"
 
 namespace cli {
 namespace {
@@ -184,8 +185,13 @@ Reading read_named(const LintArguments& arguments, Streams& streams) {
   for (const FileOfStack& named : files_of_stacks(arguments.swarm))
     reading.read(named.file, planner::lint::files_of_stack(input.stacks, named.stack), false);
   if (reading.unreadable) input.stacks.clear();
-  for (const std::string& path : arguments.paths)
-    if (!is_folder(path)) reading.read(path, input.order);
+  for (const std::string& path : arguments.paths) {
+    // `lint *` names the schema that `init` has written beside the spec.
+    if (arguments.paths.size() > 1 && fs::path(path).filename() == planner::reference::kStarterSchemaFile)
+      reading.leave_alone(path, "a schema for editors");
+    else if (!is_folder(path))
+      reading.read(path, input.order);
+  }
   for (const std::string& path : arguments.paths)
     if (is_folder(path)) reading.search(path);
   return reading;

@@ -17,13 +17,22 @@ namespace {
 
 constexpr std::size_t kPieceOfDump = std::size_t{4} << 20;
 
-void add_pieces(const std::string& name, std::string_view bytes, planner::intake::LargeDump& dump) {
+constexpr std::string_view kLargeDump =
+    "this dump is too large to be read; use swarmplan snapshot, which leaves out the tasks that have ended, or dump "
+    "only the nodes and services";
+constexpr std::string_view kLargeReport = "this report is too large to be read; report on fewer stacks at once";
+
+/// A report of swarmplan has this key near its start, and Docker's objects do not.
+bool begins_like_report(std::string_view bytes) {
+  constexpr std::size_t kStart = 4096;
+  return bytes.substr(0, kStart).find("\"topology\"") != std::string_view::npos;
+}
+
+void add_pieces(const std::string& name, std::string_view bytes, planner::intake::LargeDump& dump,
+                std::string_view refusal) {
   for (std::size_t at = 0; at < bytes.size(); at += kPieceOfDump)
     if (!dump.add(bytes.substr(at, kPieceOfDump)))
-      throw Error(ExitCode::bad_input,
-                  Message("{}: this dump is too large to be read; use swarmplan snapshot, which leaves out the tasks "
-                          "that have ended, or dump only the nodes and services [too-large]",
-                          shown_name(name)));
+      throw Error(ExitCode::bad_input, Message("{}: {} [too-large]", shown_name(name), refusal));
 }
 
 [[noreturn]] void refuse_input(const planner::text::Finding& finding) {
@@ -41,15 +50,18 @@ void require_part(const std::string& name, std::string_view text) {
 
 Input open_input(const std::string& name, std::istream& in, Latin1 latin1) {
   std::optional<planner::intake::LargeDump> large;
+  std::string_view refusal = kLargeDump;
   std::string bytes = read_input(name, in, planner::text::kLargestInput, [&](std::string& so_far) {
-    if (!large && so_far.size() > planner::text::kLargestInput && planner::intake::begins_like_dump(so_far))
+    if (!large && so_far.size() > planner::text::kLargestInput && planner::intake::begins_like_dump(so_far)) {
       large.emplace();
+      if (begins_like_report(so_far)) refusal = kLargeReport;
+    }
     if (!large || so_far.size() < kPieceOfDump) return;
-    add_pieces(name, so_far, *large);
+    add_pieces(name, so_far, *large, refusal);
     so_far.clear();
   });
   if (!large) return planner::intake::take_in(std::move(bytes), name, latin1);
-  add_pieces(name, std::exchange(bytes, {}), *large);
+  add_pieces(name, std::exchange(bytes, {}), *large, refusal);
   return planner::intake::take_in_text(large->finish(), name);
 }
 

@@ -155,7 +155,7 @@ bool rename_to_free_name(const std::string& from, const std::string& to) {
 }
 
 /// `before`: null if any text may be replaced.
-void write_whole(const std::string& path, const std::string* before, const std::string& content, bool executable,
+void write_whole(const std::string& path, const std::string* before, const std::string& content, const Use& use,
                  bool replace) {
   struct stat info {};
   if (stat(path.c_str(), &info) == 0 && !S_ISREG(info.st_mode)) return write_into(path, content);
@@ -164,7 +164,7 @@ void write_whole(const std::string& path, const std::string* before, const std::
   const Folder folder(target);
   Temporary fresh{folder.alone ? target + kNewEnding : fmt::format("{}.swarmplan-{}", target, getpid())};
   unlink(fresh.path.c_str());
-  const struct stat made = put(fresh.path, content, {.executable = executable}, old, path);
+  const struct stat made = put(fresh.path, content, use, old, path);
   if (old && S_ISREG(old->st_mode) &&
       (old->st_nlink > 1 || !copy_owner(*old, made, fresh.path) || !copy_attributes(target, fresh.path)))
     return write_in_place(target, *old, before, content, fresh);
@@ -175,13 +175,21 @@ void write_whole(const std::string& path, const std::string* before, const std::
   fsync(folder.file.number);  // if this fails, a power cut may bring the old file back; both are whole
 }
 
-}  // namespace
-
-void write_file(const std::string& path, const std::string& content, bool executable, bool replace) {
+void write_for_use(const std::string& path, const std::string& content, const Use& use, bool replace) {
   if (!replace && look_at(path))
     throw Error(ExitCode::machine, fmt::format("{}: exists already and was not changed", path));
   undo_interrupted_write(path);
-  write_whole(path, nullptr, content, executable, replace);
+  write_whole(path, nullptr, content, use, replace);
+}
+
+}  // namespace
+
+void write_file(const std::string& path, const std::string& content, bool executable, bool replace) {
+  write_for_use(path, content, {.executable = executable}, replace);
+}
+
+void write_secret_file(const std::string& path, const std::string& content) {
+  write_for_use(path, content, {.secret = true}, false);
 }
 
 void rewrite_file(const std::string& path, const std::string& before, const std::string& content) {
@@ -189,7 +197,7 @@ void rewrite_file(const std::string& path, const std::string& before, const std:
   if (struct stat info{}; stat(path.c_str(), &info) == 0 && (info.st_mode & (S_IWUSR | S_IWGRP | S_IWOTH)) == 0)
     throw Error(ExitCode::machine,
                 fmt::format("{}: is read-only and was not changed; chmod u+w allows it to be written", path));
-  write_whole(path, &before, content, false, true);
+  write_whole(path, &before, content, {}, true);
 }
 
 void undo_interrupted_write(const std::string& path) {

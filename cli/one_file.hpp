@@ -12,6 +12,9 @@ namespace cli {
 /// file is refused.
 void write_file(const std::string& path, const std::string& content, bool executable, bool replace);
 
+/// Writes a new file that only its owner may read. An existing file is refused.
+void write_secret_file(const std::string& path, const std::string& content);
+
 /// Replaces a file whose text was read as `before`. Refuses if it has another text by now.
 void rewrite_file(const std::string& path, const std::string& before, const std::string& content);
 

@@ -37,6 +37,11 @@ x-start-member: &start-member |
   case $$(patroni --version) in
     'patroni '[123].*) refuse "it needs Patroni 4 or later. Older releases can lose writes after a network cut." ;;
   esac
+  if [ -e $$data/being-created ]; then
+    echo "This member was stopped while it created the cluster. It begins again." >&2
+    rm -rf $$data.failed
+    mv $$data $$data.failed
+  fi
   ln -sf "$$programs"/* /usr/local/bin/  # so that `docker exec` finds the same version
 
   mkdir -p /var/run/postgresql /etc/patroni
@@ -50,7 +55,7 @@ x-start-member: &start-member |
   export MEMBER_PASSWORD PATRONI_REPLICATION_PASSWORD=$$MEMBER_PASSWORD PATRONI_REWIND_PASSWORD=$$MEMBER_PASSWORD
   export PATRONI_SUPERUSER_USERNAME=$$POSTGRES_USER PATRONI_POSTGRESQL_BIN_DIR=$$programs PATRONI_POSTGRESQL_DATA_DIR=$$data
   export PATRONI_POSTGRESQL_CONNECT_ADDRESS=$$PATRONI_NAME:5432 PATRONI_RESTAPI_CONNECT_ADDRESS=$$PATRONI_NAME:8008
-  export HOME=/var/lib/postgresql LC_ALL=C.UTF-8
+  export HOME=/var/lib/postgresql PGDATA=$$data LC_ALL=C.UTF-8
   if locale -a | grep -qx en_US.utf8; then LC_ALL=en_US.utf8; fi
   cd /
   exec setpriv --reuid postgres --regid postgres --clear-groups patroni /etc/patroni/patroni.yml
@@ -115,13 +120,44 @@ x-member-environment: &member-environment
         - host replication patroni all scram-sha-256
         - host all all all md5
 
-  # Runs once, on the member that creates the cluster.
+  # Runs once, on the member that creates the cluster, before any client or standby is let in. Its commits wait for no
+  # standby. If it fails, Patroni sets the data aside, and the next member tries.
   AFTER_CREATION: |
+    set -e -o pipefail
+    : >"$$PGDATA/being-created"
+    sync "$$PGDATA"
     psql -X -q -v ON_ERROR_STOP=1 -U "$$POSTGRES_USER" -d postgres -v name="$$POSTGRES_DB" <<'END'
     \set password `printenv POSTGRES_PASSWORD`
     ALTER ROLE CURRENT_USER PASSWORD :'password';
     SELECT format('CREATE DATABASE %I', :'name') WHERE :'name' NOT IN (SELECT datname FROM pg_database) \gexec
     END
+
+    # Scripts for the official image expect these.
+    export PGPASSWORD=$${PGPASSWORD:-$$POSTGRES_PASSWORD}
+    docker_process_sql() { psql -X -w -v ON_ERROR_STOP=1 -U "$$POSTGRES_USER" -d "$$POSTGRES_DB" "$$@"; }
+    psql=(docker_process_sql)
+
+    scripts=/docker-entrypoint-initdb.d
+    if [ -e $$scripts ] && ! { [ -r $$scripts ] && [ -x $$scripts ]; }; then
+      echo "The user postgres cannot read $$scripts." >&2
+      exit 1
+    fi
+    shopt -s nullglob
+    for file in "$$scripts"/*; do
+      echo "Found the init script $$file."
+      # shellcheck disable=SC1090
+      case $$file in
+        *.sh) if [ -x "$$file" ]; then "$$file"; else (shopt -u nullglob; . "$$file"); fi ;;
+        *.sql) "$${psql[@]}" -f "$$file" ;;
+        *.sql.gz) gzip -dc "$$file" | "$${psql[@]}" ;;
+        *.sql.xz) xz -dc "$$file" | "$${psql[@]}" ;;
+        *.sql.zst) zstd -dc "$$file" | "$${psql[@]}" ;;
+        *) echo "It is ignored, because of the end of its name." ;;
+      esac
+    done
+    psql -X -q -U "$$POSTGRES_USER" -d postgres -c CHECKPOINT
+    rm "$$PGDATA/being-created"
+    sync "$$PGDATA"
 
   # Lets the standbys log in after POSTGRES_PASSWORD has changed. Patroni calls it before a promotion is complete.
   AFTER_PROMOTION: |
@@ -141,7 +177,7 @@ x-member: &member
 x-shared-memory: &shared-memory {type: tmpfs, target: /dev/shm, tmpfs: {size: 1073741824}}
 
 x-etcd: &etcd
-  image: gcr.io/etcd-development/etcd:v3.5.30
+  image: gcr.io/etcd-development/etcd:v3.5.33
   networks: [db-cluster]
 
 x-etcd-environment: &etcd-environment
@@ -202,7 +238,8 @@ services:
     healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
     deploy:
       mode: global
-      labels: ["swarmplan.uses=db-member1,db-member2,db-member3"]
+      labels:
+        swarmplan.uses: db-member1,db-member2,db-member3
 
   db-member1:
     <<: *member
@@ -210,7 +247,9 @@ services:
     environment:
       <<: *member-environment
       PATRONI_NAME: db-member1
-    volumes: ["db-member1:/var/lib/postgresql", *shared-memory]
+    volumes:
+      - db-member1:/var/lib/postgresql
+      - *shared-memory
     deploy:
       endpoint_mode: dnsrr
       labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
@@ -222,7 +261,9 @@ services:
     environment:
       <<: *member-environment
       PATRONI_NAME: db-member2
-    volumes: ["db-member2:/var/lib/postgresql", *shared-memory]
+    volumes:
+      - db-member2:/var/lib/postgresql
+      - *shared-memory
     deploy:
       endpoint_mode: dnsrr
       labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
@@ -234,7 +275,9 @@ services:
     environment:
       <<: *member-environment
       PATRONI_NAME: db-member3
-    volumes: ["db-member3:/var/lib/postgresql", *shared-memory]
+    volumes:
+      - db-member3:/var/lib/postgresql
+      - *shared-memory
     deploy:
       endpoint_mode: dnsrr
       labels: ["swarmplan.uses=db-etcd1,db-etcd2,db-etcd3"]
@@ -280,7 +323,9 @@ services:
       placement: {constraints: [node.labels.db-member == 3]}
 
 networks:
-  db-cluster:  # etcd and the API of Patroni ask for no password, so clients stay out
+  # etcd and the API of Patroni ask for no password. So clients stay out, and the members get no address on their node.
+  db-cluster:
+    internal: true
 
 volumes:
   db-member1:

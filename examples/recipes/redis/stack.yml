@@ -53,6 +53,10 @@ x-member-script: &member-script |
   repl-diskless-sync-delay 0
   $$options
   END
+    # The image of Redis 8 has JSON, search and other modules here, and only its own entrypoint loads them.
+    for module in /usr/local/lib/redis/modules/*.so; do
+      [ ! -s "$$module" ] || echo "loadmodule $$module"
+    done >>/tmp/server.conf
     redis-server /tmp/server.conf &
     server=$$!
   }
@@ -211,11 +215,12 @@ x-member: &member
     options: {max-file: "5", max-size: 10m}
 
 x-server: &server
-  image: redis:7.4.7-alpine
+  image: redis:7.4.11-alpine
   user: redis
   entrypoint: [sh, -c, *member-script]
   networks: [redis-cluster]
-  volumes: ["redis-disk:/data"]
+  volumes:
+    - redis-disk:/data
   stop_grace_period: 30s
 
 services:
@@ -232,31 +237,34 @@ services:
     healthcheck: {test: [CMD, pidof, haproxy], interval: 5s}
     deploy:
       mode: global
-      labels: ["swarmplan.uses=redis-member1,redis-member2,redis-member3"]
+      labels:
+        swarmplan.uses: redis-member1,redis-member2,redis-member3
 
   redis-member1:
-    <<: [*member, *server]
+    <<: [*server, *member]
     environment: {<<: *settings, OWN_NAME: redis-member1}
     deploy:
       endpoint_mode: dnsrr  # Sentinel needs the address of the task, not a virtual one
       placement: {constraints: [node.labels.redis-member == 1]}
 
   redis-member2:
-    <<: [*member, *server]
+    <<: [*server, *member]
     environment: {<<: *settings, OWN_NAME: redis-member2}
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: [node.labels.redis-member == 2]}
 
   redis-member3:
-    <<: [*member, *server]
+    <<: [*server, *member]
     environment: {<<: *settings, OWN_NAME: redis-member3}
     deploy:
       endpoint_mode: dnsrr
       placement: {constraints: [node.labels.redis-member == 3]}
 
 networks:
+  # The members get no address on their node, so only the proxy reaches them.
   redis-cluster:
+    internal: true
 
 volumes:
   redis-disk:

@@ -4,7 +4,7 @@ version: "3.8"
 
 services:
   traefik:
-    image: traefik:v3.7.1
+    image: traefik:v3.7.11
     command:
       # Your own flags. Of a flag that is given twice, Traefik uses only the last.
       - --providers.swarm.exposedByDefault=false
@@ -79,6 +79,7 @@ networks:
   # A label must name this network as the Swarm does, so its name does not depend on that of the stack.
   traefik-peers:
     name: traefik-peers
+    internal: true
 
 volumes:  # acme
   traefik-acme:  # acme

@@ -4,12 +4,14 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
 
 #include "planner/base/docker/names.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/path.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_tree.hpp"
-#include "planner/input/stackfile/read_service.hpp"
+#include "planner/commands/pipeline/merge_stacks.hpp"
+#include "planner/input/stackfile/database_product.hpp"
 
 namespace planner::pipeline {
 namespace {
@@ -19,18 +21,37 @@ constexpr std::array<std::string_view, 8> kComposeFileNames{
     "compose.yaml", "compose.yml", "docker-compose.yml", "docker-compose.yaml",
     "stack.yml",    "stack.yaml",  "docker-stack.yml",   "docker-stack.yaml"};
 
-std::span<const yaml::YamlField> services_written_in(const yaml::YamlValue& file) {
-  const yaml::YamlValue* services = file.get("services");
-  return services == nullptr ? std::span<const yaml::YamlField>() : services->entries;
+stackfile::StackReading merged_files(const RecipeOrder& order) {
+  std::vector<std::string> names;
+  names.reserve(order.files.size());
+  for (const auto& [name, text] : order.files) names.push_back(name);
+  return merge_stacks({order.files.begin(), order.files.end()}, names, std::nullopt);
 }
 
-std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe,
-                                          std::span<const yaml::YamlValue> files) {
-  std::set<std::string> names;
-  for (const yaml::YamlValue& file : files)
-    for (const yaml::YamlField& service : services_written_in(file))
-      if (stackfile::recipe_for(stackfile::read_service(service)) == &recipe) names.insert(service.key);
-  return {names.begin(), names.end()};
+std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe, const stackfile::StackFile& stack) {
+  std::vector<std::string> names;
+  for (const model::Service& service : stack.services)
+    if (stackfile::recipe_for(service) == &recipe) names.push_back(service.name);
+  std::ranges::sort(names);
+  return names;
+}
+
+std::vector<std::string> files_with_service(const RecipeOrder& order, const std::string& service) {
+  std::vector<std::string> names;
+  for (const auto& [name, text] : order.files) {
+    const yaml::YamlValue root = yaml::read_yaml(text, name).root.value_or(yaml::YamlValue());
+    const yaml::YamlValue* services = root.get("services");
+    if (services != nullptr && services->find(service) != nullptr) names.push_back(name);
+  }
+  return names;
+}
+
+/// Docker begins the paths of all files in the folder of the first.
+recipes::ReadEnvFile env_file_reader(const RecipeOrder& order) {
+  return [&order](const std::string& path) -> std::optional<std::string> {
+    const std::string& first = order.files.front().first;
+    return order.read ? order.read(text::path_from(first.substr(0, first.rfind('/') + 1), path)).text : std::nullopt;
+  };
 }
 
 std::string names_of_files(const RecipeOrder& order) {
@@ -59,6 +80,23 @@ std::string why_not_replaceable(const RecipeOrder& order, const stackfile::Teste
   return "";
 }
 
+/// Empty unless --replace names a service that runs another program, or differs from a name only by its case.
+std::string why_not_meant(const std::string& name, const stackfile::TestedRecipe& recipe,
+                          const stackfile::StackFile& stack) {
+  const auto named = std::ranges::find(stack.services, name, &model::Service::name);
+  if (named == stack.services.end()) {
+    for (const model::Service& service : stack.services)
+      if (text::same_word(service.name, name))
+        return fmt::format("--replace: there is no service {}; did you mean {}?", name, service.name);
+    return "";
+  }
+  const stackfile::TestedRecipe* fitting = stackfile::recipe_for(*named);
+  const std::string_view product = fitting != nullptr ? fitting->product : stackfile::database_in_image(*named);
+  if (product.empty() || product == recipe.product) return "";
+  return fmt::format("--replace: {} runs {}, and the recipe runs {}; give the recipe another name", name, product,
+                     recipe.product);
+}
+
 }  // namespace
 
 std::span<const std::string_view> compose_file_names() { return kComposeFileNames; }
@@ -66,26 +104,27 @@ std::span<const std::string_view> compose_file_names() { return kComposeFileName
 OrderedRecipe order_recipe(const RecipeOrder& order) {
   const stackfile::TestedRecipe& recipe = *stackfile::find_recipe(order.recipe);
   OrderedRecipe ordered;
-  std::vector<yaml::YamlValue> files;
-  for (const auto& [name, text] : order.files) {
-    yaml::YamlReading reading = yaml::read_yaml(text, name);
-    if (!reading.findings.empty()) ordered.findings = std::move(reading.findings);
-    files.push_back(reading.root ? std::move(*reading.root) : yaml::YamlValue());
-  }
+  stackfile::StackReading reading = merged_files(order);
+  ordered.findings = std::move(reading.findings);
   if (!ordered.findings.empty()) return ordered;
+  const stackfile::StackFile stack = std::move(reading.stack).value_or(stackfile::StackFile());
 
-  const std::vector<std::string> fitting = services_fitting(recipe, files);
+  const std::vector<std::string> fitting = services_fitting(recipe, stack);
   ordered.service = order.service;
   if (ordered.service.empty()) ordered.service = fitting.empty() ? std::string(recipe.service) : fitting.front();
-  for (std::size_t i = 0; i < files.size(); ++i)
-    if (std::ranges::count(services_written_in(files[i]), ordered.service, &yaml::YamlField::key) > 0)
-      ordered.found_in.push_back(order.files[i].first);
+  ordered.found_in = files_with_service(order, ordered.service);
   ordered.refusal = why_not_replaceable(order, recipe, fitting, ordered);
+  if (ordered.refusal.empty() && !order.service.empty()) ordered.refusal = why_not_meant(order.service, recipe, stack);
   if (!ordered.refusal.empty()) return ordered;
 
   std::optional<recipes::OldService> old;
-  if (!ordered.found_in.empty()) old.emplace(ordered.service, files);
-  ordered.written = recipes::write_recipe(recipe, ordered.service, std::move(old));
+  for (const yaml::YamlField& service : stackfile::written_services(stack))
+    if (service.key == ordered.service) old.emplace(stack.root, service, env_file_reader(order));
+  ordered.written = recipes::write_recipe(recipe, ordered.service, stack.root, std::move(old));
+  if (ordered.found_in.empty() && !fitting.empty())
+    ordered.written.notes.push_back(fmt::format(
+        "There is no service {} in {}, so the recipe replaces nothing. To replace {}, name it with --replace.",
+        ordered.service, names_of_files(order), text::shortened(fitting.front())));
   return ordered;
 }
 

@@ -6,6 +6,7 @@
 #include <string_view>
 #include <vector>
 
+#include "planner/base/model/input_files.hpp"
 #include "planner/base/text/finding.hpp"
 #include "planner/output/recipes/write_recipe.hpp"
 #include "planner/output/reference/starter_spec.hpp"
@@ -20,6 +21,7 @@ struct RecipeOrder {
   std::string service;                                     // to replace; empty: the only one that fits
   std::vector<std::pair<std::string, std::string>> files;  // the user's: the name and the text
   bool files_named = false;                                // by the user, so they must have the service
+  model::FileLookup read = {};                             // for the env files of that service
 };
 
 struct OrderedRecipe {

@@ -17,7 +17,7 @@ using namespace std::string_view_literals;
 using Parts = std::initializer_list<std::string_view>;
 using Statements = std::vector<std::string_view>;
 
-constexpr std::size_t kBytesLookedAt = 1 << 16, kStatementsLookedAt = 200;
+constexpr std::size_t kBytesLookedAt = 1 << 16, kStatementsLookedAt = 200, kStartOfSchema = 200;
 
 constexpr std::string_view kFromSwarm =
     "no command reads it; swarmplan init writes a spec to start from, and swarmplan report --live judges a running "
@@ -52,6 +52,8 @@ std::optional<Content> binary_content(std::string_view file, std::string_view st
 }
 
 std::optional<Content> json_content(std::string_view start) {
+  if (has_any(start.substr(0, kStartOfSchema), {"json-schema.org/"}))
+    return Content{"a JSON Schema", "only editors read it; name the spec or the stack file"};
   if (has_any(start, {"\"ID\"", "\"Spec\"", "\"image\""})) return std::nullopt;
   if (has_any(start, {"\"apiVersion\""})) return kKubernetes;
   if (has_any(start, {"\"terraform_version\""})) return Content{"a state or plan of Terraform", kFromSwarm};

@@ -10,13 +10,14 @@
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/nearest.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/left_over_mark.hpp"
 
 namespace planner::systems {
 namespace {
 
 constexpr std::string_view kLabelKeys[] = {model::kUsesLabel, model::kOptionalLabel, model::kDataLabel,
                                            model::kQuorumLabel, model::kNeedsLabel};
-constexpr std::string_view kWrittenByPlan[] = {"swarmplan.files", "swarmplan.policy"};
+constexpr std::string_view kWrittenByProgram[] = {"swarmplan.files", "swarmplan.policy", stackfile::kLeftOverLabel};
 constexpr int kMostTypos = 2;
 
 /// What a label was meant to say.
@@ -144,7 +145,7 @@ std::vector<UnusableLabel> unusable_labels(const NamedService& named, bool in_qu
 
 bool is_for_swarmplan(const model::Pair& label) {
   return text::lower_case(*label.name).starts_with("swarmplan.") &&
-         std::ranges::count(kWrittenByPlan, *label.name) == 0;
+         std::ranges::count(kWrittenByProgram, *label.name) == 0;
 }
 
 bool is_quorum_name(std::string_view name) {

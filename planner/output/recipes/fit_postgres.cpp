@@ -1,17 +1,25 @@
-// Gives the recipe for PostgreSQL the user, the password, the database, the port and the version of the old server.
+// Gives the recipe for PostgreSQL the credentials, the version, the options and the init scripts of the old server.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/old_command.hpp"
+#include "planner/output/recipes/postgres_options.hpp"
 
 namespace planner::recipes {
 namespace {
 
-constexpr int kOldestMajor = 14, kNewestMajor = 18;  // in the image of the recipe
+using Kind = OldSetting::Kind;
+
+/// The image of the recipe has these releases, which are those of February 2026.
+constexpr int kOldestMajor = 14, kNewestMajor = 18;
+constexpr std::array<int, kNewestMajor - kOldestMajor + 1> kMinorOfMajor{22, 17, 13, 9, 3};
 
 struct Credential {
   std::string_view name;     // in the official image, and in the recipe
@@ -24,94 +32,155 @@ constexpr std::array<Credential, 3> kCredentials{{
     {"POSTGRES_DB", "POSTGRESQL_DATABASE"},
 }};
 
-/// Returns false if the old server has it neither as a value nor as a file.
-bool fit_credential(Fitting& fitting, const Credential& credential) {
-  bool found = false;
-  for (const std::string_view ending : {"", "_FILE"}) {
-    const std::string name = fmt::format("{}{}", credential.name, ending);
-    std::optional<std::string> value = fitting.old.take_variable(name);
-    if (!value) value = fitting.old.take_variable(fmt::format("{}{}", credential.bitnami, ending));
-    if (value)
-      fitting.lines.set({"x-settings"}, name, yaml::new_text(*value));
-    else
-      fitting.lines.remove({"x-settings"}, name);  // so that an env file or the default decides, as before
-    found = found || !value.value_or("").empty();
+FilePlaces places_of_members(const Fitting& fitting) {
+  FilePlaces places{{"x-member"}, {}, "/var/lib/postgresql"};
+  for (const int number : {1, 2, 3})
+    places.mounts.push_back({"services", fmt::format("{}-member{}", fitting.prefix, number)});
+  return places;
+}
+
+/// Returns false if the members get no value for the variable `name`.
+bool fit_credential_variable(Fitting& fitting, const std::string& name, const std::string& bitnami) {
+  std::optional<OldSetting> variable = fitting.old.take(Kind::variable, name);
+  if (!variable && !fitting.image.is_official()) variable = fitting.old.take(Kind::variable, bitnami);
+  fitting.lines.remove({"x-settings"}, name);  // so that an env file or the default decides, as before
+  if (!variable) return false;
+  const bool has_value = !variable->value.text.empty();
+  if (has_value && name.ends_with("_FILE") && !keep_file(fitting, places_of_members(fitting), variable->value.text)) {
+    if (!variable->env_file.empty()) fitting.lines.set({"x-settings"}, name, yaml::new_text(""));
+    fitting.old.leave(std::move(*variable));
+    return false;
   }
-  return found;
+  if (variable->env_file.empty() || variable->name != name) fitting.lines.set({"x-settings"}, name, variable->value);
+  return has_value;
 }
 
 void fit_credentials(Fitting& fitting) {
-  const bool env_file = move_key(fitting, "env_file", {"x-member"});
-  move_key(fitting, "secrets", {"x-member"});
   for (const Credential& credential : kCredentials) {
-    if (fit_credential(fitting, credential) || env_file || credential.name != "POSTGRES_PASSWORD") continue;
-    fitting.lines.set({"x-settings"}, "POSTGRES_PASSWORD",
-                      yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
+    const std::string name(credential.name), bitnami(credential.bitnami);
+    const bool has_value = fit_credential_variable(fitting, name, bitnami);
+    const bool has_file = fit_credential_variable(fitting, name + "_FILE", bitnami + "_FILE");
+    if (has_value || has_file || name != "POSTGRES_PASSWORD") continue;
+    fitting.lines.set({"x-settings"}, name, yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
     fitting.notes.push_back(fmt::format(
-        "{} had no password, and the recipe needs one. Set POSTGRES_PASSWORD in your variables, and give it "
-        "to the clients.",
+        "{} had no password that the recipe can read, and the recipe needs one. Set POSTGRES_PASSWORD in your "
+        "variables, and give it to the clients.",
         fitting.old.name()));
   }
 }
 
-int number_at(std::string_view text) {
-  int number = 0;
-  std::from_chars(text.data(), text.data() + text.size(), number);
-  return number;
+/// 16 and 4 for "16.4-alpine", and 16 for "2.17-pg16". It is empty if the tag does not show a release of PostgreSQL.
+std::vector<int> postgres_release(const OldImage& image) {
+  constexpr int kFirstInImages = 8, kFarAhead = 30;
+  std::vector<int> release = read_tag(image.tag).release;
+  for (std::size_t at = image.tag.find("pg"); at != std::string::npos; at = image.tag.find("pg", at + 1))
+    if (const ImageTag marked = read_tag(image.tag.substr(at + 2)); !marked.release.empty() && image.tag[at + 2] != 'v')
+      release = marked.release;
+  if (!release.empty() && (release.front() < kFirstInImages || release.front() > kFarAhead)) release.clear();
+  return release;
 }
 
-/// 16 for "16.4-alpine", "16-pgvectors0.2" and "2.17-pg16"; 0 if the tag does not say.
-int major_in(std::string_view tag) {
-  for (std::size_t at = tag.find("pg"); at != std::string_view::npos; at = tag.find("pg", at + 1))
-    if (const int marked = number_at(tag.substr(at + 2)); marked > 0) return marked;
-  return number_at(tag);
+void note_minor_release(Fitting& fitting, const std::vector<int>& release) {
+  const int major = release.front(), minor = kMinorOfMajor[static_cast<std::size_t>(major - kOldestMajor)];
+  if (release.size() > 1 && release[1] <= minor) return;
+  fitting.notes.push_back(fmt::format(
+      "The recipe's image has PostgreSQL {}.{}, which is a downgrade from {}. README.md says which other images fit.",
+      major, minor,
+      release.size() > 1 ? fmt::format("your {}.{}", major, release[1]) : "the newest patch that your tag stands for"));
 }
 
 /// The version is always written, because a later image has another newest one, which cannot read the data.
 void fit_image(Fitting& fitting) {
-  const int written = major_in(tag_of(fitting.old));
+  const std::vector<int> release = postgres_release(fitting.image);
+  const int written = release.empty() ? 0 : release.front();
   const int major = written == 0 ? kNewestMajor : std::clamp(written, kOldestMajor, kNewestMajor);
   fitting.lines.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(std::to_string(major)));
-  if (major != written)
-    fitting.notes.push_back(fmt::format(
-        "The recipe runs PostgreSQL {}, {}. POSTGRES_MAJOR chooses one from {} to {}.", major,
-        written == 0 ? "because your image does not show its version" : fmt::format("and you had {}", written),
-        kOldestMajor, kNewestMajor));
-  note_other_image(fitting, "it may lack extensions that you need. It has PostGIS and pgvector");
+  if (major == written)
+    note_minor_release(fitting, release);
+  else
+    fitting.notes.push_back(
+        fmt::format("The recipe runs PostgreSQL {}, {}. POSTGRES_MAJOR chooses one from {} to {}.", major,
+                    written == 0      ? "which may be a downgrade, because your image does not show its version"
+                    : written > major ? fmt::format("which is a downgrade from your {}", written)
+                                      : fmt::format("and you had {}", written),
+                    kOldestMajor, kNewestMajor));
+  if (written <= major) fit_maker(fitting, "it may lack extensions that you need. It has PostGIS and pgvector");
 }
 
-void fit_port(Fitting& fitting) {
-  std::optional<std::string> port = fitting.old.take_variable("PGPORT");
-  const std::vector<std::string> words = fitting.old.take_command();
-  std::vector<std::string> others;
-  for (std::size_t i = 0; i < words.size(); ++i) {
-    if (words[i] == "-p" && i + 1 < words.size())
-      port = words[++i];
-    else if (words[i].starts_with("port=") || words[i].starts_with("--port="))
-      port = words[i].substr(words[i].find('=') + 1);
-    else if (words[i] != "postgres" && words[i] != "-c")
-      others.push_back(words[i]);
+/// Patroni gives all members the parameters of this section, also those that must be the same on each.
+void fit_parameters(Fitting& fitting, const std::vector<std::string>& words) {
+  const RecipeLines::Path parameters{
+      "x-member-environment", "PATRONI_CONFIGURATION", "bootstrap", "dcs", "postgresql", "parameters"};
+  std::optional<OldSetting> port = fitting.old.take(Kind::variable, "PGPORT");
+  for (PostgresOption& option : postgres_options_in(words)) {
+    if (option.name == "port")
+      port = {Kind::option, option.name, {"command"}, yaml::new_text(option.value), "", option.words};
+    else if (suits_patroni(option) && option.value.find("{{") == std::string::npos)
+      fitting.lines.set(parameters, option.name, yaml::new_text(option.value));
+    else
+      fitting.old.leave_option(std::move(option.name), std::move(option.value), std::move(option.words));
   }
-  if (port) listen_on(fitting, "5432", *port);
-  if (!others.empty()) fitting.old.pass_over(fmt::format("the options {} of the command", fmt::join(others, " ")));
+  fit_proxy(fitting, 5432, std::move(port));
 }
 
-bool is_postgres_data(std::string_view target) {
-  return target.starts_with("/var/lib/postgresql") || target.starts_with("/bitnami/postgresql") || target == "/dev/shm";
+bool is_init_script(const OldSetting& file) {
+  return catalogue::lies_under(file.target(), "/docker-entrypoint-initdb.d");
+}
+
+/// Returns whether there are any. They get all secrets, because nothing shows which ones they read.
+bool fit_init_scripts(Fitting& fitting) {
+  if (std::ranges::none_of(fitting.old.remaining(), is_init_script)) return false;
+  move_files(fitting, places_of_members(fitting),
+             [](const OldSetting& each) { return is_init_script(each) || each.kind == Kind::secret; });
+  fitting.notes.emplace_back(
+      "Your scripts in /docker-entrypoint-initdb.d run once, when the cluster is created. The image has psql, but it "
+      "lacks createdb and createuser.");
+  return true;
+}
+
+/// The members ignore these variables, or have their own.
+bool is_reserved_by_members(std::string_view name) {
+  for (const std::string_view start : {"POSTGRES_INITDB_", "PATRONI", "AFTER_", "LC_", "LD_"})
+    if (name.starts_with(start)) return true;
+  return text::is_listed(name,
+                         " POSTGRES_HOST_AUTH_METHOD POSTGRES_MAJOR POSTGRES_USER_FILE POSTGRES_PASSWORD_FILE "
+                         "POSTGRES_DB_FILE PGDATA PGPORT PGHOST PGHOSTADDR PGSERVICE LANG HOME PATH RES_OPTIONS "
+                         "MEMBER_PASSWORD ");
+}
+
+/// Init scripts may read any variable. So may another image, and the members do not follow it in that.
+void fit_other_variables(Fitting& fitting, bool has_scripts) {
+  for (OldSetting& variable : fitting.old.take_all(Kind::variable)) {
+    const bool is_known = text::is_listed(variable.name, " TZ PGTZ PGUSER PGPASSWORD PGDATABASE ");
+    const bool is_in_file = !variable.env_file.empty();
+    const bool is_passed_on = !is_reserved_by_members(variable.name) && (is_known || has_scripts || is_in_file) &&
+                              !docker::holds_variable(variable.name);
+    if (is_passed_on && !is_in_file) fitting.lines.set({"x-settings"}, variable.name, variable.value);
+    if (!is_passed_on || !(is_known || fitting.image.is_official())) fitting.old.leave(std::move(variable));
+  }
+}
+
+/// The members have volumes of their own for the folder that PGDATA names.
+void take_data_mount(Fitting& fitting) {
+  const OldSetting* folder = fitting.old.find(Kind::variable, "PGDATA");
+  const std::string path = folder == nullptr ? "" : folder->value.text;
+  fitting.old.take_if([&](const OldSetting& each) {
+    return each.kind == Kind::mount && !each.name.empty() && catalogue::lies_under(path, each.name);
+  });
 }
 
 }  // namespace
 
 void fit_postgres(Fitting& fitting) {
+  const std::optional<ServerArguments> arguments = take_arguments(fitting.old, {" postgres "});
+  fit_parameters(fitting, arguments.value_or(ServerArguments()).words);
   fit_image(fitting);
+  take_data_mount(fitting);
+  pass_on_env_files(fitting, {"x-member"});
   fit_credentials(fitting);
-  fit_port(fitting);
-  fitting.old.take_variable("PGDATA");
-  fitting.old.take_mounts(is_postgres_data);
-  if (!fitting.old.take_mounts([](auto target) { return target.starts_with("/docker-entrypoint-initdb.d"); }).empty())
-    fitting.notes.emplace_back(
-        "The recipe runs no script of /docker-entrypoint-initdb.d. The users, databases and tables that yours create "
-        "will be missing until you restore a dump or run the scripts with psql.");
+  fit_other_variables(fitting, fit_init_scripts(fitting));
+  move_files(fitting, places_of_members(fitting), is_time_zone_file);
+  move_keys(fitting, {"logging", "ulimits", "sysctls"}, {"x-member"});
 }
 
 }  // namespace planner::recipes

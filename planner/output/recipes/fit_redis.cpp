@@ -1,123 +1,207 @@
-// Gives the recipe for Redis the password, the port and the options of the old server.
+// Gives the recipe for Redis the password, the port, the release and the options of the old server.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/stackfile/plain_image.hpp"
 #include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/left_over.hpp"
+#include "planner/output/recipes/old_command.hpp"
+#include "planner/output/recipes/redis_options.hpp"
 
 namespace planner::recipes {
 namespace {
 
-/// The recipe sets these itself, to the same effect for a client.
-constexpr std::array<std::string_view, 6> kOwnOptions{"--appendonly", "--save",      "--dir",
-                                                      "--bind",       "--daemonize", "--protected-mode"};
+using Kind = OldSetting::Kind;
 
-/// The members cannot work with these: they replicate each other without TLS, and need CONFIG and database 15.
-constexpr std::array<std::string_view, 10> kRefusedOptions{
-    "--replicaof", "--slaveof",        "--masterauth", "--requirepass", "--port",
-    "--databases", "--rename-command", "--tls-",       "--cluster-",    "--loadmodule"};
+constexpr ServerProgram kRedisServer{" redis-server valkey-server /opt/bitnami/scripts/redis/run.sh ", "--requirepass"};
 
-struct RedisOption {
-  std::string name;
-  std::vector<std::string> values;
+struct RedisPassword {
+  yaml::YamlValue value = yaml::new_text("");
+  std::string file{};
+  bool is_in_env_file = false;  // under the name that the members read
 };
 
-/// Nullopt for a command that does more than give options to the server: a shell, or a configuration file.
-std::optional<std::vector<RedisOption>> redis_options_in(std::vector<std::string> words) {
-  if (!words.empty() && words.front().ends_with("redis-server")) words.erase(words.begin());
-  std::vector<RedisOption> options;
-  for (std::string& word : words) {
-    const std::size_t space = word.find(' ');  // a list may have "--requirepass secret" as one item
-    if (word.starts_with("--") && space != std::string::npos)
-      options.push_back({word.substr(0, space), {word.substr(space + 1)}});
-    else if (word.starts_with("--"))
-      options.push_back({std::move(word), {}});
-    else if (options.empty())
-      return std::nullopt;
-    else
-      options.back().values.push_back(std::move(word));
+FilePlaces places_of_servers() { return {{"x-member"}, {{"x-member"}, {"x-server"}}, "/data"}; }
+
+RedisPassword password_in(const OldSetting& variable) {
+  return {variable.value, "", !variable.env_file.empty() && variable.name == "REDIS_PASSWORD"};
+}
+
+/// Swarm reads {{ in a variable as the start of a template, but not in a command.
+std::string without_templates(const std::string& text) { return replaced(text, "{{", "{{`{{`}}"); }
+
+/// Returns nullopt if the shell takes the password from a variable or a file that the recipe cannot have.
+std::optional<RedisPassword> password_of_option(Fitting& fitting, const std::string& word, bool by_shell) {
+  const std::string name = by_shell ? variable_of_shell(word) : "", file = by_shell ? file_of_shell(word) : "";
+  if (name.empty() && file.empty()) return RedisPassword{yaml::new_text(without_templates(word))};
+  if (!file.empty() && keep_file(fitting, places_of_servers(), file)) return RedisPassword{.file = file};
+  const std::optional<OldSetting> variable = name.empty() ? std::nullopt : fitting.old.take(Kind::variable, name);
+  return variable ? std::optional(password_in(*variable)) : std::nullopt;
+}
+
+/// Other images than the official one, and scripts, usually read these two variables.
+RedisPassword password_of_variables(Fitting& fitting) {
+  RedisPassword password;
+  if (const std::optional<OldSetting> variable = fitting.old.take(Kind::variable, "REDIS_PASSWORD"))
+    password = password_in(*variable);
+  const OldSetting* file = fitting.old.find(Kind::variable, "REDIS_PASSWORD_FILE");
+  if (file != nullptr && keep_file(fitting, places_of_servers(), file->value.text))
+    password.file = fitting.old.take(Kind::variable, "REDIS_PASSWORD_FILE")->value.text;
+  return password;
+}
+
+/// Redis Stack and Bitnami's image take options from a variable.
+std::vector<std::string> take_words_of_variables(Fitting& fitting) {
+  std::vector<std::string> all;
+  for (const std::string_view name : {"REDIS_ARGS", "REDIS_EXTRA_FLAGS"}) {
+    const OldSetting* variable = fitting.image.is_official() ? nullptr : fitting.old.find(Kind::variable, name);
+    const auto words = variable == nullptr ? std::nullopt : words_of_command(variable->value.text);
+    if (!words) continue;
+    all.insert(all.end(), words->begin(), words->end());
+    fitting.old.take(Kind::variable, name);
   }
-  return options;
+  return all;
 }
 
-std::string option_text(const RedisOption& option) {
-  std::string text = option.name;
-  for (const std::string& value : option.values) text += value.empty() ? " \"\"" : " " + value;
-  return text;
-}
-
-void set_setting(Fitting& fitting, const std::string& name, const std::string& value) {
-  fitting.lines.set({"x-settings"}, name, yaml::new_text(value));
-}
-
-void fit_options(Fitting& fitting, const std::vector<RedisOption>& options) {
-  std::string password;
+/// Returns the password that an option sets. As in Redis, the last one counts.
+std::optional<RedisPassword> fit_options(Fitting& fitting, const ServerArguments& arguments) {
+  std::vector<RedisOption> options = redis_options_in(take_words_of_variables(fitting));
+  for (RedisOption& option : redis_options_in(arguments.words)) options.push_back(std::move(option));
+  std::optional<RedisPassword> password;
+  std::optional<OldSetting> port;
+  if (!fitting.image.is_official()) port = fitting.old.take(Kind::variable, "REDIS_PORT_NUMBER");
   std::vector<std::string> kept;
   for (const RedisOption& option : options) {
-    if (option.name == "--requirepass" && option.values.size() == 1)
-      password = option.values.front();
-    else if (option.name == "--port" && option.values.size() == 1)
-      listen_on(fitting, "6379", option.values.front());
-    else if (std::ranges::any_of(kRefusedOptions, [&](auto start) { return option.name.starts_with(start); }))
-      fitting.old.pass_over("the option " + option.name);
-    else if (std::ranges::count(kOwnOptions, option.name) == 0)
-      kept.push_back(option_text(option));
+    const bool is_password = option.name == "--requirepass" && option.values.size() == 1;
+    if (is_password) password = password_of_option(fitting, option.values.front(), arguments.by_shell);
+    if (is_password && password) continue;
+    if (option.name == "--port")
+      port = {Kind::option, option.name, {"command"}, yaml::new_text(option.value()), "", option.words()};
+    else if (suits_sentinel(option))
+      kept.push_back(option.name + " " + option.value());
+    else
+      fitting.old.leave_option(option.name, option.value(), option.words());
   }
-  set_setting(fitting, "REDIS_PASSWORD", password);
-  set_setting(fitting, "REDIS_OPTIONS", fmt::format("{}", fmt::join(kept, " ")));
+  fit_proxy(fitting, 6379, std::move(port));
+  fitting.lines.set({"x-settings"}, "REDIS_OPTIONS", yaml::new_text(fmt::format("{}", fmt::join(kept, " "))));
+  return password;
 }
 
-/// For an image or a script that reads the password from a variable. Returns false if no variable may have it.
-bool fit_password_variable(Fitting& fitting) {
-  const std::optional<std::string> value = fitting.old.take_variable("REDIS_PASSWORD");
-  const std::optional<std::string> file = fitting.old.take_variable("REDIS_PASSWORD_FILE");
-  const bool env_file = move_key(fitting, "env_file", {"x-member"});
-  move_key(fitting, "secrets", {"x-member"});
-  if (file) set_setting(fitting, "REDIS_PASSWORD_FILE", *file);
-  if (value) set_setting(fitting, "REDIS_PASSWORD", *value);
-  if (!value && env_file) fitting.lines.remove({"x-settings"}, "REDIS_PASSWORD");
-  return value || file || env_file;
+/// NAME for "${NAME}" and "${NAME:-}"; empty for any other text.
+std::string only_variable_of(const std::string& text) {
+  const docker::Template parts = docker::parse_template(text).value_or(docker::Template());
+  return parts.size() == 1 ? parts.front().name : "";
 }
 
-/// Redis cannot read the files of a later release.
-void note_release(Fitting& fitting) {
-  const std::string tag = tag_of(fitting.old);
-  const bool known_older = !tag.empty() && tag.front() >= '2' && tag.front() <= '7';
-  if (!known_older)
-    fitting.notes.emplace_back(
-        "The recipe runs Redis 7.4, and yours may be later. If it is, write your release in place of 7.4.7 in both "
-        "files.");
-  note_other_image(fitting, "it lacks the modules that yours may have");
+/// Takes the settings that repeat the password, mostly for a health check, and one that a password turns off.
+void take_repetitions(Fitting& fitting, const RedisPassword& password) {
+  const std::string& text = password.value.text;
+  if (text.empty() && password.file.empty()) return;
+  const std::string variable = only_variable_of(text);
+  fitting.old.take_if([&](const OldSetting& each) {
+    const bool is_same =
+        each.value.text == text || (!variable.empty() && only_variable_of(each.value.text) == variable);
+    if (each.kind == Kind::option) return (each.name == "--masterauth" && is_same) || each.name == "--protected-mode";
+    return each.kind == Kind::variable && each.name == "REDIS_PASSWORD" && (is_same || !each.env_file.empty());
+  });
 }
 
-bool is_redis_data(std::string_view target) { return target == "/data" || target.starts_with("/bitnami"); }
+/// The official image reads no variable, so the members can have those of its env files without any change.
+void fit_variables(Fitting& fitting) {
+  pass_on_env_files(fitting, {"x-member"});
+  if (const std::optional<OldSetting> zone = fitting.old.take(Kind::variable, "TZ"); zone && zone->env_file.empty())
+    fitting.lines.set({"x-settings"}, zone->name, zone->value);
+  if (!fitting.image.is_official()) return;
+  fitting.old.take_if([](const OldSetting& each) {
+    return !each.env_file.empty() && !text::is_listed(each.name, " REDIS_PASSWORD REDIS_PASSWORD_FILE REDIS_OPTIONS ");
+  });
+}
+
+/// True if the setting may have set a password, or kept clients out in another way.
+bool may_protect(const OldSetting& left, const OldImage& image) {
+  const std::string text = text::lower_case(left.name + " " + left.value.text);
+  switch (left.kind) {
+    case Kind::mount:
+    case Kind::secret:
+    case Kind::config: return true;
+    case Kind::variable: return !image.is_official();
+    case Kind::option:
+      return left.name.empty() || left.name.starts_with("--tls") || text.find("pass") != std::string::npos ||
+             docker::holds_variable(text) ||
+             text::is_listed(left.name, " --aclfile --user --include --bind --protected-mode --masterauth ");
+    case Kind::key:
+      return text::is_listed(left.name,
+                             " image build extends command entrypoint environment env_file volumes volumes_from "
+                             "secrets configs ");
+    default: return false;
+  }
+}
+
+bool may_be_empty(const std::string& text) {
+  const docker::Evaluated unset = docker::evaluate(docker::parse_template(text).value_or(docker::Template()), {});
+  return unset.text.empty() && unset.missing.empty();
+}
+
+/// A server that may have had a password must not be deployed without one by accident.
+void require_password_in_doubt(Fitting& fitting, RedisPassword& password) {
+  std::vector<OldSetting> doubts = left_over(fitting.old, fitting.recipe.name);
+  std::erase_if(doubts, [&](const OldSetting& each) { return !may_protect(each, fitting.image); });
+  if (doubts.empty() || !password.file.empty() || !may_be_empty(password.value.text)) return;
+  std::string name = only_variable_of(password.value.text);
+  if (name.empty()) name = "REDIS_PASSWORD";
+  password = {yaml::new_text(fmt::format("${{{}?set it to the password, or to nothing}}", name))};
+  fitting.notes.push_back(fmt::format(
+      "{} may have a password in what is left over ({}). So Docker refuses the recipe until you set the variable {}.",
+      fitting.old.name(), names_of(doubts).front(), name));
+}
+
+void write_password(Fitting& fitting, const RedisPassword& password) {
+  if (password.is_in_env_file)
+    fitting.lines.remove({"x-settings"}, "REDIS_PASSWORD");
+  else
+    fitting.lines.set({"x-settings"}, "REDIS_PASSWORD", password.value);
+  const OldSetting* unused = fitting.old.find(Kind::variable, "REDIS_PASSWORD_FILE");
+  if (!password.file.empty() || (unused != nullptr && !unused->env_file.empty()))
+    fitting.lines.set({"x-settings"}, "REDIS_PASSWORD_FILE", yaml::new_text(password.file));
+  if (password.value.text.empty() && password.file.empty() && fitting.old.find(Kind::variable, "REDIS_PASSWORD"))
+    fitting.notes.push_back(fmt::format(
+        "{} had no password, because the official image does not read REDIS_PASSWORD. The recipe has none either, "
+        "until you write one under x-settings.",
+        fitting.old.name()));
+}
+
+/// Redis cannot read the files of a later release. A tag without a number stands for the newest.
+void fit_release(Fitting& fitting) {
+  constexpr int kNewestKnown = 8;
+  fit_maker(fitting, "it lacks the modules that yours may have, and its release may be older");
+  if (fitting.image.maker == OldImage::Maker::other) return;
+  ImageTag tag = read_tag(fitting.image.tag);
+  if (tag.release.empty()) {
+    tag.release = {kNewestKnown};
+    fitting.notes.emplace_back("Your tag does not show its release of Redis. Check that it is not a later one.");
+  }
+  keep_later_release(fitting, {"x-server"}, tag);
+}
 
 }  // namespace
 
 void fit_redis(Fitting& fitting) {
-  const model::Service service = fitting.old.service();
-  const bool reads_variables = stackfile::plain_image(service).find("bitnami") != std::string::npos;
-  const std::optional<std::vector<RedisOption>> options = redis_options_in(fitting.old.take_command());
-  fitting.old.take_mounts(is_redis_data);
-  note_release(fitting);
-  if (options) fit_options(fitting, *options);
-  if (options && !reads_variables) {
-    fitting.old.take_variable("REDIS_PASSWORD");  // the official image does not read it
-    return;
-  }
-  fitting.old.take_variable("ALLOW_EMPTY_PASSWORD");
-  if (const std::optional<std::string> port = fitting.old.take_variable("REDIS_PORT_NUMBER"))
-    listen_on(fitting, "6379", *port);
-  const bool has_password = fit_password_variable(fitting);
-  if (options) return;
-  // Without this, a server that had a password in its script would be deployed with none.
-  if (!has_password) set_setting(fitting, "REDIS_PASSWORD", "${REDIS_PASSWORD?set it to the password, or to nothing}");
-  fitting.notes.push_back(fmt::format(
-      "{} has its settings in a script or a file. Write its options into REDIS_OPTIONS, and {} REDIS_PASSWORD.",
-      fitting.old.name(), has_password ? "check that its password is in" : "its password, if it has one, into"));
+  const std::optional<ServerArguments> arguments = take_arguments(fitting.old, kRedisServer);
+  const std::optional<RedisPassword> by_option = fit_options(fitting, arguments.value_or(ServerArguments()));
+  RedisPassword password = by_option.value_or(RedisPassword());
+  if (!by_option && (!arguments || !fitting.image.is_official())) password = password_of_variables(fitting);
+  take_repetitions(fitting, password);
+  fit_release(fitting);
+  fit_variables(fitting);
+  move_files(fitting, places_of_servers(), is_time_zone_file);
+  move_keys(fitting, {"logging"}, {"x-member"});
+  move_keys(fitting, {"ulimits", "sysctls"}, {"x-server"});
+  require_password_in_doubt(fitting, password);
+  write_password(fitting, password);
 }
 
 }  // namespace planner::recipes

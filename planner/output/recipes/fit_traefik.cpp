@@ -5,23 +5,35 @@
 #include <map>
 
 #include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/base/yaml/yaml_tree.hpp"
 #include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/old_command.hpp"
 #include "planner/output/recipes/traefik_flags.hpp"
+#include "planner/output/recipes/traefik_labels.hpp"
 
 namespace planner::recipes {
 namespace {
 
 using Flags = std::vector<TraefikFlag>;
+using Kind = OldSetting::Kind;
 
 constexpr std::string_view kCertificateMark = "# acme";  // ends the lines that only certificates need
 
 bool has_part(std::string_view text, std::string_view part) { return text.find(part) != std::string_view::npos; }
 
 Flags flags_of_recipe(const Fitting& fitting) {
-  const yaml::YamlValue root = yaml::read_yaml(fitting.lines.text(), "").root.value_or(yaml::YamlValue());
-  return traefik_flags_in(OldService("traefik", {&root, 1}).take_command());
+  const RecipeLines now(fitting.lines.text());
+  const yaml::YamlValue& command = now.own_value({"services", "traefik", "command"});
+  std::vector<std::string> words;
+  words.reserve(command.items.size());
+  for (const yaml::YamlValue& item : command.items) words.push_back(item.text);
+  return traefik_flags_in(words);
+}
+
+void leave_flags(Fitting& fitting, const Flags& flags) {
+  for (const TraefikFlag& flag : flags)
+    fitting.old.leave_option(flag.name.empty() ? "" : "--" + flag.name, flag.value, {flag.text()});
 }
 
 void replace_flags(Fitting& fitting, std::string_view part, const Flags& flags) {
@@ -48,28 +60,29 @@ Flags take_under(Flags& flags, std::string_view pattern) {
 void use_swarm_provider(Fitting& fitting, Flags& flags) {
   Flags provider = take_under(flags, "providers.docker");
   for (TraefikFlag& flag : take_under(flags, "providers.swarm")) provider.push_back(std::move(flag));
+  // Without this, services that the old Traefik never saw would get routes.
+  if (provider.empty()) flags.push_back({"providers.swarm.exposedByDefault", "false"});
   for (const std::string_view option : {"exposedByDefault", "network", "defaultRule", "allowEmptyServices"})
     for (const TraefikFlag& flag : take_under(provider, fmt::format("providers.*.{}", option)))
       flags.push_back({fmt::format("providers.swarm.{}", option), flag.value});
   // The recipe has routes in its own labels, so its service must pass the filter too.
   for (const TraefikFlag& flag : take_under(provider, "providers.*.constraints"))
     flags.push_back({"providers.swarm.constraints",
-                     fmt::format("({}) || Label(`traefik.swarm.network`, `traefik-peers`)", flag.value)});
-  for (const TraefikFlag& flag : take_under(provider, "providers.*.endpoint"))
-    if (!flag.value.starts_with("unix:")) fitting.old.pass_over("the flag " + flag.text());
-  for (TraefikFlag& flag : flags) flag.value = replaced(flag.value, "@docker", "@swarm");
+                     fmt::format("({}) || Label(`traefik.swarm.network`, `{}-peers`)", flag.value, fitting.prefix)});
+  leave_flags(fitting, provider);
+  for (TraefikFlag& flag : flags) flag = with_swarm_provider(std::move(flag));
 }
 
 /// Traefik 3 does not start with these.
 void remove_flags_of_version_2(Fitting& fitting, Flags& flags) {
   for (const std::string_view name : {"pilot", "experimental.http3", "providers.marathon", "providers.rancher",
                                       "tracing.jaeger", "tracing.zipkin", "tracing.datadog", "tracing.spanNameLimit"})
-    for (const TraefikFlag& flag : take_under(flags, name)) fitting.old.pass_over("the flag --" + flag.name);
+    leave_flags(fitting, take_under(flags, name));
 }
 
 /// The port in the container behind the published port 80; nullopt if a variable hides it.
 std::optional<int> port_for_challenge(Fitting& fitting) {
-  const std::vector<model::PortMapping> ports = fitting.old.service().ports;
+  const std::vector<model::PortMapping>& ports = fitting.old.service().ports;
   const auto published = std::ranges::find_if(ports, [](const auto& port) { return port.published == 80; });
   if (published != ports.end()) return published->target ? std::optional(*published->target) : std::nullopt;
   if (std::ranges::any_of(ports, &model::PortMapping::has_variable)) return std::nullopt;
@@ -118,7 +131,7 @@ void add_resolver(const Flags& own, const std::string& name, bool by_dns, Flags&
 bool is_for_certificates(std::string_view line) { return line.ends_with(kCertificateMark); }
 
 bool is_for_challenge(std::string_view line) {
-  const bool for_volume = has_part(line, "traefik-acme") || line.starts_with("volumes:");
+  const bool for_volume = has_part(line, "-acme") || line.starts_with("volumes:");
   return is_for_certificates(line) && !for_volume;
 }
 
@@ -128,7 +141,7 @@ void fit_resolvers(Fitting& fitting, Flags& flags, const Flags& own) {
   const std::map<std::string, bool> resolvers = resolvers_in(flags);
   const Flags named = take_under(flags, "certificatesresolvers.*.acme.httpchallenge.entrypoint");
   for (const std::string_view part : {"tlschallenge", "httpchallenge", "storage"})
-    take_under(flags, fmt::format("certificatesresolvers.*.acme.{}", part));
+    leave_flags(fitting, take_under(flags, fmt::format("certificatesresolvers.*.acme.{}", part)));
   Flags fitted;
   for (const auto& [name, by_dns] : resolvers) add_resolver(own, name, by_dns, fitted);
   replace_flags(fitting, "--certificatesresolvers.le.", fitted);
@@ -163,11 +176,11 @@ void fit_entry_points(Fitting& fitting, Flags& flags, Flags own) {
     fitted.push_back({name, first.empty() ? retry : first.back().value + "," + retry});
   }
   replace_flags(fitting, ".http.middlewares=", fitted);
+  leave_flags(fitting, middlewares);
 }
 
 void note_changes_for_routes(Fitting& fitting, const Flags& flags) {
-  const std::string tag = tag_of(fitting.old);
-  if (tag.starts_with("v2") || tag.starts_with('2'))
+  if (const std::vector<int> release = read_tag(fitting.image.tag).release; !release.empty() && release.front() == 2)
     fitting.notes.emplace_back(
         "You had Traefik 2, and the recipe runs Traefik 3, which changed some flags and rules: "
         "https://doc.traefik.io/traefik/migrate/v2-to-v3/");
@@ -184,67 +197,71 @@ bool is_static_configuration(std::string_view target) {
   return target == "/etc/traefik" || target == "/etc/traefik/";
 }
 
-/// Removes the mounts and configs that may be such a file. Returns whether there was one.
-bool take_static_configuration(Fitting& fitting, Flags& flags) {
-  const Flags named = take_under(flags, "configfile");
-  const auto is_static = [&](std::string_view target) {
-    return is_static_configuration(target) || (!named.empty() && target == named.back().value);
-  };
-  std::vector<std::string> targets;
-  for (const yaml::YamlValue& mount : fitting.old.take_mounts(is_static)) targets.push_back(target_of(mount));
-  yaml::YamlValue configs = fitting.old.take("configs").value_or(yaml::new_sequence());
-  yaml::YamlValue others = yaml::new_sequence();
-  for (yaml::YamlValue& config : configs.items) {
-    if (is_static(target_of(config)))
-      targets.push_back(target_of(config));
-    else
-      others.items.push_back(std::move(config));
-  }
-  for (const yaml::YamlValue& config : others.items) copy_definition(fitting, "configs", source_of(config));
-  if (!others.items.empty()) fitting.lines.set({"services", "traefik"}, "configs", others);
-  for (const std::string& target : targets) fitting.old.pass_over(target + " (where Traefik looks for its settings)");
-  return !named.empty() || !targets.empty();
-}
-
-/// The recipe has its own socket, and its own place for the certificates that it requests.
-bool is_replaced_mount(const Flags& flags, std::string_view target) {
-  const auto points_into_it = [&](const TraefikFlag& flag) {
-    return catalogue::lies_under(flag.value.starts_with('/') ? flag.value : "/" + flag.value, target);
-  };
-  const auto is_storage = [](const TraefikFlag& flag) { return flag.is_under("certificatesresolvers.*.acme.storage"); };
-  const auto users = std::ranges::count_if(flags, points_into_it);
-  const auto stores =
-      std::ranges::count_if(flags, [&](const auto& flag) { return is_storage(flag) && points_into_it(flag); });
-  return target.ends_with("docker.sock") || target.ends_with("acme.json") || (stores > 0 && stores == users);
-}
-
-void fit_files(Fitting& fitting, const Flags& flags) {
-  fitting.old.take_mounts([&](std::string_view target) { return is_replaced_mount(flags, target); });
-  for (const yaml::YamlValue& mount : fitting.old.take_mounts([](std::string_view) { return true; })) {
-    fitting.lines.append({"services", "traefik", "volumes"}, mount);
-    copy_definition(fitting, "volumes", source_of(mount));
-  }
-  for (const char* key : {"secrets", "env_file", "environment"}) move_key(fitting, key, {"services", "traefik"});
-}
-
-void fit_labels(Fitting& fitting, const Flags& flags) {
-  const bool exposed_by_default = std::ranges::none_of(flags, [](const TraefikFlag& flag) {
-    return flag.is_under("providers.*.exposedByDefault") && flag.value != "true";
+/// Takes the mounts, secrets and configs that may be such a file.
+std::vector<OldSetting> take_static_configuration(Fitting& fitting, const Flags& named) {
+  return fitting.old.take_if([&](const OldSetting& each) {
+    const std::string target = each.target();
+    return is_static_configuration(target) || (!named.empty() && !target.empty() && target == named.back().value);
   });
-  const yaml::YamlValue labels = fitting.old.take_labels();
-  const yaml::YamlValue* enabled = labels.get("traefik.enable");
-  // The recipe needs its own labels to be read, which would turn on routes that were off.
-  const bool routes_off = enabled != nullptr ? enabled->text != "true" : !exposed_by_default;
-  for (const yaml::YamlField& label : labels.entries) {
-    if (routes_off && label.key.starts_with("traefik.") && label.key != "traefik.enable") {
-      fitting.old.pass_over("the label " + label.key);
-      continue;
-    }
-    const bool own = fitting.lines.has({"services", "traefik", "deploy", "labels"}, label.key);
-    if (own || label.key.starts_with("traefik.docker.") || label.key.starts_with("traefik.swarm.")) continue;
-    fitting.lines.set({"services", "traefik", "deploy", "labels"}, label.key,
-                      yaml::new_text(replaced(label.value.text, "@docker", "@swarm")));
+}
+
+bool points_into(const TraefikFlag& flag, const OldSetting& file) {
+  const std::string target = file.target();
+  return !target.empty() && catalogue::lies_under(flag.value.starts_with('/') ? flag.value : "/" + flag.value, target);
+}
+
+bool is_storage(const TraefikFlag& flag) { return flag.is_under("certificatesresolvers.*.acme.storage"); }
+
+/// True for a flag whose file is left over, or is part of the user's own image.
+bool lacks_its_file(const Fitting& fitting, const TraefikFlag& flag, const std::vector<OldSetting>& left_files) {
+  const auto has_file = [&](const OldSetting& file) { return points_into(flag, file); };
+  if (is_storage(flag)) return false;
+  if (std::ranges::any_of(left_files, has_file)) return true;
+  const bool reads_file = flag.is("providers.file.filename") || flag.is("providers.file.directory") ||
+                          flag.is("serversTransport.rootCAs") || flag.is_under("experimental.localPlugins");
+  return reads_file && !fitting.image.is_official() && std::ranges::none_of(fitting.old.as_read().all, has_file);
+}
+
+/// The recipe has its own socket, and its own volume for the certificates that it requests.
+void fit_files(Fitting& fitting, const Flags& flags) {
+  fitting.old.take_if([&](const OldSetting& mount) {
+    const auto users = std::ranges::count_if(flags, [&](const auto& flag) { return points_into(flag, mount); });
+    const auto is_store = [&](const TraefikFlag& flag) { return is_storage(flag) && points_into(flag, mount); };
+    return mount.kind == Kind::mount && users > 0 && users == std::ranges::count_if(flags, is_store);
+  });
+  move_files(fitting, {.objects = fitting.front(), .mounts = {fitting.front()}, .other_user = false},
+             [](const OldSetting& each) {
+               return each.kind != Kind::mount ||
+                      (!each.name.ends_with("/docker.sock") && !each.name.ends_with("acme.json"));
+             });
+}
+
+/// Traefik reads its settings from variables only if it has no flags, and the recipe has some.
+void fit_traefik_variables(Fitting& fitting, bool had_flags) {
+  pass_on_env_files(fitting, fitting.front());
+  for (OldSetting& variable : fitting.old.take_all(Kind::variable)) {
+    if ((!had_flags && variable.name.starts_with("TRAEFIK_")) || docker::holds_variable(variable.name))
+      fitting.old.leave(std::move(variable));
+    else if (variable.env_file.empty())
+      fitting.lines.set({"services", "traefik", "environment"}, variable.name, variable.value);
   }
+}
+
+/// A Traefik without ports is reached through a tunnel or another proxy, unless it is on the network of its node.
+void fit_ports(Fitting& fitting) {
+  const std::vector<OldSetting> ports = fitting.old.take_all(Kind::port);
+  if (ports.empty() && fitting.old.find(Kind::key, "network_mode") != nullptr) return;
+  fitting.lines.remove(fitting.front(), "ports");
+  for (const OldSetting& port : ports) fitting.lines.append(fitting.front(), "ports", port.value);
+}
+
+/// The recipe runs on every manager, which is all that this constraint asks for.
+void take_constraint_on_managers(Fitting& fitting) {
+  const OldSetting* placement = fitting.old.find(Kind::key, "deploy.placement");
+  const yaml::YamlValue* constraints = placement == nullptr ? nullptr : placement->value.get("constraints");
+  if (constraints == nullptr || placement->value.entries.size() > 1 || constraints->items.size() != 1) return;
+  if (replaced(constraints->items.front().text, " ", "") == "node.role==manager")
+    fitting.old.take(Kind::key, "deploy.placement");
 }
 
 void fit_flags(Fitting& fitting, Flags flags) {
@@ -262,7 +279,7 @@ void fit_flags(Fitting& fitting, Flags flags) {
     if (same == needed.end())
       kept.push_back(flag.text());
     else if (same->value != flag.value)
-      fitting.old.pass_over("the flag " + flag.text());
+      leave_flags(fitting, {flag});
   }
   fitting.lines.set_first_group({"services", "traefik", "command"}, kept);
 }
@@ -270,13 +287,17 @@ void fit_flags(Fitting& fitting, Flags flags) {
 }  // namespace
 
 void fit_traefik(Fitting& fitting) {
-  Flags flags = traefik_flags_in(fitting.old.take_command());
-  const bool has_file = take_static_configuration(fitting, flags);
-  const Flags written = flags;
+  Flags flags = traefik_flags_in(take_arguments(fitting.old, {" traefik "}).value_or(ServerArguments()).words);
+  const Flags written = flags, named = take_under(flags, "configfile");
+  const std::vector<OldSetting> files = take_static_configuration(fitting, named);
+  leave_flags(fitting, named);
+  leave_flags(fitting, take_flags(flags, [&](const TraefikFlag& flag) {
+                return flag.name.empty() || lacks_its_file(fitting, flag, files);
+              }));
   note_changes_for_routes(fitting, flags);
-  fit_labels(fitting, flags);
   const auto is_entry_point = [](const TraefikFlag& flag) { return flag.is_under("entrypoints"); };
-  if (flags.empty() || (has_file && std::ranges::none_of(flags, is_entry_point))) {
+  if (flags.empty() || ((!files.empty() || !named.empty()) && std::ranges::none_of(flags, is_entry_point))) {
+    leave_flags(fitting, flags);
     fitting.notes.push_back(
         fmt::format("{} has its settings in a file or in variables. Write them as flags under \"Your own flags\", with "
                     "the names that your routes use for entry points and resolvers.",
@@ -284,7 +305,18 @@ void fit_traefik(Fitting& fitting) {
   } else {
     fit_flags(fitting, std::move(flags));
   }
-  fit_files(fitting, written);  // last, because a recipe without certificates has lost its key `volumes` by now
+  fit_traefik_labels(fitting, written);
+  // The files come after the flags, because a recipe without certificates loses its key `volumes` with those.
+  fit_files(fitting, written);
+  for (const OldSetting& file : files) fitting.old.leave(file);
+  fit_traefik_variables(fitting, !written.empty());
+  fit_ports(fitting);
+  take_constraint_on_managers(fitting);
+  move_keys(fitting, {"logging", "ulimits", "sysctls", "dns", "dns_search", "extra_hosts", "deploy.resources"},
+            fitting.front());
+  fit_maker(fitting, "it lacks the files and plugins that yours may have, and its release may be older");
+  if (fitting.image.maker != OldImage::Maker::other)
+    keep_later_release(fitting, fitting.front(), read_tag(fitting.image.tag));
 }
 
 }  // namespace planner::recipes

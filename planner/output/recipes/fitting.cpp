@@ -3,117 +3,116 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <array>
 
-#include "planner/base/text/ascii.hpp"
+#include "planner/base/catalogue/volume_storage.hpp"
+#include "planner/base/docker/docker_values.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
-#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::recipes {
 namespace {
 
+using Kind = OldSetting::Kind;
 using yaml::YamlValue;
 
-/// Docker merges only files of the same version, and a file without one has the newest.
-void fit_version(Fitting& fitting) {
-  constexpr std::array<std::string_view, 9> kUsable{"3", "3.6", "3.7", "3.8", "3.9", "3.10", "3.11", "3.12", "3.13"};
-  const std::optional<std::string> version = fitting.old.version();
-  if (!version)
-    fitting.lines.remove({}, "version");
-  else if (std::ranges::count(kUsable, *version) > 0)
-    fitting.lines.set({}, "version", yaml::new_text(*version));
-  else
-    fitting.notes.push_back(fmt::format(
-        "Your file has version {}. Change it to \"3.8\", because docker stack deploy merges only files of one version.",
-        *version));
+/// A secret that only the old user could read would stop the servers.
+YamlValue readable_by_all(YamlValue grant) {
+  constexpr int kAll = 0777, kRead = 0444, kRun = 0111;
+  YamlValue* written = yaml::value_in(grant, "mode");
+  const double number = written == nullptr ? -1.0 : docker::number_of(*written);
+  if (!(number >= 0 && number <= kAll)) return grant;
+  const int mode = static_cast<int>(number);
+  *written = yaml::new_plain(fmt::format("0{:o}", mode | kRead | ((mode & kRun) != 0 ? kRun : 0)));
+  return grant;
 }
 
-/// Compose lets clients use these names too.
-std::vector<YamlValue> take_other_names(OldService& old) {
-  std::vector<YamlValue> names;
-  for (const std::string_view key : {"container_name", "hostname"}) {
-    const std::string name = old.take(key).value_or(YamlValue()).text;
-    const bool known = name == old.name() || std::ranges::count(names, name, &YamlValue::text) > 0;
-    if (!name.empty() && !known && name.find("{{") == std::string::npos) names.push_back(yaml::new_text(name));
-  }
-  return names;
-}
-
-void fit_networks(Fitting& fitting, const YamlValue& own_networks) {
-  const std::vector<YamlValue> names = take_other_names(fitting.old);
-  std::optional<YamlValue> joined = fitting.old.take("networks");
-  if (!joined && names.empty()) return;
-  if (!joined) yaml::add(joined.emplace(yaml::new_mapping()), "default", YamlValue());
-
-  YamlValue networks = yaml::new_mapping();
-  for (const yaml::YamlField& network : joined->entries) {
-    const YamlValue* written = network.value.get("aliases");
-    YamlValue aliases = written == nullptr ? yaml::new_sequence() : *written;
-    aliases.items.insert(aliases.items.end(), names.begin(), names.end());
-    yaml::add_if_any(yaml::add(networks, network.key, yaml::new_mapping()), "aliases", std::move(aliases));
-    copy_definition(fitting, "networks", network.key);
-  }
-  for (const YamlValue& own : own_networks.items)
-    if (own.text != "default") yaml::set(networks, own.text, yaml::new_mapping());
-  fitting.lines.set({"services", fitting.recipe.service}, "networks", networks);
-}
-
-/// A number, or a variable that Docker replaces. It becomes part of a script.
-bool is_port_text(std::string_view port) {
-  const auto is_of_variable = [](char c) { return text::is_ascii_alnum(c) || c == '_' || c == ':' || c == '-'; };
-  if (port.starts_with("${") && port.ends_with('}'))
-    return std::ranges::all_of(port.substr(2, port.size() - 3), is_of_variable);
-  return !port.empty() && !port.starts_with('0') && std::ranges::all_of(port, text::is_digit);
+bool can_be_moved(const OldSetting& file, const FilePlaces& places) {
+  const std::string target = file.target();
+  if (file.kind != Kind::mount) return !target.empty();
+  return places.data.empty() ||
+         (!catalogue::lies_under(target, places.data) && !catalogue::lies_under(places.data, target));
 }
 
 }  // namespace
 
-std::string tag_of(const OldService& old) {
-  const std::string image = stackfile::plain_image(old.service());
-  const std::size_t colon = image.substr(0, image.find('@')).find(':', image.rfind('/') + 1);
-  return colon == std::string::npos ? "" : image.substr(colon + 1, image.find('@') - colon - 1);
-}
-
-void note_other_image(Fitting& fitting, std::string_view consequence) {
-  const std::string image = stackfile::plain_image(fitting.old.service());
-  std::string name = image.substr(0, image.find_first_of(":@", image.rfind('/') + 1));
-  for (const std::string_view start : {"docker.io/", "library/", "bitnami/", "bitnamilegacy/"})
-    if (name.starts_with(start)) name.erase(0, start.size());
-  if (name != fitting.recipe.name && name != text::lower_case(fitting.recipe.product))
+void fit_maker(Fitting& fitting, std::string_view consequence) {
+  if (fitting.image.maker == OldImage::Maker::other)
     fitting.notes.push_back(fmt::format("The recipe does not use your image, so {}.", consequence));
-}
-
-void copy_definition(Fitting& fitting, const std::string& kind, const std::string& name) {
-  const YamlValue* written = fitting.old.definition(kind, name);
-  if (written == nullptr) return;
-  const YamlValue definition = written->is_null() ? yaml::new_mapping() : *written;
-  if (fitting.lines.has({}, kind)) return fitting.lines.set({kind}, name, definition);
-  YamlValue objects = yaml::new_mapping();
-  yaml::add(objects, name, definition);
-  fitting.lines.set({}, kind, objects);
-}
-
-bool move_key(Fitting& fitting, const std::string& key, RecipeLines::Path to) {
-  const std::optional<YamlValue> value = fitting.old.take(key);
-  if (!value) return false;
-  fitting.lines.set(to, key, *value);
-  if (key == "secrets" || key == "configs")
-    for (const YamlValue& grant : value->items) copy_definition(fitting, key, source_of(grant));
-  return true;
-}
-
-void listen_on(Fitting& fitting, std::string_view usual, const std::string& port) {
-  if (is_port_text(port))
-    fitting.lines.replace(fmt::format("bind :{}", usual), "bind :" + port);
   else
-    fitting.old.pass_over(fmt::format("the port {} (it listens on {})", text::shortened(port), usual));
+    fitting.old.take(Kind::key, "image");
 }
 
-void fit_access(Fitting& fitting, const YamlValue& own_networks) {
-  fit_version(fitting);
-  fit_networks(fitting, own_networks);
-  move_key(fitting, "ports", {"services", fitting.recipe.service});
+void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old) {
+  const std::string image = fitting.lines.own_value(service).get("image")->text;
+  const std::string start = image.substr(0, image.find_first_of("0123456789", image.find(':')));
+  const ImageTag own = read_tag(image.substr(start.size()));
+  const std::string_view product = fitting.recipe.product;
+  if (old.release > own.release) {
+    const bool is_same_kind = fitting.image.is_official() && old.variant.starts_with(own.variant) &&
+                              read_tag(fitting.image.tag).release == old.release;
+    const std::string later = is_same_kind ? fitting.image.written : start + old.release_text() + own.variant;
+    fitting.lines.set(service, "image", yaml::new_text(later));
+    fitting.notes.push_back(fmt::format("The recipe runs {} {} in place of its own {}, so that it is not a downgrade.",
+                                        product, old.release_text(), own.release_text()));
+    return;
+  }
+  const bool follows_series = old.release.size() < own.release.size() &&
+                              std::equal(old.release.begin(), old.release.end(), own.release.begin());
+  if (follows_series || docker::holds_variable(fitting.image.written))
+    fitting.notes.push_back(fmt::format(
+        "The recipe runs {} {}, and your tag may stand for a later release. If it does, write that into the recipe.",
+        product, own.release_text()));
 }
+
+void copy_definition(Fitting& fitting, const std::string& section, const std::string& name) {
+  const YamlValue* written = fitting.old.definition(section, name);
+  if (written == nullptr) return;
+  fitting.lines.set({section}, name, written->is_null() ? yaml::new_mapping() : *written);
+}
+
+void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeLines::Path& to) {
+  for (const std::string& key : keys) {
+    const std::optional<OldSetting> setting = fitting.old.take(Kind::key, key);
+    if (!setting) continue;
+    RecipeLines::Path mapping = to;
+    mapping.insert(mapping.end(), setting->path.begin(), setting->path.end() - 1);
+    fitting.lines.set(mapping, setting->path.back(), setting->value);
+  }
+}
+
+void pass_on_env_files(Fitting& fitting, const RecipeLines::Path& to) {
+  const std::vector<std::string>& unread = fitting.old.as_read().unread_files;
+  if (unread.empty()) return move_keys(fitting, {"env_file"}, to);
+  fitting.lines.set(to, "env_file", fitting.old.find(Kind::key, "env_file")->value);
+  fitting.notes.push_back(fmt::format("The env file {} cannot be read, so the recipe may not use all its variables.",
+                                      text::shortened(unread.front())));
+}
+
+void move_files(Fitting& fitting, const FilePlaces& places, const std::function<bool(const OldSetting&)>& wanted) {
+  const auto is_moved = [&](const OldSetting& each) { return can_be_moved(each, places) && wanted(each); };
+  for (const OldSetting& file : fitting.old.take_if(is_moved)) {
+    const std::string& key = file.path.front();
+    copy_definition(fitting, key, source_of(file.value));
+    if (file.kind != Kind::mount) {
+      fitting.lines.append(places.objects, key, places.other_user ? readable_by_all(file.value) : file.value);
+      continue;
+    }
+    for (const RecipeLines::Path& service : places.mounts) fitting.lines.append(service, key, file.value);
+  }
+}
+
+bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path) {
+  if (path.starts_with("/var/run/")) path.erase(0, std::string_view("/var").size());
+  const auto has_file = [&](const OldSetting& each) {
+    if (!can_be_moved(each, places)) return false;
+    // Which secret a variable names is known only when the stack is deployed.
+    return catalogue::lies_under(path, each.target()) || (each.kind == Kind::secret && docker::holds_variable(path));
+  };
+  move_files(fitting, places, has_file);
+  return std::ranges::any_of(fitting.old.as_read().all, has_file);
+}
+
+bool is_time_zone_file(const OldSetting& file) { return file.name == "/etc/localtime" || file.name == "/etc/timezone"; }
 
 }  // namespace planner::recipes

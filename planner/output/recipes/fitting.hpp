@@ -1,10 +1,12 @@
 #pragma once
 // The steps that give a recipe the settings of the service that it replaces, and the parts that they share.
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "planner/input/stackfile/fitting_recipe.hpp"
+#include "planner/output/recipes/old_image.hpp"
 #include "planner/output/recipes/old_service.hpp"
 #include "planner/output/recipes/recipe_lines.hpp"
 
@@ -13,9 +15,14 @@ namespace planner::recipes {
 /// The service that clients use still has the name TestedRecipe::service.
 struct Fitting {
   const stackfile::TestedRecipe& recipe;
+  std::string prefix;  // the names of the recipe's other services, networks and volumes begin with it
   RecipeLines& lines;
   OldService& old;
+  OldImage image;
   std::vector<std::string>& notes;  // sentences for the user
+
+  RecipeLines::Path front() const { return {"services", std::string(recipe.service)}; }
+  RecipeLines::Path front_labels() const { return {"services", std::string(recipe.service), "deploy", "labels"}; }
 };
 
 /// What only one recipe has, each in a file of its own.
@@ -23,22 +30,42 @@ void fit_postgres(Fitting& fitting);
 void fit_redis(Fitting& fitting);
 void fit_traefik(Fitting& fitting);
 
-/// The names, networks and ports by which clients reach the service, and the version of the file.
-void fit_access(Fitting& fitting, const yaml::YamlValue& own_networks);
+/// The names and networks by which clients reach the service, and the version of the file.
+void fit_access(Fitting& fitting);
+
+/// Lets the proxy of a store listen on the port of the old server, and gives it the published ports and the routes that
+/// led there. `port` is the setting that replaces the usual port.
+void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port);
+
+/// Takes the image, unless it has more than the program of the recipe. `consequence` says what is missing then.
+void fit_maker(Fitting& fitting, std::string_view consequence);
+
+/// Gives the image in this mapping the release of the old one, if that is later.
+void keep_later_release(Fitting& fitting, const RecipeLines::Path& service, const ImageTag& old);
 
 /// Copies the definition of a network, volume, secret or config, so that the recipe is also a stack by itself.
-void copy_definition(Fitting& fitting, const std::string& kind, const std::string& name);
+void copy_definition(Fitting& fitting, const std::string& section, const std::string& name);
 
-/// Moves a key of the old service to this mapping, with the definitions that it names. Returns false if it has none.
-bool move_key(Fitting& fitting, const std::string& key, RecipeLines::Path to);
+/// Moves keys of the old service, or of its `deploy`, to this mapping.
+void move_keys(Fitting& fitting, const std::vector<std::string>& keys, const RecipeLines::Path& to);
 
-/// Of the old image: "16-alpine"; empty if it has none.
-std::string tag_of(const OldService& old);
+/// Gives this mapping the env files of the old service. They are also left over if one cannot be read.
+void pass_on_env_files(Fitting& fitting, const RecipeLines::Path& to);
 
-/// Says what follows if the old image has more than the program of the recipe.
-void note_other_image(Fitting& fitting, std::string_view consequence);
+/// Where the servers of a recipe get their files.
+struct FilePlaces {
+  RecipeLines::Path objects;              // the mapping for secrets and configs
+  std::vector<RecipeLines::Path> mounts;  // each of these gets every mount
+  std::string_view data = {};             // the recipe's own folder, which no mount may touch
+  bool other_user = true;                 // the servers may run as another user than the old one did
+};
 
-/// Lets the proxy listen on `port` in place of `usual`.
-void listen_on(Fitting& fitting, std::string_view usual, const std::string& port);
+/// Moves the mounts, secrets and configs for which `wanted` holds, with their definitions.
+void move_files(Fitting& fitting, const FilePlaces& places, const std::function<bool(const OldSetting&)>& wanted);
+
+/// Moves the mount, secret or config that has this file. Returns false if the recipe cannot have the file.
+bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path);
+
+bool is_time_zone_file(const OldSetting& file);
 
 }  // namespace planner::recipes

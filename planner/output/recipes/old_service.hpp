@@ -1,5 +1,6 @@
 #pragma once
-// The user's service that a recipe replaces. Its values stay as they are written, so variables stay variables.
+// The user's service that a recipe replaces. A recipe takes a setting only to write it, or if it already has its
+// effect. Whatever remains goes to left_over.hpp, so a setting that no recipe knows cannot get lost.
 #include <functional>
 #include <optional>
 #include <span>
@@ -8,49 +9,47 @@
 #include <vector>
 
 #include "planner/base/model/service.hpp"
-#include "planner/base/yaml/yaml_value.hpp"
+#include "planner/output/recipes/old_settings.hpp"
 
 namespace planner::recipes {
 
-/// Remembers which of its settings were asked for, so that the others can be named.
 class OldService {
  public:
-  /// Merges the service of this name over the files. Keeps a reference to them.
-  OldService(std::string name, std::span<const yaml::YamlValue> files);
+  using Kind = OldSetting::Kind;
 
-  const std::string& name() const { return name_; }
-  /// With the keys that are not taken yet.
-  model::Service service() const;
+  /// `stack` is the tree of the merged files, and `service` is an entry in it. It must outlive this object.
+  OldService(const yaml::YamlValue& stack, const yaml::YamlField& service, const ReadEnvFile& read);
 
-  /// Each of these removes what it returns. Lists and mappings are empty if the service lacks them.
-  std::optional<yaml::YamlValue> take(std::string_view key);
-  std::optional<std::string> take_variable(std::string_view name);
-  yaml::YamlValue take_labels();  // of the container and of the service, as one mapping
-  std::vector<std::string> take_command();
-  /// The mounts for which `wanted` holds, given the path in the container.
-  std::vector<yaml::YamlValue> take_mounts(const std::function<bool(std::string_view target)>& wanted);
+  const std::string& name() const { return service_.name; }
+  /// These two do not change when settings are taken.
+  const model::Service& service() const { return service_; }
+  const OldSettings& as_read() const { return as_read_; }
 
-  /// Notes a setting that was taken and then found to be of no use: "the flag --bind".
-  void pass_over(std::string what) { passed_over_.push_back(std::move(what)); }
+  std::span<const OldSetting> remaining() const { return remaining_; }
+  /// Returns null if no such setting remains.
+  const OldSetting* find(Kind kind, std::string_view name) const;
 
-  /// What nobody has taken, and may matter: "the variable TZ".
-  std::vector<std::string> left_over() const;
+  /// These remove what they return.
+  std::optional<OldSetting> take(Kind kind, std::string_view name);
+  std::vector<OldSetting> take_all(Kind kind);
+  std::vector<OldSetting> take_if(const std::function<bool(const OldSetting&)>& wanted);
 
-  /// The last definition below a top-level key such as `networks`; null if no file has one.
-  const yaml::YamlValue* definition(std::string_view kind, std::string_view name) const;
+  /// Gives back a setting that the recipe cannot use.
+  void leave(OldSetting setting) { remaining_.push_back(std::move(setting)); }
+  /// Gives back a part of the command. `name` is empty for words that are not an option.
+  void leave_option(std::string name, std::string value, std::vector<std::string> words);
 
-  /// The `version` of the first file; nullopt if it has none.
+  /// The definition below a top-level key such as `networks`; null if no file has one.
+  const yaml::YamlValue* definition(std::string_view section, std::string_view name) const;
+
+  /// The `version` of the files; nullopt if they have none.
   std::optional<std::string> version() const;
 
  private:
-  std::string name_;
-  std::span<const yaml::YamlValue> files_;
-  yaml::YamlValue keys_;
-  std::vector<std::string> passed_over_;
+  const yaml::YamlValue* stack_;
+  model::Service service_;
+  OldSettings as_read_;
+  std::vector<OldSetting> remaining_;
 };
-
-/// Of a mount, a secret or a config, in the short or the long form: the volume or the object, and the path.
-std::string source_of(const yaml::YamlValue& entry);
-std::string target_of(const yaml::YamlValue& entry);
 
 }  // namespace planner::recipes

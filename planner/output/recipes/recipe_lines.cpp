@@ -5,6 +5,8 @@
 
 #include "planner/base/yaml/print_yaml.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/base/yaml/yaml_scalar.hpp"
+#include "planner/base/yaml/yaml_tree.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -38,6 +40,16 @@ std::string printed_texts(const std::vector<std::string>& texts) {
   return printed_items(std::move(values));
 }
 
+/// A date without quotes stays so, because Docker's clients read it as another text than the same date in quotes.
+std::string printed_entry(const std::string& key, const yaml::YamlValue& value) {
+  const bool is_date = value.is_scalar() && yaml::type_of(value) == yaml::ScalarType::timestamp &&
+                       value.text.find_first_not_of("0123456789-+:.TtZ ") == std::string::npos;
+  if (is_date) return yaml::yaml_quote(key) + ": " + value.text + "\n";
+  yaml::YamlValue entry = yaml::new_mapping();
+  yaml::add(entry, key, value);
+  return yaml::print_yaml(entry);
+}
+
 }  // namespace
 
 std::string replaced(std::string text, std::string_view old, std::string_view fresh) {
@@ -46,7 +58,8 @@ std::string replaced(std::string text, std::string_view old, std::string_view fr
   return text;
 }
 
-RecipeLines::RecipeLines(std::string_view text) : lines_(split_lines(text)) {}
+RecipeLines::RecipeLines(std::string_view text)
+    : lines_(split_lines(text)), original_(yaml::read_yaml(text, "").root.value_or(yaml::YamlValue())) {}
 
 std::string RecipeLines::text() const {
   std::string all;
@@ -56,7 +69,7 @@ std::string RecipeLines::text() const {
 }
 
 std::size_t RecipeLines::line_of(const Block& block, std::string_view key) const {
-  const std::string head = std::string(block.indent, ' ') + std::string(key) + ":";
+  const std::string head = std::string(block.indent, ' ') + yaml::yaml_quote(key) + ":";
   std::size_t line = block.begin;
   while (line < block.end && !lines_[line].starts_with(head)) ++line;
   return line;
@@ -69,9 +82,9 @@ std::size_t RecipeLines::end_of_entry(std::size_t line) const {
   return end;
 }
 
-RecipeLines::Block RecipeLines::block_of(Path path) const {
+RecipeLines::Block RecipeLines::block_of(const Path& path) const {
   Block block{0, lines_.size(), 0};
-  for (const std::string_view key : path) {
+  for (const std::string& key : path) {
     const std::size_t line = line_of(block, key);
     assert(line < block.end);
     block = {line + 1, end_of_entry(line), block.indent + kStep};
@@ -88,39 +101,49 @@ void RecipeLines::put(std::size_t from, std::size_t to, std::size_t indent, std:
   lines_.insert(position(from), fresh.begin(), fresh.end());
 }
 
-bool RecipeLines::has(Path mapping, std::string_view key) const {
-  const Block block = block_of(mapping);
-  return line_of(block, key) < block.end;
+RecipeLines::Block RecipeLines::opened_block(const Path& path) {
+  if (path.empty()) return block_of(path);
+  const Block outer = opened_block({path.begin(), path.end() - 1});
+  if (line_of(outer, path.back()) == outer.end)
+    put(outer.end, outer.end, outer.indent, (outer.indent == 0 ? "\n" : "") + yaml::yaml_quote(path.back()) + ":");
+  return block_of(path);
 }
 
-void RecipeLines::set(Path mapping, const std::string& key, const yaml::YamlValue& value) {
-  const Block block = block_of(mapping);
+const yaml::YamlValue& RecipeLines::own_value(const Path& path) const {
+  const yaml::YamlValue* value = &original_;
+  for (const std::string& key : path) {
+    value = value->get(key);
+    assert(value != nullptr);
+  }
+  return *value;
+}
+
+void RecipeLines::set(const Path& mapping, const std::string& key, const yaml::YamlValue& value) {
+  const Block block = opened_block(mapping);
   const std::size_t line = line_of(block, key);
-  yaml::YamlValue entry = yaml::new_mapping();
-  yaml::add(entry, key, value);
-  const bool new_section = line == block.end && block.indent == 0;
-  put(line, line == block.end ? line : end_of_entry(line), block.indent,
-      (new_section ? "\n" : "") + yaml::print_yaml(entry));
+  put(line, line == block.end ? line : end_of_entry(line), block.indent, printed_entry(key, value));
 }
 
-void RecipeLines::remove(Path mapping, std::string_view key) {
+void RecipeLines::remove(const Path& mapping, std::string_view key) {
   const Block block = block_of(mapping);
   if (const std::size_t line = line_of(block, key); line < block.end) put(line, end_of_entry(line), 0, "");
 }
 
-void RecipeLines::rename(Path mapping, std::string_view key, const std::string& to) {
+void RecipeLines::rename(const Path& mapping, std::string_view key, const std::string& to) {
   const Block block = block_of(mapping);
   const std::size_t line = line_of(block, key);
   assert(line < block.end);
   lines_[line].replace(block.indent, key.size(), yaml::yaml_quote(to));
 }
 
-void RecipeLines::append(Path list, const yaml::YamlValue& item) {
-  const Block block = block_of(list);
+void RecipeLines::append(const Path& mapping, const std::string& key, const yaml::YamlValue& item) {
+  Path list = mapping;
+  list.push_back(key);
+  const Block block = opened_block(list);
   put(block.end, block.end, block.indent, printed_items({item}));
 }
 
-void RecipeLines::set_first_group(Path list, const std::vector<std::string>& items) {
+void RecipeLines::set_first_group(const Path& list, const std::vector<std::string>& items) {
   const Block block = block_of(list);
   assert(is_comment(lines_[block.begin]));
   std::size_t end = block.begin + 1;
@@ -128,7 +151,7 @@ void RecipeLines::set_first_group(Path list, const std::vector<std::string>& ite
   put(block.begin + 1, end, block.indent, printed_texts(items));
 }
 
-void RecipeLines::replace_items(Path list, std::string_view part, const std::vector<std::string>& items) {
+void RecipeLines::replace_items(const Path& list, std::string_view part, const std::vector<std::string>& items) {
   const Block block = block_of(list);
   const auto has_part = [&](std::size_t line) { return lines_[line].find(part) != std::string::npos; };
   std::size_t first = block.begin;

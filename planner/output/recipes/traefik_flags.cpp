@@ -2,7 +2,10 @@
 
 #include <algorithm>
 
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/output/recipes/old_command.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -16,9 +19,13 @@ std::string_view take_word(std::string_view& words) {
 
 }  // namespace
 
-std::string TraefikFlag::text() const { return "--" + name + "=" + value; }
+std::string TraefikFlag::text() const { return name.empty() ? value : "--" + name + "=" + value; }
 
 bool TraefikFlag::is(std::string_view other) const { return text::same_word(name, other); }
+
+bool TraefikFlag::is_on() const {
+  return text::is_listed(text::lower_case(docker::default_of(value).value_or("")), " true t 1 ");
+}
 
 bool TraefikFlag::is_under(std::string_view pattern) const {
   std::string_view rest = name;
@@ -37,16 +44,32 @@ std::string TraefikFlag::subject() const {
 
 std::vector<TraefikFlag> traefik_flags_in(const std::vector<std::string>& words) {
   std::vector<TraefikFlag> flags;
-  for (const std::string& word : words) {
-    const std::size_t equals = word.find('=');
-    if (word.starts_with("--") && equals != std::string::npos)
-      flags.push_back({word.substr(2, equals - 2), word.substr(equals + 1)});
-    else if (word.starts_with("--"))
-      flags.push_back({word.substr(2), "true"});
-    else if (!flags.empty())
-      flags.back().value = word;
+  for (std::size_t i = 0; i < words.size(); ++i) {
+    const std::string& word = words[i];
+    const std::string name = word.starts_with("--") ? docker::split_template(word.substr(2), '=').front() : "";
+    if (name.empty()) {
+      flags.push_back({"", word});
+    } else if (word.size() > name.size() + 2) {
+      flags.push_back({name, word.substr(name.size() + 3)});
+    } else if (i + 1 == words.size() || words[i + 1].starts_with('-')) {
+      flags.push_back({name, "true"});
+    } else if (begins_with_variable(words[i + 1])) {
+      flags.push_back({"", word});  // the variable may be its value, or further flags
+    } else {
+      flags.push_back({name, words[++i]});
+    }
   }
   return flags;
+}
+
+TraefikFlag with_swarm_provider(TraefikFlag flag) {
+  constexpr std::string_view kOld = "@docker";
+  const std::string last_word = text::lower_case(flag.name.substr(flag.name.rfind('.') + 1));
+  if (!text::is_listed(last_word, " middlewares service options serverstransport ")) return flag;
+  for (std::size_t at = flag.value.find(kOld); at != std::string::npos; at = flag.value.find(kOld, at + 1))
+    if (const std::string rest = flag.value.substr(at + kOld.size()); rest.empty() || rest.find_first_of(",} ") == 0)
+      flag.value.replace(at, kOld.size(), "@swarm");
+  return flag;
 }
 
 }  // namespace planner::recipes

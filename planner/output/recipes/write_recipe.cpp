@@ -8,8 +8,11 @@
 #include "embedded/recipe_files.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
-#include "planner/base/yaml/yaml_tree.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/left_over_mark.hpp"
 #include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/left_over.hpp"
+#include "planner/output/recipes/written_passwords.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -19,29 +22,45 @@ struct RecipeSteps {
   void (*fit)(Fitting& fitting);
   /// The recipe's other services, networks, volumes and labels are called SERVICE-WORD…, so that a stack can have two.
   std::vector<std::string_view> words;
+  bool follows_service = true;  // false: SERVICE is the name in the example, whatever the user's service is called
 };
 
 const RecipeSteps& steps_of(const stackfile::TestedRecipe& recipe) {
   static const std::array<RecipeSteps, 3> kSteps{{
       {"postgres", fit_postgres, {"member", "etcd", "cluster"}},
       {"redis", fit_redis, {"member", "cluster", "disk"}},
-      {"traefik", fit_traefik, {}},
+      {"traefik", fit_traefik, {"peers", "acme"}, false},
   }};
   return *std::ranges::find(kSteps, recipe.name, &RecipeSteps::recipe);
 }
 
+/// True if a service, network or volume of the user would be merged with one of the recipe.
+bool is_prefix_taken(const std::string& prefix, const RecipeSteps& steps, const yaml::YamlValue& stack) {
+  for (const std::string_view section : {"services", "networks", "volumes"}) {
+    const yaml::YamlValue* objects = stack.get(section);
+    if (objects == nullptr) continue;
+    for (const std::string_view word : steps.words)
+      for (const std::string_view number : {"", "1", "2", "3"})
+        if (objects->find(fmt::format("{}-{}{}", prefix, word, number)) != nullptr) return true;
+  }
+  return false;
+}
+
 /// The names begin with it, and some of them are host names.
-std::string prefix_for(const std::string& service) {
+std::string prefix_for(const stackfile::TestedRecipe& recipe, const std::string& service,
+                       const yaml::YamlValue& stack) {
   constexpr std::size_t kLongest = 30;
-  std::string prefix = text::lower_case(service.substr(0, kLongest));
-  std::ranges::replace_if(prefix, std::not_fn(text::is_ascii_alnum), '-');
+  const RecipeSteps& steps = steps_of(recipe);
+  std::string usual = text::lower_case(steps.follows_service ? service.substr(0, kLongest) : recipe.service);
+  std::ranges::replace_if(usual, std::not_fn(text::is_ascii_alnum), '-');
+  std::string prefix = usual;
+  for (int number = 2; is_prefix_taken(prefix, steps, stack); ++number) prefix = fmt::format("{}{}", usual, number);
   return prefix;
 }
 
-std::string with_own_names(std::string text, const stackfile::TestedRecipe& recipe, const std::string& service) {
+std::string with_own_names(std::string text, const stackfile::TestedRecipe& recipe, const std::string& prefix) {
   for (const std::string_view word : steps_of(recipe).words)
-    text = replaced(std::move(text), fmt::format("{}-{}", recipe.service, word),
-                    fmt::format("{}-{}", prefix_for(service), word));
+    text = replaced(std::move(text), fmt::format("{}-{}", recipe.service, word), fmt::format("{}-{}", prefix, word));
   return text;
 }
 
@@ -51,33 +70,41 @@ std::string fitted_page(const stackfile::TestedRecipe& recipe, const std::string
                   fmt::format(" service={} ", recipe.service), fmt::format(" service={} ", service));
 }
 
-std::string fitted_stack(const stackfile::TestedRecipe& recipe, const std::string& text, const std::string& service,
-                         std::optional<OldService>& old, std::vector<std::string>& notes) {
-  RecipeLines lines(text);
-  if (old) {
-    const yaml::YamlValue root = yaml::read_yaml(text, stackfile::kRecipeStackFile).root.value_or(yaml::YamlValue());
-    Fitting fitting{recipe, lines, *old, notes};
-    steps_of(recipe).fit(fitting);
-    fit_access(fitting, *root.get("services")->get(recipe.service)->get("networks"));
-    if (const std::vector<std::string> left = old->left_over(); !left.empty())
-      notes.push_back(fmt::format("The recipe does not take over {}.", text::join(left, " and ")));
-  }
-  lines.rename({"services"}, recipe.service, service);
-  return lines.text();
+/// Returns the settings that are left over, which the service names in its mark.
+std::vector<OldSetting> fit_and_mark(Fitting fitting) {
+  steps_of(fitting.recipe).fit(fitting);
+  fit_access(fitting);
+  std::vector<OldSetting> left = left_over(fitting.old, fitting.recipe.name);
+  if (left.empty()) return left;
+  const std::vector<std::string> names = names_of(left);
+  fitting.lines.set(fitting.front_labels(), std::string(stackfile::kLeftOverLabel),
+                    yaml::new_text(fmt::format("{}", fmt::join(names, ", "))));
+  fitting.notes.push_back(
+      fmt::format("The recipe does not take over: {}. See the end of its stack file, and then remove the label {}.",
+                  text::enumerate(names), stackfile::kLeftOverLabel));
+  return left;
 }
 
 }  // namespace
 
 WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::string& service,
-                           std::optional<OldService> old) {
+                           const yaml::YamlValue& stack, std::optional<OldService> old) {
+  const std::string prefix = prefix_for(recipe, service, stack);
   WrittenRecipe written;
   for (const embedded::RecipeFile& file : embedded::recipe_files) {
     if (file.recipe != recipe.name) continue;
-    const std::string text = with_own_names(file.text, recipe, service);
-    if (file.name == stackfile::kRecipeStackFile)
-      written.files.emplace(written.files.begin(), file.name, fitted_stack(recipe, text, service, old, written.notes));
-    else
+    const std::string text = with_own_names(file.text, recipe, prefix);
+    if (file.name != stackfile::kRecipeStackFile) {
       written.files.emplace_back(file.name, fitted_page(recipe, text, service));
+      continue;
+    }
+    RecipeLines lines(text);
+    std::vector<OldSetting> left;
+    if (old) left = fit_and_mark({recipe, prefix, lines, *old, image_of(*old, recipe), written.notes});
+    lines.rename({"services"}, recipe.service, service);
+    written.has_password = may_hold_password(lines.text(), left);
+    written.files.emplace(written.files.begin(), file.name,
+                          lines.text() + (left.empty() ? "" : "\n" + comments_with(left)));
   }
   return written;
 }

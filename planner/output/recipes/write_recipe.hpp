@@ -13,10 +13,12 @@ namespace planner::recipes {
 struct WrittenRecipe {
   std::vector<std::pair<std::string, std::string>> files;  // the name and the text; the stack file is the first
   std::vector<std::string> notes;                          // sentences on what differs from the old service
+  bool has_password = false;                               // only its owner may read the stack file
 };
 
-/// `service` is the name that clients use. Without an old service, the settings are those of the example.
+/// `service` is the name that clients use. Without an old service, the settings are those of the example. `stack` has
+/// the user's files, whose names the recipe must not take for its own.
 WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::string& service,
-                           std::optional<OldService> old);
+                           const yaml::YamlValue& stack, std::optional<OldService> old);
 
 }  // namespace planner::recipes

@@ -1,0 +1,116 @@
+// Lets the clients of the old service reach the recipe as they did before.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/docker/short_syntax.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/output/recipes/fitting.hpp"
+
+namespace planner::recipes {
+namespace {
+
+using Kind = OldSetting::Kind;
+using yaml::YamlValue;
+
+/// Docker merges only files of the same version, and a file without one has the newest.
+void fit_version(Fitting& fitting) {
+  constexpr std::array<std::string_view, 9> kUsable{"3", "3.6", "3.7", "3.8", "3.9", "3.10", "3.11", "3.12", "3.13"};
+  const std::optional<std::string> version = fitting.old.version();
+  if (!version)
+    fitting.lines.remove({}, "version");
+  else if (std::ranges::count(kUsable, *version) > 0)
+    fitting.lines.set({}, "version", yaml::new_text(*version));
+  else
+    fitting.notes.push_back(fmt::format(
+        "Your file has version {}. Change it to \"3.8\", because docker stack deploy merges only files of one version.",
+        *version));
+}
+
+/// Compose lets clients use these names too. A template gives each task another name, so it cannot be an alias.
+std::vector<std::string> take_other_names(OldService& old) {
+  const auto is_name = [](const OldSetting& each) {
+    return each.kind == Kind::key && (each.name == "container_name" || each.name == "hostname") &&
+           !each.value.text.empty() && each.value.text.find("{{") == std::string::npos;
+  };
+  std::vector<std::string> names;
+  for (const OldSetting& name : old.take_if(is_name))
+    if (name.value.text != old.name()) names.push_back(name.value.text);
+  return names;
+}
+
+void fit_networks(Fitting& fitting) {
+  const std::vector<std::string> names = take_other_names(fitting.old);
+  std::vector<OldSetting> joined = fitting.old.take_all(Kind::network);
+  if (joined.empty() && names.empty()) return;
+  if (joined.empty()) joined.push_back({Kind::network, "default", {}, yaml::new_sequence()});
+
+  YamlValue networks = yaml::new_mapping();
+  for (OldSetting& network : joined) {
+    YamlValue& aliases = network.value;
+    if (aliases.is_null()) aliases = yaml::new_sequence();
+    for (const std::string& name : names)
+      if (std::ranges::count(aliases.items, name, &YamlValue::text) == 0) aliases.items.push_back(yaml::new_text(name));
+    yaml::add_if_any(yaml::add(networks, network.name, yaml::new_mapping()), "aliases", std::move(aliases));
+    copy_definition(fitting, "networks", network.name);
+  }
+  const YamlValue& front = fitting.lines.own_value(fitting.front());
+  for (const YamlValue& own : front.get("networks")->items)
+    if (own.text != "default") yaml::set(networks, own.text, yaml::new_mapping());
+  fitting.lines.set(fitting.front(), "networks", networks);
+}
+
+/// A number, or a variable that Docker replaces. It becomes part of a script.
+bool is_port_text(std::string_view port) {
+  const auto is_of_variable = [](char c) { return text::is_ascii_alnum(c) || c == '_' || c == ':' || c == '-'; };
+  if (port.starts_with("${") && port.ends_with('}'))
+    return std::ranges::all_of(port.substr(2, port.size() - 3), is_of_variable);
+  return !port.empty() && !port.starts_with('0') && std::ranges::all_of(port, text::is_digit);
+}
+
+/// True if the published port certainly leads to another port of the container.
+bool leads_elsewhere(const OldSetting& published, std::string_view port) {
+  const std::optional<docker::ShortPort> mapping = docker::parse_port(published.name);
+  const std::optional<docker::PortRange> listening = docker::parse_port_range(port);
+  if (!mapping || !listening || !mapping->target.variable.empty() || !listening->variable.empty()) return false;
+  return listening->first < mapping->target.first || listening->first > mapping->target.last;
+}
+
+void move_routes(Fitting& fitting) {
+  const auto is_route = [](const OldSetting& each) {
+    return each.kind == Kind::label && each.name.starts_with("traefik.");
+  };
+  for (const OldSetting& label : fitting.old.take_if(is_route)) {
+    RecipeLines::Path labels = fitting.front();
+    labels.insert(labels.end(), label.path.begin(), label.path.end() - 1);
+    fitting.lines.set(labels, label.name, label.value);
+  }
+}
+
+}  // namespace
+
+void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port) {
+  std::string listening = std::to_string(usual);
+  if (port && is_port_text(port->value.text)) {
+    listening = port->value.text;
+    fitting.lines.replace(fmt::format("bind :{}", usual), "bind :" + listening);
+  } else if (port) {
+    fitting.old.leave(std::move(*port));
+  }
+  const auto is_served = [&](const OldSetting& each) {
+    return each.kind == Kind::port && !leads_elsewhere(each, listening);
+  };
+  for (const OldSetting& published : fitting.old.take_if(is_served))
+    fitting.lines.append(fitting.front(), "ports", published.value);
+  move_routes(fitting);
+}
+
+void fit_access(Fitting& fitting) {
+  fit_version(fitting);
+  fit_networks(fitting);
+  move_keys(fitting, {"deploy.endpoint_mode"}, fitting.front());
+}
+
+}  // namespace planner::recipes

@@ -1,0 +1,119 @@
+#include "planner/output/recipes/traefik_labels.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include "planner/base/docker/template.hpp"
+#include "planner/base/text/ascii.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+
+namespace planner::recipes {
+namespace {
+
+using Kind = OldSetting::Kind;
+
+/// Traefik reads the name of a label as it reads that of a flag: "http.routers.web.rule".
+TraefikFlag as_flag(const OldSetting& label) {
+  return {label.name.substr(std::string_view("traefik.").size()), label.value.text};
+}
+
+bool is_for_traefik(const OldSetting& setting) {
+  return setting.kind == Kind::label && text::lower_case(setting.name).starts_with("traefik.");
+}
+
+/// In a Swarm, Traefik reads the labels of services, and not those of their containers.
+bool reads_containers(const std::vector<TraefikFlag>& flags) {
+  const auto has = [&](std::string_view name) {
+    return std::ranges::any_of(flags, [&](const TraefikFlag& flag) { return flag.is_under(name); });
+  };
+  const auto is_swarm_mode = [](const TraefikFlag& flag) {
+    return flag.is("providers.docker.swarmMode") && flag.is_on();
+  };
+  return std::ranges::none_of(flags, is_swarm_mode) && (has("providers.docker") || !has("providers.swarm"));
+}
+
+/// The recipe needs its own labels to be read, which would turn on routes that were off.
+bool were_routes_on(const std::vector<OldSetting>& labels, const std::vector<TraefikFlag>& flags) {
+  for (const OldSetting& label : labels)
+    if (as_flag(label).is("enable")) return as_flag(label).is_on();
+  return std::ranges::none_of(
+      flags, [](const TraefikFlag& flag) { return flag.is_under("providers.*.exposedByDefault") && !flag.is_on(); });
+}
+
+/// Traefik 3 has one value for each matcher, no placeholders, and other names for some matchers.
+/// Source: https://doc.traefik.io/traefik/migrate/v2-to-v3-details/
+bool needs_syntax_of_version_2(const std::string& written) {
+  std::string rule = docker::with_variables_as(written, "x");
+  std::erase(rule, ' ');
+  for (const std::string_view sign : {"`,", "\",", "{", "Headers", "HostHeader", "HostRegexp", "Query("})
+    if (rule.find(sign) != std::string::npos) return true;
+  return false;
+}
+
+/// Says which routers and services the labels define, by their names.
+struct OwnRoutes {
+  std::map<std::string, std::map<std::string, std::string>> routers;  // by "http.routers.NAME"; keys in lower case
+  std::set<std::string> http_services;
+
+  void add(const TraefikFlag& label) {
+    const std::vector<std::string> words = docker::split_template(label.name, '.');
+    if (words.size() < 4) return;
+    if (label.is_under("http.services")) http_services.insert(words[2]);
+    if (label.is_under("*.routers"))
+      routers[fmt::format("{}.routers.{}", text::lower_case(words[0]), words[2])][text::lower_case(words[3])] =
+          label.value;
+  }
+};
+
+/// Traefik links a router that names no service to the only one in the same labels, and the recipe adds a second one.
+void complete_routers(Fitting& fitting, const OwnRoutes& routes) {
+  const std::vector<int> release = read_tag(fitting.image.tag).release;
+  const bool was_version_2 = !release.empty() && release.front() == 2;
+  for (const auto& [router, keys] : routes.routers) {
+    if (router.starts_with("http.") && !keys.contains("service") && routes.http_services.size() < 2)
+      fitting.lines.set(fitting.front_labels(), fmt::format("traefik.{}.service", router),
+                        yaml::new_text(routes.http_services.empty() ? "noop@internal" : *routes.http_services.begin()));
+    if (was_version_2 && keys.contains("rule") && needs_syntax_of_version_2(keys.at("rule")))
+      fitting.lines.set(fitting.front_labels(), fmt::format("traefik.{}.ruleSyntax", router), yaml::new_text("v2"));
+  }
+}
+
+void move_other_labels(Fitting& fitting) {
+  const auto is_other = [](const OldSetting& each) {
+    return each.kind == Kind::label && !is_for_traefik(each) && !each.name.starts_with("swarmplan.") &&
+           !docker::holds_variable(each.name);
+  };
+  const RecipeLines::Path of_containers{"services", "traefik", "labels"};
+  for (const OldSetting& label : fitting.old.take_if(is_other))
+    fitting.lines.set(label.path.front() == "deploy" ? fitting.front_labels() : of_containers, label.name, label.value);
+}
+
+}  // namespace
+
+void fit_traefik_labels(Fitting& fitting, const std::vector<TraefikFlag>& flags) {
+  move_other_labels(fitting);
+  const bool of_containers = reads_containers(flags);
+  std::vector<OldSetting> labels = fitting.old.take_if(
+      [&](const OldSetting& each) { return is_for_traefik(each) && (of_containers || each.path.front() == "deploy"); });
+  const bool routes_on = were_routes_on(labels, flags);
+  const yaml::YamlValue& own = fitting.lines.own_value(fitting.front_labels());
+  OwnRoutes routes;
+  for (OldSetting& label : labels) {
+    const TraefikFlag read = with_swarm_provider(as_flag(label));
+    // The switch has had its effect on the other labels. A variable cannot switch them any more.
+    if (read.is("enable") && !docker::holds_variable(read.value)) continue;
+    const bool is_own = read.is("enable") || read.is_under("docker") || read.is_under("swarm") || own.get(label.name);
+    if (!routes_on || is_own) {
+      fitting.old.leave(std::move(label));
+      continue;
+    }
+    fitting.lines.set(fitting.front_labels(), label.name, yaml::new_text(read.value));
+    routes.add(read);
+  }
+  complete_routers(fitting, routes);
+}
+
+}  // namespace planner::recipes
