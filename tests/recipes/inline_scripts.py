@@ -16,6 +16,9 @@ def scripts_of(stack):
         words = service.get("entrypoint", [])
         if words[1:2] == ["-c"]:
             yield words[0], words[2]
+        for name, value in service.get("environment", {}).items():
+            if name.startswith("AFTER_"):
+                yield "bash", value
 
 
 if shutil.which("shellcheck") is None:

@@ -39,6 +39,15 @@ x-start-member: &start-member |
   esac
   if [ -e $$data/being-created ]; then
     echo "This member was stopped while it created the cluster. It begins again." >&2
+    # Patroni's lock for creating a cluster is an empty key, which never expires.
+    python3 - <<'END' || refuse "etcd does not answer."
+  import base64, http.client, json, os, random
+  key = base64.b64encode(f"/service/{os.environ['PATRONI_SCOPE']}/initialize".encode()).decode()
+  is_empty, delete = dict(key=key, target="VALUE", value=""), dict(request_delete_range=dict(key=key))
+  etcd = http.client.HTTPConnection(random.choice(os.environ["PATRONI_ETCD3_HOSTS"].split(",")), timeout=10)
+  etcd.request("POST", "/v3/kv/txn", json.dumps(dict(compare=[is_empty], success=[delete])))
+  assert etcd.getresponse().status == 200
+  END
     rm -rf $$data.failed
     mv $$data $$data.failed
   fi

@@ -150,13 +150,16 @@ bool may_be_empty(const std::string& text) {
 void require_password_in_doubt(Fitting& fitting, RedisPassword& password) {
   std::vector<OldSetting> doubts = left_over(fitting.old, fitting.recipe.name);
   std::erase_if(doubts, [&](const OldSetting& each) { return !may_protect(each, fitting.image); });
+  // Without an image, the rest of the service is in a file that was not named.
+  if (fitting.image.written.empty()) doubts.push_back({Kind::key, "image", {"image"}, {}});
   if (doubts.empty() || !password.file.empty() || !may_be_empty(password.value.text)) return;
   std::string name = only_variable_of(password.value.text);
   if (name.empty()) name = "REDIS_PASSWORD";
   password = {yaml::new_text(fmt::format("${{{}?set it to the password, or to nothing}}", name))};
-  fitting.notes.push_back(fmt::format(
-      "{} may have a password in what is left over ({}). So Docker refuses the recipe until you set the variable {}.",
-      fitting.old.name(), names_of(doubts).front(), name));
+  fitting.notes.push_back(
+      fmt::format("{} may have a password that the recipe cannot read ({}). So Docker refuses the recipe until you set "
+                  "the variable {}.",
+                  fitting.old.name(), names_of(doubts).front(), name));
 }
 
 void write_password(Fitting& fitting, const RedisPassword& password) {

@@ -75,8 +75,10 @@ void use_swarm_provider(Fitting& fitting, Flags& flags) {
 
 /// Traefik 3 does not start with these.
 void remove_flags_of_version_2(Fitting& fitting, Flags& flags) {
-  for (const std::string_view name : {"pilot", "experimental.http3", "providers.marathon", "providers.rancher",
-                                      "tracing.jaeger", "tracing.zipkin", "tracing.datadog", "tracing.spanNameLimit"})
+  for (const std::string_view name :
+       {"pilot", "experimental.http3", "providers.marathon", "providers.rancher", "tracing.jaeger", "tracing.zipkin",
+        "tracing.datadog", "tracing.instana", "tracing.haystack", "tracing.elastic", "tracing.spanNameLimit",
+        "metrics.influxdb"})
     leave_flags(fitting, take_under(flags, name));
 }
 

@@ -1,0 +1,12 @@
+// A module of Redis that has only a name. The first word of a context is the function that finds the server's others.
+typedef int (*FindFunction)(const char* name, void* found);
+typedef void (*SetAttributes)(void* context, const char* name, int version, int api_version);
+
+int RedisModule_OnLoad(void* context, void** arguments, int count) {
+  (void)arguments;
+  (void)count;
+  SetAttributes set_attributes = 0;
+  if ((*(FindFunction*)context)("RedisModule_SetModuleAttribs", &set_attributes) != 0) return 1;
+  set_attributes(context, "stand-in", 1, 1);
+  return 0;
+}
