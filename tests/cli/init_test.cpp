@@ -6,43 +6,18 @@
 #include <string>
 #include <vector>
 
-#include "planner/base/yaml/yaml_tree.hpp"
 #include "tests/cli/outcome.hpp"
+#include "tests/cli/written_recipe.hpp"
 
 namespace cli::test::init_test {
 namespace {
 
 using nlohmann::json;
-using planner::yaml::YamlValue;
-
-bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
-
-json as_json(const YamlValue& value) {
-  if (value.is_scalar()) return value.text;
-  json all = value.is_sequence() ? json::array() : json::object();
-  for (const YamlValue& item : value.items) all.push_back(as_json(item));
-  for (const auto& entry : value.entries) all[entry.key] = as_json(entry.value);
-  return all;
-}
-
-struct Fitted {
-  json stack;
-  std::string said;
-};
-
-/// The recipe in place of the only service of `file` that fits.
-Fitted fitted(const std::string& recipe, const std::string& file) {
-  const Outcome outcome = run({"init", "--recipe", recipe, "--in", "-", "-"}, file);
-  REQUIRE_MESSAGE(outcome.code == 0, outcome.err);
-  const planner::yaml::YamlReading reading = planner::yaml::read_yaml(outcome.out, "stack.yml");
-  REQUIRE_MESSAGE(reading.root.has_value(), outcome.out);
-  CHECK_MESSAGE(reading.refused.empty(), outcome.out);
-  return {as_json(reading.root.value_or(YamlValue())), outcome.err};
-}
-
-bool has_item(const json& list, const std::string& item) {
-  return std::find(list.begin(), list.end(), item) != list.end();
-}
+using written_recipe::Fitted;
+using written_recipe::fitted;
+using written_recipe::has;
+using written_recipe::has_item;
+using written_recipe::read_as_json;
 
 TEST_CASE("init names the compose file of the folder, with a goal for the application and a schema that exists") {
   const TemporaryFolder folder;
@@ -68,6 +43,16 @@ TEST_CASE("init keeps a schema file that exists, and its folder lints clean") {
   folder.write("cluster.schema.json", "mine");
   CHECK(run({"init", folder.file("second.toml")}).code == 0);
   CHECK(read_file(folder.file("cluster.schema.json")) == "mine");
+}
+
+TEST_CASE("lint leaves the schema of init alone if a shell names all files of the folder") {
+  const TemporaryFolder folder;
+  REQUIRE(run({"init", folder.file("cluster.toml")}).code == 0);
+  const Outcome both = run({"lint", folder.file("cluster.schema.json"), folder.file("cluster.toml")});
+  CHECK_MESSAGE(both.code == 0, both.out, both.err);
+  const Outcome alone = run({"lint", folder.file("cluster.schema.json")});
+  CHECK(alone.code == 2);
+  CHECK(has(alone.out + alone.err, "this is a JSON Schema"));
 }
 
 TEST_CASE("the address pool of init leaves the usual private networks free") {
@@ -128,8 +113,23 @@ TEST_CASE("a recipe is refused if it is not clear which service it replaces") {
   CHECK(has(refusal("services: [\n"), "invalid-syntax"));
 }
 
+TEST_CASE("--replace says so if it names another service than the one that is meant") {
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  folder.write("compose.yaml", "services: {db: {image: 'postgres:16'}, shop: {image: 'mysql:8'}}\n");
+  const auto replace = [](const std::string& name) {
+    return run({"init", "--recipe", "postgres", "--replace", name, "-"});
+  };
+  CHECK(replace("DB").code == 2);
+  CHECK(has(replace("DB").err, "did you mean db?"));
+  CHECK(replace("shop").code == 2);
+  CHECK(has(replace("shop").err, "shop runs MySQL, and the recipe runs PostgreSQL"));
+  CHECK(replace("second").code == 0);
+  CHECK(has(replace("second").err, "There is no service second in compose.yaml"));
+}
+
 TEST_CASE("the recipe for PostgreSQL takes the names, networks, port, credentials and version of the old service") {
-  const auto [stack, said] = fitted("postgres", R"(
+  const auto [stack, said, text] = fitted("postgres", R"(
 services:
   main_db:
     image: postgres:15.4-alpine
@@ -150,24 +150,30 @@ secrets: {pg: {external: true}}
   CHECK(stack["x-settings"] == json{{"POSTGRES_USER", "o'neil $$x"},
                                     {"POSTGRES_PASSWORD_FILE", "/run/secrets/pg"},
                                     {"POSTGRES_DB", "${POSTGRES_DB:-}"},
-                                    {"POSTGRES_MAJOR", "15"}});
+                                    {"POSTGRES_MAJOR", "15"},
+                                    {"TZ", "UTC"}});
   CHECK(member["environment"]["POSTGRES_MAJOR"] == "15");
   CHECK(member["secrets"] == json{"pg"});
   CHECK(stack["secrets"]["pg"]["external"] == "true");
   CHECK(stack["networks"]["back"]["internal"] == "true");
   CHECK_FALSE(stack.contains("version"));
-  CHECK(has(said, "max_connections=300 of the command and the variable TZ"));
-  CHECK(has(said, "runs no script of /docker-entrypoint-initdb.d"));
+  CHECK(has(member["environment"]["PATRONI_CONFIGURATION"], "\n        max_connections: \"300\"\n"));
+  CHECK(has_item(member["volumes"], "./init.sql:/docker-entrypoint-initdb.d/init.sql"));
+  CHECK_FALSE(has(text, "left-over"));
 }
 
 TEST_CASE("the recipe for PostgreSQL says what it cannot keep") {
-  const auto [stack, said] = fitted("postgres", "version: '3.3'\nservices: {db: {image: 'postgis/postgis:11-3.3'}}");
+  const auto [stack, said, text] =
+      fitted("postgres", "version: '3.3'\nservices: {db: {image: 'postgis/postgis:11-3.3'}}");
   CHECK(has(said, "and you had 11"));
   CHECK(has(said, "db had no password"));
   CHECK(has(said, "does not use your image"));
   CHECK(has(said, "Change it to \"3.8\""));
+  const TemporaryFolder folder;
+  const WorkingFolder here(folder.path);
+  folder.write("db.env", "POSTGRES_PASSWORD=secret\n");
   const Fitted from_file =
-      fitted("postgres", "version: '3.9'\nservices: {db: {image: 'postgres:16', env_file: db.env}}");
+      fitted("postgres", "version: '3.9'\nservices: {db: {image: 'postgres:16.4', env_file: db.env}}");
   CHECK(from_file.stack["version"] == "3.9");
   CHECK(from_file.stack["x-settings"] == json{{"POSTGRES_MAJOR", "16"}});
   CHECK(from_file.stack["services"]["db-member2"]["env_file"] == "db.env");
@@ -185,9 +191,9 @@ TEST_CASE("the recipe for Redis takes the password and the options, and asks for
             .stack["x-settings"]["REDIS_PASSWORD"] == "");
   const Fitted scripted = fitted("redis",
                                  "services: {redis: {image: redis, environment: {REDIS_PASSWORD: x}, "
-                                 "command: [sh, -c, 'redis-server --requirepass $$REDIS_PASSWORD']}}");
+                                 "command: [sh, -c, 'redis-server --requirepass $$REDIS_PASSWORD; true']}}");
   CHECK(scripted.stack["x-settings"]["REDIS_PASSWORD"] == "x");
-  CHECK(has(scripted.said, "has its settings in a script or a file"));
+  CHECK(scripted.mark() == "command");
 }
 
 TEST_CASE("two recipes of one kind share a stack") {
@@ -195,8 +201,8 @@ TEST_CASE("two recipes of one kind share a stack") {
   const WorkingFolder here(folder.path);
   for (const std::string name : {"cache", "queue"})
     REQUIRE(run({"init", "--recipe", "redis", "--replace", name, name}).code == 0);
-  const json cache = as_json(planner::yaml::read_yaml(read_file("cache/stack.yml"), "").root.value_or(YamlValue()));
-  const json queue = as_json(planner::yaml::read_yaml(read_file("queue/stack.yml"), "").root.value_or(YamlValue()));
+  const json cache = read_as_json(read_file("cache/stack.yml"));
+  const json queue = read_as_json(read_file("queue/stack.yml"));
   for (const char* kind : {"services", "networks", "volumes"})
     for (const auto& each : cache[kind].items()) CHECK_FALSE(queue[kind].contains(each.key()));
   const Outcome report = run({"report", "cache/stack.yml", "queue/stack.yml", "--format", "json"});
@@ -204,7 +210,7 @@ TEST_CASE("two recipes of one kind share a stack") {
 }
 
 TEST_CASE("the recipe for Traefik keeps entry points, resolvers and routes, and changes provider and challenge") {
-  const auto [stack, said] = fitted("traefik", R"(
+  const auto [stack, said, text] = fitted("traefik", R"(
 services:
   proxy:
     image: traefik:v3.1
@@ -245,7 +251,7 @@ TEST_CASE("the recipe for Traefik has only the challenge that its resolvers need
 }
 
 TEST_CASE("the recipe for Traefik gets no file that would replace its flags, and passes the user's filter") {
-  const auto [stack, said] = fitted("traefik", R"yaml(
+  const auto [stack, said, text] = fitted("traefik", R"yaml(
 services:
   traefik:
     image: traefik:v2.11
@@ -259,12 +265,12 @@ configs: {settings: {external: true}, routes: {external: true}}
   CHECK(has(traefik["command"].dump(),
             "constraints=(Label(`a`,`b`)) || Label(`traefik.swarm.network`, `traefik-peers`)"));
   CHECK(traefik["deploy"]["labels"]["traefik.swarm.network"] == "traefik-peers");
-  CHECK(has(said, "/etc/traefik/traefik.yml (where Traefik looks for its settings) and the flag --pilot.token"));
+  CHECK(has(said, "does not take over: option --pilot.token and config settings"));
   CHECK(has(said, "You had Traefik 2"));
 }
 
 TEST_CASE("the recipe for Traefik defines the user's volumes, and turns on no route that was off") {
-  const auto [stack, said] = fitted("traefik", R"(
+  const auto [stack, said, text] = fitted("traefik", R"(
 services:
   traefik:
     image: traefik
@@ -276,7 +282,7 @@ volumes: {logs: {}}
   CHECK(stack["volumes"] == json::parse(R"({"logs": {}})"));
   CHECK(has_item(stack["services"]["traefik"]["volumes"], "/etc/letsencrypt:/etc/letsencrypt:ro"));
   CHECK_FALSE(has(stack.dump(), "api@internal"));
-  CHECK(has(said, "the label traefik.http.routers.api.service"));
+  CHECK(has(said, "label traefik.http.routers.api.service"));
 }
 
 TEST_CASE("a variable in a port of Traefik adds no second entry point") {
@@ -293,7 +299,7 @@ services:
 }
 
 TEST_CASE("the recipe for Redis keeps a variable whole, and names the options that its members cannot have") {
-  const auto [stack, said] = fitted("redis", R"yaml(
+  const auto [stack, said, text] = fitted("redis", R"yaml(
 services:
   redis:
     image: redis:8
@@ -301,16 +307,16 @@ services:
 )yaml");
   CHECK(stack["x-settings"] == json{{"REDIS_PASSWORD", "${SECRET:?set a password}"}, {"REDIS_OPTIONS", ""}});
   CHECK_FALSE(has(stack.dump(), "touch"));
-  CHECK(has(said, "the option --databases and the port"));
-  CHECK(has(said, "yours may be later"));
+  CHECK(has(said, "option --databases and option --port"));
+  CHECK(stack["x-server"]["image"] == "redis:8-alpine");
   const Fitted hidden = fitted("redis", "services: {redis: {image: redis, command: [redis-server, /redis.conf]}}");
   CHECK(has(hidden.stack["x-settings"]["REDIS_PASSWORD"], "${REDIS_PASSWORD?"));
 }
 
 TEST_CASE("the recipe for PostgreSQL reads the version of a derived image, and cannot be deployed without a password") {
-  const auto [stack, said] = fitted("postgres",
-                                    "services: {db: {image: 'photos/postgres:14-pgvectors0.2@sha256:ab', "
-                                    "environment: [POSTGRES_PASSWORD=]}}");
+  const auto [stack, said, text] = fitted("postgres",
+                                          "services: {db: {image: 'photos/postgres:14-pgvectors0.2@sha256:ab', "
+                                          "environment: [POSTGRES_PASSWORD=]}}");
   CHECK(stack["x-settings"]["POSTGRES_MAJOR"] == "14");
   CHECK(has(stack["x-settings"]["POSTGRES_PASSWORD"], "${POSTGRES_PASSWORD:?"));
   CHECK(has(said, "may lack extensions"));
