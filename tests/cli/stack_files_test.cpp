@@ -11,7 +11,7 @@
 namespace cli::test::stack_files_test {
 namespace {
 
-const std::string kWeb = "  web: {image: shop, ports: ['80:80'], environment: {DB: db}, deploy: {replicas: 3}}\n";
+const std::string kWeb = "  web: {image: shop/web, ports: ['80:80'], environment: {DB: db}, deploy: {replicas: 3}}\n";
 
 std::string db_on(const std::string& constraint) {
   return "  db: {image: 'postgres:16', volumes: ['data:/var/lib/postgresql/data'], deploy: {placement: {constraints: "
