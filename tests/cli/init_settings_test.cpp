@@ -62,6 +62,8 @@ TEST_CASE("Docker refuses a Redis that may have had a password until one is give
            "image: 'redis:7', entrypoint: /start.sh, environment: {REDIS_PASSWORD: ''}",
            "image: 'redis:7', env_file: missing.env",
            "image: 'redis:7', build: .",
+           "image: 'redis:7', command: [sh, -c, 'redis-server --hz 5 $$MORE'], environment: ['MORE=${MORE}']",
+           "image: 'redis:7', volumes: ['./start.sh:/usr/local/bin/docker-entrypoint.sh']",
            "ports: ['6379:6379']",
            "image: 'redis:7', extends: {service: other}",
            "image: '${REGISTRY}redis:7'",
@@ -72,6 +74,7 @@ TEST_CASE("Docker refuses a Redis that may have had a password until one is give
     CHECK_MESSAGE(redis_password(keys).starts_with("${REDIS_PASSWORD?"), keys);
   CHECK(redis_password("image: 'shop/redis:7', environment: ['REDIS_PASSWORD=${P:-}']").starts_with("${P?"));
   CHECK(redis_password("image: 'redis:7', command: --databases 4 --bind 0.0.0.0").empty());
+  CHECK(redis_password("image: 'redis:7', volumes: ['./cache:/cache']").empty());
   CHECK(redis_password("image: bitnami/redis, environment: [ALLOW_EMPTY_PASSWORD=yes]").empty());
 }
 
@@ -96,6 +99,17 @@ TEST_CASE("an option of Redis keeps its file, or is left over with it") {
   CHECK(left.mark() == "option --aclfile, mount /data");
   CHECK(left.left_over() == json{{"command", {"--aclfile", "/data/users"}}, {"volumes", {"./d:/data"}}});
   CHECK(left.stack["x-settings"]["REDIS_OPTIONS"] == "");
+}
+
+TEST_CASE("the variables in the script of a Redis are those of its environment") {
+  const Fitted recipe =
+      fitted_keys("redis",
+                  "image: 'redis:7.4.1', environment: {PORT: '${PORT:-7000}'}, secrets: [one], "
+                  "command: [sh, -c, 'redis-server --port $$PORT --requirepass $$(cat /run/secrets/one)']",
+                  kSecrets);
+  CHECK(recipe.stack["x-settings"].value("REDIS_PASSWORD_FILE", "") == "/run/secrets/one");
+  CHECK(has(recipe.text, "bind :${PORT:-7000}"));
+  CHECK(recipe.mark().empty());
 }
 
 TEST_CASE("several files are merged as Docker merges them") {

@@ -125,7 +125,8 @@ void fit_variables(Fitting& fitting) {
 bool may_protect(const OldSetting& left, const OldImage& image) {
   const std::string text = text::lower_case(left.name + " " + left.value.text);
   switch (left.kind) {
-    case Kind::mount:
+    case Kind::mount:  // the official image has its entrypoint in /usr/local
+      return !image.is_official() || left.name.starts_with("/usr") || text.find("conf") != std::string::npos;
     case Kind::secret:
     case Kind::config: return true;
     case Kind::variable: return !image.is_official();

@@ -43,20 +43,33 @@ bool runs_script(const Words& words) {
          text::is_listed(words[1], " -c -ec -ce -euc -exc -xc ");
 }
 
-/// Returns nullopt unless the script is one command, in which the shell fills in nothing but the password.
-std::optional<Words> words_of_script(const std::string& written, const ServerProgram& program) {
+/// Returns nullopt unless the script is one command.
+std::optional<Words> words_of_script(const std::string& written) {
   std::string script = replaced(written, "\\\n", " ");
   script.erase(script.find_last_not_of(" \n") + 1);
   const bool has_dollar = script.find("$$") != std::string::npos;
   if (script.find_first_of(";&|<>`\\\n") != std::string::npos) return std::nullopt;
   if (has_dollar && script.find('\'') != std::string::npos) return std::nullopt;
-  const Words words = words_of_command(with_kept_spaces(script, kReadsFile, ')')).value_or(Words());
+  return words_of_command(with_kept_spaces(script, kReadsFile, ')'));
+}
+
+/// Replaces each "$$NAME" by the variable of the service, as the shell would, and returns the names. The password stays
+/// as it is. Returns nullopt if the shell would fill in anything else.
+std::optional<Words> fill_in_variables(Words& words, const OldService& old, const ServerProgram& program) {
+  Words names;
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (words[i].find("$$") == std::string::npos) continue;
+    const std::string name = variable_of_shell(words[i]);
     const bool is_password = i > 0 && !program.password_option.empty() && words[i - 1] == program.password_option;
-    if (!is_password || (variable_of_shell(words[i]).empty() && file_of_shell(words[i]).empty())) return std::nullopt;
+    if (is_password && (!name.empty() || !file_of_shell(words[i]).empty())) continue;
+    const OldSetting* variable = name.empty() ? nullptr : old.find(OldSetting::Kind::variable, name);
+    const std::string value = variable == nullptr ? "" : variable->value.text;
+    if (value.empty() || value.find(' ') != std::string::npos || value.find("$$") != std::string::npos)
+      return std::nullopt;
+    words[i] = value;
+    names.push_back(name);
   }
-  return words.empty() ? std::nullopt : std::optional(words);
+  return names;
 }
 
 /// Removes the words that start the server. Returns false if the others are not its arguments.
@@ -81,8 +94,12 @@ std::optional<ServerArguments> take_arguments(OldService& old, const ServerProgr
   if (!words || !command) return std::nullopt;
   words->insert(words->end(), command->begin(), command->end());
   const bool by_shell = runs_script(*words);
-  if (by_shell) words = words_of_script(words->back(), program);
-  if (!words || !remove_program(*words, program)) return std::nullopt;
+  if (by_shell) words = words_of_script(words->back());
+  const std::optional<Words> used = words && by_shell ? fill_in_variables(*words, old, program) : Words();
+  if (!words || !used || !remove_program(*words, program)) return std::nullopt;
+  for (const std::string& name : *used)
+    if (!name.starts_with("POSTGRES_") && name != "REDIS_PASSWORD")  // the recipes read these themselves
+      old.take(OldSetting::Kind::variable, name);
   old.take(OldSetting::Kind::key, "entrypoint");
   old.take(OldSetting::Kind::key, "command");
   return ServerArguments{std::move(*words), by_shell};

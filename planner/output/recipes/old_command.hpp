@@ -11,7 +11,7 @@ namespace planner::recipes {
 
 struct ServerProgram {
   std::string_view names;                 // with a space on both sides of each
-  std::string_view password_option = {};  // a shell may fill in the value of this option, and of no other
+  std::string_view password_option = {};  // what a shell fills in for its value is left to the caller
 };
 
 struct ServerArguments {
