@@ -71,7 +71,7 @@ const std::vector<Sample> kSamples{
     {"{'environment': {'TRAEFIK_LOG_LEVEL': '@'}}"},
     {"{'env_file': ['@.env']}"},
     {"{'volumes': ['/@:/other']}"},
-    {"{'volumes': ['/@:/var/lib/postgresql/backups']}"},
+    {"{'volumes': ['/@:/var/lib/postgresql/backups']}", "", "postgres"},  // it can make any image count as PostgreSQL
     {"{'volumes': ['/@:/etc/traefik']}"},
     {"{'volumes': [{'type': 'bind', 'source': '/@', 'target': '/docker-entrypoint-initdb.d'}]}"},
     {"{'secrets': ['@']}"},
