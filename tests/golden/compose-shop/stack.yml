@@ -1,4 +1,5 @@
 # Printed by swarmplan from shop.toml: change the spec and print it again.
+# Note: After the loss of a node, Swarm may start db without the data. swarmplan report says how to prevent that.
 # Run labels.sh, then, in the folder of the spec, to which paths in this file are relative:
 #   docker stack deploy -c - shop < stack.yml, with the path of this file
 # Taken from docker-compose.yml, docker-compose.prod.yml: 11 rewritten, 6 left out, 9 added; swarmplan stack shop.toml --explain lists each.
