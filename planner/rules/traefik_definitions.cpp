@@ -6,6 +6,7 @@
 
 #include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
+#include "planner/base/text/word_list.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/program_settings.hpp"
 #include "planner/rules/traefik_routers.hpp"
@@ -14,18 +15,39 @@
 namespace planner::rules {
 namespace {
 
-/// An option that only one of them has may have its default value.
-bool middlewares_differ(const TraefikObject& one, const TraefikObject& other) {
+/// False if the value may be the default of the option.
+bool changes_default(const std::string& key, const std::string& value) {
+  const std::string last = key.substr(key.rfind('.') + 1);
+  if (text::is_listed(last, " passhostheader forceslash ")) return value == "false";
+  return last != key && !text::is_listed(value, " false 0 ") && !value.empty() &&
+         !text::is_listed(last, " period burst flushinterval strategy path interval timeout minresponsebodybytes ");
+}
+
+/// Traefik joins the servers of two services, so these may differ.
+bool has_option_against(const TraefikObject& one, const TraefikObject& other) {
+  return std::ranges::any_of(one.options, [&](const auto& option) {
+    const auto& [key, value] = option;
+    const model::Text& others = other.option(key);
+    if (!value || key.starts_with("loadbalancer.server.")) return false;
+    if (!others.is_given()) return changes_default(key, text::lower_case(*value));
+    return others &&
+           systems::split_at(text::lower_case(*value), ", ") != systems::split_at(text::lower_case(*others), ", ");
+  });
+}
+
+bool definitions_differ(const TraefikObject& one, const TraefikObject& other) {
   const auto type_of = [](const TraefikObject& each) {
     const std::string& key = each.options.begin()->first;
     return key.substr(0, key.find('.'));
   };
-  return type_of(one) != type_of(other) || std::ranges::any_of(one.options, [&](const auto& option) {
-           const model::Text& value = other.option(option.first);
-           return value && option.second &&
-                  systems::split_at(text::lower_case(*value), ", ") !=
-                      systems::split_at(text::lower_case(*option.second), ", ");
-         });
+  return type_of(one) != type_of(other) || has_option_against(one, other) || has_option_against(other, one);
+}
+
+/// Traefik makes these middlewares for its dashboard and for the redirections of entry points.
+bool may_be_internal(const TraefikReference& reference, const std::string& name) {
+  if (may_hold_variable(name)) return true;
+  if (reference.kind == "service") return text::is_listed(name, " api dashboard noop ping prometheus rest acme-http ");
+  return name.starts_with("dashboard_") || name.starts_with("redirect-");
 }
 
 std::string reference_words(const TraefikReference& reference) {
@@ -53,7 +75,7 @@ void TraefikDefinitions::add_file(const stackfile::StackFile& file) {
     // Other files may be alternatives to this one, and several Traefiks may each read other services.
     const bool may_clash = &file == &in_.stack && setup_.count <= 1 && owner.count() > 0;
     for (const TraefikObject& each : labels.middlewares) add("middleware", {&owner, each, broken}, may_clash);
-    for (const TraefikObject& each : labels.services) add("service", {&owner, each, broken}, false);
+    for (const TraefikObject& each : labels.services) add("service", {&owner, each, broken}, may_clash);
   }
 }
 
@@ -66,10 +88,10 @@ void TraefikDefinitions::add(const std::string& kind, Definition definition, boo
   if (fresh || definition.broken || first.clashes) return;
   if (first.broken || first.owner->count() == 0) {
     first = std::move(definition);
-  } else if (may_clash && !may_hold_variable(object.name) && middlewares_differ(first.object, object)) {
+  } else if (may_clash && !may_hold_variable(object.name) && definitions_differ(first.object, object)) {
     first.clashes = true;
     first.broken = {fmt::format("which {} and {} define differently", first.owner->name, definition.owner->name),
-                    fmt::format("give the middleware {} another name in one of them", text::shortened(object.name))};
+                    fmt::format("give the {} {} another name in one of them", kind, text::shortened(object.name))};
   }
 }
 
@@ -87,8 +109,11 @@ TraefikDefinitions::Definition* TraefikDefinitions::find(const TraefikReference&
 std::optional<BrokenReference> TraefikDefinitions::of_other_provider(const TraefikReference& reference,
                                                                      const std::string& name,
                                                                      const std::string& provider) const {
-  if (provider == "internal") return std::nullopt;
+  if (provider == "internal" && may_be_internal(reference, name)) return std::nullopt;
   const std::string words = reference_words(reference);
+  if (provider == "internal")
+    return BrokenReference{words + ", which Traefik does not have built in",
+                           fmt::format("remove @internal, and define {} in labels", text::shortened(name))};
   const std::string shown = text::shortened(provider);
   if (setup_.providers.contains(provider) || !setup_.flags_decide || provider.starts_with("plugin-"))
     return BrokenReference{words + ", which these files do not show",

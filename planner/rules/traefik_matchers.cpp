@@ -109,6 +109,8 @@ std::string why_value_is_idle(const KnownMatcher& known, const std::string& valu
   }
   const bool had_placeholders = is_path_matcher(known) || known.in_2 == "HostRegexp" || known.in_2 == "HostSNIRegexp";
   if (syntax.version == 3 && had_placeholders && has_placeholder(value)) return "Traefik 3 has no {placeholder}";
+  if (syntax.version == 3 && known.in_3 == "HostRegexp" && value.starts_with('*'))
+    return "a regular expression cannot begin with *";
   if (syntax.version == 3 && known.in_3 == "Query" && value.find('=') != std::string::npos)
     return "Query takes the key and the value apart in Traefik 3";
   if (syntax.version == 2 && known.in_2 == "HostRegexp" && !has_placeholder(value) &&
@@ -135,7 +137,8 @@ std::vector<std::string> host_names_in(const std::string& value) {
 std::string matcher_with_value(const KnownMatcher& known, std::string value, const RuleSyntax& syntax) {
   std::string name(syntax.version == 2 ? known.in_2 : known.in_3);
   if (is_path_matcher(known) && lacks_first_slash(value)) value.insert(0, "/");
-  if (known.in_3 == "Host" && value.starts_with("*.") && !syntax.wildcards) value.replace(0, 1, "{name}");
+  const bool takes_no_wildcard = known.in_3 == "HostRegexp" || (known.in_3 == "Host" && !syntax.wildcards);
+  if (takes_no_wildcard && value.starts_with("*.")) value.replace(0, 1, "{name}");
   if (known.in_3 == "Host" && has_placeholder(value)) name = "HostRegexp";
   if (syntax.version == 2 || !has_placeholder(value)) return fmt::format("{}(`{}`)", name, value);
   if (!is_path_matcher(known)) return fmt::format("{}(`{}$$`)", name, placeholders_as_regexp(value, "[^.]+"));

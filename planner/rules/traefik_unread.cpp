@@ -82,6 +82,18 @@ std::optional<UnreadLabels> unread_for_option(const TraefikLabels& labels, const
   return std::nullopt;
 }
 
+std::optional<UnreadLabels> unread_for_priority(const TraefikLabels& labels) {
+  for (const TraefikObject& router : labels.routers) {
+    const model::Text& priority = router.option("priority");
+    if (priority && priority->find_first_not_of("+-0123456789") != std::string::npos)
+      return UnreadLabels{.why = fmt::format("the priority {} is not a whole number", text::shortened(*priority)),
+                          .help = "write a number as the priority",
+                          .where = priority.where,
+                          .assumed = priority.is_assumed()};
+  }
+  return std::nullopt;
+}
+
 /// "http.services.api" if that service needs a port and has none; empty if all have one.
 std::string service_without_port(const model::Service& service, const TraefikLabels& labels) {
   std::set<std::string> served;
@@ -133,7 +145,7 @@ std::optional<UnreadLabels> why_unread(const model::Service& service, const Trae
   // A reason that is certain comes before one that may not hold.
   std::optional<UnreadLabels> first;
   for (const std::optional<UnreadLabels>& reason :
-       {unread_without_enable(labels, setup), unread_for_option(labels, setup),
+       {unread_without_enable(labels, setup), unread_for_option(labels, setup), unread_for_priority(labels),
         unread_without_port(service, labels, setup), unread_in_both_families(labels, setup),
         unread_by_constraint(service, labels, setup)}) {
     if (reason && reason->unless.empty()) return reason;

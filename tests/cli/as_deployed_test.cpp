@@ -10,7 +10,8 @@
 namespace cli::test::as_deployed_test {
 namespace {
 
-const std::string kWeb = "  web: {image: shop/web, ports: ['80:80'], environment: {DB_HOST: db}, deploy: {replicas: 2}}\n";
+const std::string kWeb =
+    "  web: {image: shop/web, ports: ['80:80'], environment: {DB_HOST: db}, deploy: {replicas: 2}}\n";
 const std::string kVersion = "version: '3.8'\n";
 
 std::string node_verdict(const Names& files = {"stack.yml"}) {

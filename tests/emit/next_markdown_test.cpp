@@ -110,7 +110,8 @@ TEST_CASE("NEXT.md does not ask for known values") {
   CHECK_FALSE(contains(text, "--hosts"));
   CHECK_FALSE(contains(text, "APP_IMAGE"));
   CHECK_FALSE(contains(text, "docker secret"));
-  CHECK(contains(text, "4. Deploy the stack"));
+  CHECK(contains(text, "4. Prepare what the stack needs"));
+  CHECK(contains(text, "5. Deploy the stack"));
   const std::string runbook = emit::emit_runbook_markdown(report);
   CHECK_FALSE(contains(runbook.substr(0, runbook.find("After any loss")), "ITS-IP"));
   CHECK(contains(runbook, "--advertise-addr 10.0.0.9:2377"));

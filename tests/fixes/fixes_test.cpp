@@ -87,8 +87,8 @@ TEST_CASE("in a running Swarm only the member that shares a zone moves, and the 
                               "Status": {{"State": "running"}}}})",
                           name, dump.size());
   }
-  dump += R"({"ID": "s", "Spec": {"Name": "etcd", "TaskTemplate": {"ContainerSpec": {"Image": "etcd:3"}},
-              "Mode": {"Replicated": {"Replicas": 3}}}})";
+  dump += R"({"ID": "s", "Spec": {"Name": "etcd", "TaskTemplate": {"ContainerSpec": {"Image": "etcd:3",
+              "Env": ["ETCD_DISCOVERY_SRV=example.net"]}}, "Mode": {"Replicated": {"Replicas": 3}}}})";
   const json fix = fix_of(dump, "etcd");
   CHECK(says(fix, "This moves etcd from a1 to c1"));
   CHECK(lines_of(fix) ==
@@ -168,7 +168,8 @@ TEST_CASE("members that are held to hosts which do not exist are told so") {
 TEST_CASE("the lines keep a stack file deployable, and a proxy on the managers") {
   const std::string etcd =
       "version: '3.4'\nx-shared: &shared {replicas: 3}\nservices:\n"
-      "  web: {image: 'web:1', deploy: *shared}\n  etcd: {image: 'etcd:v3.5.9', deploy: *shared}\n";
+      "  web: {image: 'web:1', deploy: *shared}\n"
+      "  etcd: {image: 'etcd:v3.5.9', environment: [ETCD_DISCOVERY_SRV=example.net], deploy: *shared}\n";
   const json fix = fix_of(etcd, "etcd");
   CHECK(lines_of(fix).find("version: \"3.8\"\n") != std::string::npos);
   CHECK(fix["changes"].back()["where"].get<std::string>().find("YAML anchor") != std::string::npos);

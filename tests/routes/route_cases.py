@@ -52,6 +52,7 @@ RULES = [
     with_rule(V3, "HeadersRegexp(`X-Team`, `bl.+`)"),
     with_rule(V3, "HostRegexp(`{name:[a-z]{2,8}}.example`)"),
     with_rule(V3, "HostRegexp(`{host:.+}`)"),
+    with_rule(ALL, "HostRegexp(`*.example`)"),
     with_rule(V3, "Path(`/api/{id:[0-9]+}`)"),
     with_rule(V3, "PathPrefix(`/{part}/7`)"),
     with_rule(V3, "Query(`page=2`)"),
@@ -86,6 +87,7 @@ RULES = [
 ]
 
 UNRESOLVED = "proxy-name-unresolved"
+UNLIKE = ".services.web.loadbalancer.passHostHeader=false"
 NAMES = [
     Case("@docker", V3, [*with_middleware("zip@docker"), ZIP], UNRESOLVED, "zip@swarm", ("@docker", "@swarm")),
     Case("@swarm", (V2,), [*with_middleware("zip@swarm"), ZIP], UNRESOLVED, "zip@docker", ("@swarm", "@docker")),
@@ -99,6 +101,14 @@ NAMES = [
     Case("two middlewares of one name", ALL, [*with_middleware("to"), ".middlewares.to.addprefix.prefix=/a"],
          UNRESOLVED, "another name", ("to.addprefix.prefix=/b", "own.addprefix.prefix=/b"),
          other=[ENABLE, ".middlewares.to.addprefix.prefix=/b", ".services.other.loadbalancer.server.port=PORT"]),
+    Case("an option of one middleware", ALL, [*with_middleware("zip"), ZIP], UNRESOLVED, "another name",
+         ("zip.compress.ex", "own.compress.ex"),
+         other=[ENABLE, ".middlewares.zip.compress.excludedContentTypes=text/css",
+                ".services.other.loadbalancer.server.port=PORT"]),
+    Case("two services of one name", ALL, SOUND, UNRESOLVED, "another name",
+         (f"{PORT}\n{UNLIKE}", f"{PORT}\n{UNLIKE}".replace(".web.", ".own.")), other=[ENABLE, PORT, UNLIKE]),
+    Case("a default of one service", ALL, SOUND, other=[ENABLE, PORT, UNLIKE.replace("false", "true")]),
+    Case("@internal", ALL, [*with_middleware("zip@internal"), ZIP], UNRESOLVED, "remove @internal", ("@internal", "")),
     Case("a middleware of an entry point", V3, [*SOUND, ZIP], UNRESOLVED, "zip@swarm", ("@docker", "@swarm"),
          flags=["--entrypoints.side.http.middlewares=zip@docker"], entry_point="side"),
     Case("no such service", ALL, [*SOUND, ".routers.web.service=shop_web"], UNRESOLVED, "write web",
@@ -134,6 +144,7 @@ LABELS = [
          "routers.NAME.rule", ("traefik.frontend.rule=Host:shop.example", f"{RULE}\n{PORT}")),
     Case("a misspelled option", ALL, [*SOUND, ".routers.web.entrypoint=web"], UNREAD, "write entrypoints",
          ("entrypoint=", "entrypoints=")),
+    Case("a word as priority", ALL, [*SOUND, ".routers.web.priority=high"], UNREAD, "a number", ("high", "10")),
     Case("a port on the wrong level", ALL, [ENABLE, RULE, ".services.web.loadbalancer.port=PORT"], UNREAD,
          "loadbalancer.server.port", ("loadbalancer.port", "loadbalancer.server.port")),
     Case("a removed option", ALL, [*SOUND, ".middlewares.cors.headers.accessControlAllowOrigin=*"], UNREAD,
@@ -155,6 +166,10 @@ FLAGS = [
     for releases, flag in [(V3, "--providers.docker.swarmMode=true"), (V3, "--experimental.http3=true"),
                            (V3, "--providers.docker.swarmModeRefreshSeconds=5"), (V3, "--pilot.dashboard=false"),
                            (V3, "--tracing.jaeger=true"), (V3, "--tracing.zipkin=true"), (V3, "--tracing.datadog=true"),
+                           (V3, "--tracing.instana=true"), (V3, "--tracing.haystack=true"),
+                           (V3, "--tracing.elastic=true"), (V3, "--tracing.spanNameLimit=99"),
+                           (V3, "--providers.marathon=true"), (V3, "--providers.rancher=true"),
+                           (V3, "--metrics.influxdb=true"),
                            ((V2,), "--providers.swarm=true"), (ALL, "--docker.watch")]
 ]
 

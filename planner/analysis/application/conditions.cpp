@@ -20,6 +20,8 @@ std::vector<model::Condition> conditions_of(const Part& part) {
   if (!part.service.data.storage.empty() && !judged)
     conditions.push_back({"the storage behind {} outlives the loss", part.service.data.storage});
   if (!part.service.data.condition.empty()) conditions.push_back({part.service.data.condition});
+  if (part.is_member() && !part.service.data.missing_mount.empty())
+    conditions.push_back({"the members can start empty, because no mount covers the data folder of {}", {part.id}});
   return conditions;
 }
 

@@ -49,7 +49,8 @@ DataLost lost_of_service(const Part& part, const Outcome& outcome, DataLost of_v
 bool keeps_a_replica(const Application& application, const Part& primary, const HostLoss& loss) {
   if (primary.importance == Importance::cache && may_start_empty(primary)) return false;
   return std::ranges::any_of(primary.dependencies.replicas, [&](std::size_t replica) {
-    return outcome_of(application, application.parts[replica], loss).left > 0;
+    const Part& part = application.parts[replica];
+    return !part.service.data.unmounted && outcome_of(application, part, loss).left > 0;
   });
 }
 

@@ -77,6 +77,9 @@ void doubt_empty_primaries(const model::Cluster& cluster, Application& applicati
   for (const Part& part : application.parts)
     if (part.is_member() && may_start_empty(part)) empty.insert(part.id);
   for (Part& part : application.parts) {
+    if (part.importance == Importance::cache && !part.dependencies.replicas.empty() && may_start_empty(part))
+      part.basis.conditions.push_back(
+          {"you can lose all data of {}, which may come back empty and then wipes its replicas", {part.id}});
     if (part.kind != Kind::quorum || part.doubts.if_lost) continue;
     const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
     const auto primary =

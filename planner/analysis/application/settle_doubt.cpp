@@ -8,6 +8,7 @@
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/base/text/shell_word.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 
 namespace planner::application {
 namespace {
@@ -56,6 +57,17 @@ bool lacks_failover(const Part& part, Cause cause) {
   return part.kind == Kind::database && cause == Cause::place && part.doubts.unsure && part.members.needs == 1;
 }
 
+std::string storage_words(const model::Cluster& cluster, const Part& part) {
+  std::string words =
+      fmt::format(R"(say which nodes reach the data of {}: "all", "region", "zone" or "node")", part.id);
+  const auto service = std::ranges::find(cluster.services, part.id, &model::Service::name);
+  if (service == cluster.services.end()) return words;
+  const stackfile::DataFolder folder = stackfile::data_folder_of(*service);
+  if (folder.why.empty() || folder.why != part.service.data.doubt) return words;
+  return fmt::format("mount its volume at {}. If it keeps its data in one of its mounts already, {}", folder.mount_at,
+                     words);
+}
+
 }  // namespace
 
 bool has_doubted_rule(const Part& part) {
@@ -85,8 +97,7 @@ std::string words_to_settle(const model::Cluster& cluster, const Part& part, Cau
           "another takes over by itself. If its tasks are independent and may lose their data, say that with {}",
           part.id,
           cluster.live || cluster.as_written ? "the label swarmplan.data=disposable" : "data = \"disposable\"");
-    case Cause::storage:
-      return fmt::format("say which nodes reach the data of {}: \"all\", \"region\", \"zone\" or \"node\"", part.id);
+    case Cause::storage: return storage_words(cluster, part);
     case Cause::settings:
       if (has_doubted_rule(part))
         return fmt::format(

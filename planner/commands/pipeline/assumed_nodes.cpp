@@ -16,6 +16,7 @@
 
 #include "planner/analysis/application/crowding.hpp"
 #include "planner/base/docker/node_match.hpp"
+#include "planner/base/docker/template.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/commands/pipeline/asked_labels.hpp"
@@ -45,11 +46,20 @@ std::string as_name(std::string_view text) {
   return name;
 }
 
+/// The text with the name of each variable in its place.
+std::string with_names_of_variables(const std::string& text) {
+  std::string named;
+  for (const docker::TemplatePart& part : docker::parse_template(text).value_or(docker::Template{{text, "", "", {}}}))
+    named += part.name.empty() ? part.text : part.name;
+  return named;
+}
+
 /// Ids and addresses name one node each, as host names do.
 void name_nodes(model::Text& text) {
   const std::size_t sign = text->find("==");
   if (sign == std::string::npos) return;
-  std::string key = text->substr(0, sign), value = text->substr(sign + 2);
+  const std::string key = with_names_of_variables(text->substr(0, sign));
+  std::string value = with_names_of_variables(text->substr(sign + 2));
   const std::string kind = text::lower_case(as_name(key));
   const bool names_one = kind == "node.id" || kind == "node.ip";
   const bool open = !text && (kind == "node.hostname" || kind.find(".labels.") != std::string::npos);

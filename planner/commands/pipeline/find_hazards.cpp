@@ -108,6 +108,10 @@ void add_required_variables(const yaml::YamlValue& value, std::vector<std::strin
 void add_unset_variables(const stackfile::Stack& stack, model::Cluster& cluster) {
   std::vector<std::string> names;
   if (!cluster.live || cluster.as_written) add_required_variables(stack.tree, names);
+  // The stack has made-up values for the variables in its constraints.
+  if (const yaml::YamlValue* services = cluster.compose_source.tree.root().get("services");
+      services != nullptr && cluster.as_written)
+    add_required_variables(*services, names);
   if (!names.empty())
     cluster.hazards.push_back({.service = "",
                                .harm = model::Harm::start,

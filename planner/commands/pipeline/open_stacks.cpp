@@ -168,8 +168,11 @@ void tell_unseen_labels(model::Cluster& cluster) {
   assume_global_tasks(cluster.services);
   cluster.as_written->labels = find_asked_labels(cluster);
   std::set<std::string> labels;
-  for (const model::AskedLabels& asked : cluster.as_written->labels)
+  for (model::AskedLabels& asked : cluster.as_written->labels) {
+    if (std::cmp_greater(asked.nodes, cluster.topology.nodes.size()))
+      asked.pins = true;  // its tasks have no spare node
     if (asked.pins) labels.insert(asked.labels.begin(), asked.labels.end());
+  }
   bool excludes = false;
   for (const model::Service& service : cluster.services) {
     for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints)

@@ -92,12 +92,20 @@ bool starts_server(const std::vector<std::string>& words) {
   return std::ranges::none_of(words, is_other);
 }
 
+/// Redis writes no file if --save has an empty value, which is not among the words, and nothing turns on its log.
+bool saves_nothing(const std::vector<std::string>& words) {
+  const auto save = std::ranges::find(words, "--save");
+  const auto log = std::ranges::find(words, "--appendonly");
+  const bool has_log = log != words.end() && log + 1 != words.end() && log[1] != "no";
+  return save != words.end() && (save + 1 == words.end() || save[1].starts_with("--")) && !has_log;
+}
+
 /// An image of the user's own may be built on any public image of its product.
 std::vector<const ImageLayout*> layouts_of(const model::Service& service, const std::vector<std::string>& words) {
   const std::string name = image_word(service), owner = image_owner(service);
   const bool has_patroni = name.find("patroni") != std::string::npos || name.starts_with("spilo");
   const bool is_client = !database_in_image(service).empty() && database_served(service).empty();
-  if (has_patroni || is_client || !starts_server(words)) return {};
+  if (has_patroni || is_client || !starts_server(words) || saves_nothing(words)) return {};
   const auto is_its_image = [&](const ImageLayout& layout) {
     return text::is_listed(name, layout.images) &&
            (layout.owners.empty() ? !text::is_listed(owner, kBitnamiOwners) : text::is_listed(owner, layout.owners));
@@ -132,10 +140,13 @@ std::vector<PossibleFolder> folders_in(const ImageLayout& layout, int major) {
 
 bool is_covered(const model::Service& service, const PossibleFolder& folder) {
   const bool in_volume = !folder.volume.empty() && catalogue::lies_under(folder.path, folder.volume);
-  return std::ranges::any_of(service.volumes, [&](const model::Mount& mount) {
-    return catalogue::lies_under(folder.path, *mount.target) &&
-           (!in_volume || catalogue::lies_under(*mount.target, folder.volume));
-  });
+  const model::Mount* innermost = nullptr;
+  for (const model::Mount& mount : service.volumes)
+    if (catalogue::lies_under(folder.path, *mount.target) &&
+        (innermost == nullptr || catalogue::lies_under(*mount.target, *innermost->target)))
+      innermost = &mount;
+  return innermost != nullptr && innermost->type != "tmpfs" && !*innermost->read_only &&
+         (!in_volume || catalogue::lies_under(*innermost->target, folder.volume));
 }
 
 /// A clause; empty if nothing can choose another folder unseen.

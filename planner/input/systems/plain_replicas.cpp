@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "planner/input/stackfile/database_server.hpp"
+#include "planner/input/stackfile/plain_image.hpp"
 
 namespace planner::systems {
 namespace {
@@ -16,7 +17,11 @@ std::string followed_host(const model::Service& service) {
   if ((server && !server->config.sign.empty()) || stackfile::database_served(service).empty()) return "";
   const ProgramSettings settings = settings_of(service);
   if (const std::string mode = settings.value({"replication_mode"}); mode == "master" || mode == "primary") return "";
-  const std::string host = settings.value({"master_host", "primary_host", "replicate_from"});
+  // The official images read no such variable, but a script in them may.
+  const bool may_read = !stackfile::image_owner(service).empty() || !stackfile::is_public_image(service) ||
+                        !service.configs.empty() ||
+                        has_word(settings.files + " " + settings.command, {".sh", "initdb", "sh", "bash"});
+  const std::string host = may_read ? settings.value({"master_host", "primary_host", "replicate_from"}) : "";
   return host.empty() && settings.runs({"pg_basebackup"}) ? settings.value({"h", "host"}) : host;
 }
 
@@ -43,6 +48,9 @@ std::map<std::size_t, std::size_t> find_plain_replicas(std::span<const NamedServ
     if (is_store(primary) && stackfile::database_served(primary) == stackfile::database_served(replica))
       primaries.emplace(i, named.front());
   }
+  // Servers that copy each other, or a replica of a replica, are not that simple.
+  const std::map<std::size_t, std::size_t> all = primaries;
+  std::erase_if(primaries, [&](const auto& each) { return all.contains(each.second); });
   if (primaries.empty()) return primaries;
   const bool has_sentinel = std::ranges::any_of(services, is_redis_sentinel);
   const bool has_promoter = std::ranges::any_of(services, promotes_standbys);

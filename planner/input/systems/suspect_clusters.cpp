@@ -47,8 +47,10 @@ bool is_lone_database(const model::Service& service) {
 bool works_alone(const NamedService& named) {
   const model::Service& service = *named.service;
   if (!stackfile::database_served(service).empty()) return is_lone_database(service);
-  if (is_unjoined(named)) return true;
-  return is_web_application(service) || (service.is_global() && !is_store(service) && !server_of(service));
+  const std::optional<Server> server = server_of(service);
+  // Clients often spread their keys over several separate servers of Redis, and can do without one.
+  if (server && !server->system->promoted_by_uses && is_unjoined(named)) return true;
+  return is_web_application(service) || (service.is_global() && !is_store(service) && !server);
 }
 
 /// The names by which the other tasks of a stack reach this service.

@@ -16,9 +16,10 @@ namespace {
 bool may_hide_settings(const model::Service& service) {
   const ProgramSettings settings = settings_of(service);
   const auto may_join = [](const Setting& setting) {
-    return has_listed_word(setting.key,
-                           "cluster autocluster join peer peers seed seeds discovery members nodes servers replica "
-                           "replication master primary raft config conf args flags opts options");
+    return has_listed_word(
+        setting.key,
+        "cluster autocluster join peer peers seed seeds discovery members nodes servers replica "
+        "replication master primary raft config conf args flags opts options gtid log_bin server_id");
   };
   return service.listed || !stackfile::is_public_image(service) || !service.configs.empty() ||
          contains_any(settings.command, {"$", "sh -"}) || std::ranges::any_of(settings.settings, may_join) ||

@@ -7,7 +7,7 @@
 #include <set>
 
 #include "planner/base/text/ascii.hpp"
-#include "planner/input/stackfile/read_service.hpp"
+#include "planner/input/systems/stack_networks.hpp"
 #include "planner/input/systems/store_hosts.hpp"
 
 namespace planner::systems {
@@ -17,7 +17,7 @@ namespace {
 std::vector<std::string> connected_hosts(const Setting& setting) {
   constexpr std::string_view kNotConnected =
       "image origin origins cors allowed trusted redirect callback public external virtual advertise advertised "
-      "announce listen listeners bind no_proxy issuer audience";
+      "announce listen listeners bind no_proxy issuer audience restic user uid";
   if (has_listed_word(setting.key, kNotConnected)) return {};
   ProgramSettings value_alone;
   value_alone.text = setting.value;
@@ -29,22 +29,34 @@ std::vector<std::string> connected_hosts(const Setting& setting) {
   return hosts;
 }
 
-/// Docker calls the network "back" of a stack STACK_back, and another file may join it under that name.
-bool may_be_same_network(const std::string& one, const std::string& other) {
-  return one == other || one.ends_with("_" + other) || other.ends_with("_" + one) || contains_any(one + other, {"$"});
+/// A name before a number may also be a user with its group, or an image with its tag.
+bool is_surely_address(const Setting& setting, const std::string& host) {
+  constexpr std::string_view kAddresses =
+      "host hosts pghost dbhost addr address addresses url urls uri dsn server servers endpoint endpoints broker "
+      "brokers nodes connect connection upstream backend";
+  return has_listed_word(setting.key, kAddresses) || host.starts_with("tasks.") ||
+         setting.value.find("://" + host) != std::string::npos || setting.value.find("@" + host) != std::string::npos;
+}
+
+/// Its variables, its command, and the peers that a member of a cluster joins.
+std::vector<Setting> settings_with_addresses(const model::Service& service) {
+  ProgramSettings all = settings_of(service);
+  all.settings.push_back({"its command", "", all.command});
+  if (const std::optional<Server> server = server_of(service))
+    for (const std::string& peer : server->config.peers)
+      all.settings.push_back({"its list of peers", "host", peer.substr(0, peer.find(':'))});
+  return std::move(all.settings);
 }
 
 class NetworkNames {
  public:
-  NetworkNames(std::span<const NamedService> services, std::span<const yaml::YamlField> networks) {
-    for (const yaml::YamlField& entry : networks)
-      if (const stackfile::StackObject network = stackfile::read_object(entry); network.name.is_given())
-        real_names_.emplace(entry.key, *network.name);
+  NetworkNames(std::span<const NamedService> services, std::span<const yaml::YamlField> networks)
+      : networks_(networks) {
     for (std::size_t i = 0; i < services.size(); ++i) {
       const model::Service& service = *services[i].service;
       for (const model::Attachment& network : attachments_of(service)) {
         const auto add = [&](const std::string& name) {
-          bearers_[{services[i].stack, name}].emplace(real_name(*network.name), std::pair(i, *network.name));
+          bearers_[{services[i].stack, name}].emplace(networks_.name_of(*network.name), std::pair(i, *network.name));
         };
         add(text::lower_case(service.name));
         add(short_name(services[i]));
@@ -58,24 +70,13 @@ class NetworkNames {
     if (host.starts_with("tasks.")) host.erase(0, host.find('.') + 1);
     const auto found = bearers_.find({user.stack, host});
     if (found == bearers_.end() || host == user.hostname) return std::nullopt;
-    for (const model::Attachment& network : attachments_of(*user.service))
-      for (const auto& [other, bearer] : found->second)
-        if (may_be_same_network(real_name(*network.name), other)) return std::nullopt;
+    for (const auto& [network, bearer] : found->second)
+      if (networks_.may_join(*user.service, network)) return std::nullopt;
     return found->second.begin()->second;
   }
 
  private:
-  static std::vector<model::Attachment> attachments_of(const model::Service& service) {
-    return service.networks.empty() ? std::vector{model::Attachment{"default"}} : service.networks;
-  }
-
-  /// Two keys may stand for one network.
-  const std::string& real_name(const std::string& key) const {
-    const auto found = real_names_.find(key);
-    return found == real_names_.end() ? key : found->second;
-  }
-
-  std::map<std::string, std::string> real_names_;
+  StackNetworks networks_;
   /// By the stack and a name, then by each network that has this name.
   std::map<std::pair<std::string, std::string>, std::map<std::string, std::pair<std::size_t, std::string>>> bearers_;
 };
@@ -91,17 +92,17 @@ std::vector<UnreachedHost> find_unreached_hosts(std::span<const NamedService> se
   const std::set<Variable> common = common_variables(services);
   for (std::size_t i = 0; i < services.size(); ++i) {
     const model::Service& service = *services[i].service;
-    ProgramSettings all = settings_of(service);
-    all.settings.push_back({"its command", "", all.command});
-    for (const Setting& setting : all.settings)
+    if (!service.is_global() && service.count() == 0) continue;
+    for (const Setting& setting : settings_with_addresses(service))
       for (const std::string& host : connected_hosts(setting)) {
         const auto used = names.unreached(services[i], host);
         if (!used || services[i].on_host_network || services[used->first].on_host_network) continue;
         const auto variable =
             std::ranges::find_if(service.env, [&](auto& each) { return each.name == setting.written; });
         const bool own = variable == service.env.end() || !common.contains({*variable->name, *variable->value});
-        const UnreachedHost found{i, used->first, host, setting.written, used->second, own};
-        if (const auto [known, fresh] = by_pair.try_emplace({i, used->first}, found); own && !known->second.certain)
+        const bool certain = own && is_surely_address(setting, host);
+        const UnreachedHost found{i, used->first, host, setting.written, used->second, certain};
+        if (const auto [known, fresh] = by_pair.try_emplace({i, used->first}, found); certain && !known->second.certain)
           known->second = found;
       }
   }

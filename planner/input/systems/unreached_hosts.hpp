@@ -15,7 +15,7 @@ struct UnreachedHost {
   std::string host;                // as the user has it
   std::string setting;             // that has the address: "DB_HOST", "its command"
   std::string network;             // one on which `used` has that name
-  bool certain = true;             // false: a service with another image has the same variable, and may be its reader
+  bool certain = true;             // false: it may not be an address, or may be meant for a service with another image
 };
 
 /// `networks` are the definitions of their stack. Returns at most one entry for each pair of services.

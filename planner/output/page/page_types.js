@@ -22,7 +22,7 @@
  * @property {string} id
  * @property {string} kind
  * @property {boolean} required
- * @property {string} optional "tool", "job" or "declared"; empty if it is not.
+ * @property {string} optional "tool", "job", "off" or "declared"; empty if it is not.
  * @property {boolean} member A quorum stands for it.
  * @property {number[]} uses Parts, as the next two.
  * @property {number[]} routes

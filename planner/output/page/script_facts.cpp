@@ -60,7 +60,7 @@ std::string why_it_stays_down(const application::Part& part) {
 
 Json part_facts(const application::Part& part) {
   constexpr const char* kWhyUnchecked[] = {"", "absent", "idle", "unknown"};
-  constexpr const char* kOptional[] = {"", "tool", "job", "declared"};
+  constexpr const char* kOptional[] = {"", "tool", "job", "off", "declared"};
   const auto why = [](const std::optional<application::Doubt>& doubt) { return doubt ? doubt->why : ""; };
   Json groups = Json::array();
   for (const application::Group& group : part.members.groups) groups.push_back(group_facts(group));

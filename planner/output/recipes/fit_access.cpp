@@ -7,6 +7,7 @@
 #include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/read_service.hpp"
 #include "planner/output/recipes/fitting.hpp"
 
 namespace planner::recipes {
@@ -43,7 +44,14 @@ std::vector<std::string> take_other_names(OldService& old) {
 
 void fit_networks(Fitting& fitting) {
   const std::vector<std::string> names = take_other_names(fitting.old);
-  std::vector<OldSetting> joined = fitting.old.take_all(Kind::network);
+  std::vector<OldSetting> joined = fitting.old.take_if(
+      [&](const OldSetting& each) { return each.kind == Kind::network && !is_host_network(fitting.old, each); });
+  if (std::ranges::count(fitting.old.remaining(), Kind::network, &OldSetting::kind) > 0)
+    fitting.notes.push_back(
+        fmt::format("{} was on the network of its node, which Docker does not combine with the recipe's own network. "
+                    "For clients on "
+                    "that network, publish its port.",
+                    fitting.old.name()));
   if (joined.empty() && names.empty()) return;
   if (joined.empty()) joined.push_back({Kind::network, "default", {}, yaml::new_sequence()});
 
@@ -90,6 +98,14 @@ void move_routes(Fitting& fitting) {
 }
 
 }  // namespace
+
+bool is_host_network(const OldService& old, const OldSetting& setting) {
+  const YamlValue* definition = setting.kind == Kind::network ? old.definition("networks", setting.name) : nullptr;
+  if (definition == nullptr) return false;
+  const stackfile::StackObject network =
+      stackfile::read_object({.key = setting.name, .where = {}, .value = *definition});
+  return network.external && (network.name.is_given() ? *network.name : network.key) == "host";
+}
 
 void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port) {
   std::string listening = std::to_string(usual);

@@ -55,12 +55,27 @@ bool fit_credential_variable(Fitting& fitting, const std::string& name, const st
   return has_value;
 }
 
+/// The members do not start with an empty password.
+void require_password_variable(Fitting& fitting) {
+  const std::vector<OldSetting>& all = fitting.old.as_read().all;
+  const auto password = std::ranges::find_if(all, [](const OldSetting& each) {
+    return each.kind == Kind::variable && (each.name == "POSTGRES_PASSWORD" || each.name == "POSTGRESQL_PASSWORD");
+  });
+  if (password == all.end() || !password->env_file.empty() || !may_be_empty(password->value.text)) return;
+  if (const std::string name = only_variable_of(password->value.text); !name.empty())
+    fitting.lines.set({"x-settings"}, "POSTGRES_PASSWORD", required_password(name));
+}
+
 void fit_credentials(Fitting& fitting) {
   for (const Credential& credential : kCredentials) {
     const std::string name(credential.name), bitnami(credential.bitnami);
     const bool has_value = fit_credential_variable(fitting, name, bitnami);
     const bool has_file = fit_credential_variable(fitting, name + "_FILE", bitnami + "_FILE");
-    if (has_value || has_file || name != "POSTGRES_PASSWORD") continue;
+    if (has_file || name != "POSTGRES_PASSWORD") continue;
+    if (has_value) {
+      require_password_variable(fitting);
+      continue;
+    }
     fitting.lines.set({"x-settings"}, name, yaml::new_text("${POSTGRES_PASSWORD:?the recipe needs one}"));
     fitting.notes.push_back(fmt::format(
         "{} had no password that the recipe can read, and the recipe needs one. Set POSTGRES_PASSWORD in your "
@@ -94,8 +109,14 @@ void fit_image(Fitting& fitting) {
   const std::vector<int> release = postgres_release(fitting.image);
   const int written = release.empty() ? 0 : release.front();
   const int major = written == 0 ? kNewestMajor : std::clamp(written, kOldestMajor, kNewestMajor);
-  fitting.lines.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(std::to_string(major)));
-  if (major == written)
+  const bool is_in_variable = written == 0 && docker::holds_variable(fitting.image.written);
+  const std::string value = is_in_variable ? "${POSTGRES_MAJOR:?set it to your major version}" : std::to_string(major);
+  fitting.lines.set({"x-settings"}, "POSTGRES_MAJOR", yaml::new_text(value));
+  if (is_in_variable)
+    fitting.notes.push_back(fmt::format(
+        "A variable hides your version of PostgreSQL. Set POSTGRES_MAJOR to one from {} to {} when you deploy.",
+        kOldestMajor, kNewestMajor));
+  else if (major == written)
     note_minor_release(fitting, release);
   else
     fitting.notes.push_back(
@@ -123,15 +144,20 @@ void fit_parameters(Fitting& fitting, const std::vector<std::string>& words) {
   fit_proxy(fitting, 5432, std::move(port));
 }
 
-bool is_init_script(const OldSetting& file) {
-  return catalogue::lies_under(file.target(), "/docker-entrypoint-initdb.d");
+/// The official image and the recipe run no file in a folder below the one for scripts. Another image may do that.
+bool is_init_script(const OldSetting& file, const OldImage& image) {
+  constexpr std::string_view kFolder = "/docker-entrypoint-initdb.d";
+  const std::string target = file.target();
+  const bool is_below = target.find('/', kFolder.size() + 1) < target.size() - 1;
+  return catalogue::lies_under(target, kFolder) && (image.is_official() || !is_below);
 }
 
 /// Returns whether there are any. They get all secrets, because nothing shows which ones they read.
 bool fit_init_scripts(Fitting& fitting) {
-  if (std::ranges::none_of(fitting.old.remaining(), is_init_script)) return false;
+  const auto is_script = [&](const OldSetting& each) { return is_init_script(each, fitting.image); };
+  if (std::ranges::none_of(fitting.old.remaining(), is_script)) return false;
   move_files(fitting, places_of_members(fitting),
-             [](const OldSetting& each) { return is_init_script(each) || each.kind == Kind::secret; });
+             [&](const OldSetting& each) { return is_script(each) || each.kind == Kind::secret; });
   fitting.notes.emplace_back(
       "Your scripts in /docker-entrypoint-initdb.d run once, when the cluster is created. The image has psql, but it "
       "lacks createdb and createuser.");

@@ -91,12 +91,6 @@ std::optional<RedisPassword> fit_options(Fitting& fitting, const ServerArguments
   return password;
 }
 
-/// NAME for "${NAME}" and "${NAME:-}"; empty for any other text.
-std::string only_variable_of(const std::string& text) {
-  const docker::Template parts = docker::parse_template(text).value_or(docker::Template());
-  return parts.size() == 1 ? parts.front().name : "";
-}
-
 /// Takes the settings that repeat the password, mostly for a health check, and one that a password turns off.
 void take_repetitions(Fitting& fitting, const RedisPassword& password) {
   const std::string& text = password.value.text;
@@ -142,9 +136,23 @@ bool may_protect(const OldSetting& left, const OldImage& image) {
   }
 }
 
-bool may_be_empty(const std::string& text) {
-  const docker::Evaluated unset = docker::evaluate(docker::parse_template(text).value_or(docker::Template()), {});
-  return unset.text.empty() && unset.missing.empty();
+/// True if the old server did not start with an empty password. In a command that is one text, an empty variable leaves
+/// --requirepass without a value.
+bool refused_empty_password(const Fitting& fitting, bool by_option) {
+  const std::vector<OldSetting>& all = fitting.old.as_read().all;
+  const auto is_one_text = [](const OldSetting& each) {
+    const std::size_t option = each.value.text.find("--requirepass $");
+    return each.kind == Kind::key && each.name == "command" && option != std::string::npos;
+  };
+  if (by_option) return std::ranges::any_of(all, is_one_text);
+  return fitting.image.maker == OldImage::Maker::bitnami &&
+         std::ranges::count(all, "ALLOW_EMPTY_PASSWORD", &OldSetting::name) == 0;
+}
+
+void require_its_variable(RedisPassword& password) {
+  const std::string name = only_variable_of(password.value.text);
+  if (!name.empty() && password.file.empty() && !password.is_in_env_file && may_be_empty(password.value.text))
+    password.value = required_password(name);
 }
 
 /// A server that may have had a password must not be deployed without one by accident.
@@ -204,6 +212,7 @@ void fit_redis(Fitting& fitting) {
   move_files(fitting, places_of_servers(), is_time_zone_file);
   move_keys(fitting, {"logging"}, {"x-member"});
   move_keys(fitting, {"ulimits", "sysctls"}, {"x-server"});
+  if (refused_empty_password(fitting, by_option.has_value())) require_its_variable(password);
   require_password_in_doubt(fitting, password);
   write_password(fitting, password);
 }

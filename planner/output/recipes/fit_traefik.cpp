@@ -4,13 +4,14 @@
 #include <algorithm>
 #include <map>
 
+#include "planner/base/catalogue/traefik_dated_flags.hpp"
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/output/recipes/fit_traefik_labels.hpp"
 #include "planner/output/recipes/fitting.hpp"
 #include "planner/output/recipes/old_command.hpp"
 #include "planner/output/recipes/traefik_flags.hpp"
-#include "planner/output/recipes/traefik_labels.hpp"
 
 namespace planner::recipes {
 namespace {
@@ -61,7 +62,10 @@ void use_swarm_provider(Fitting& fitting, Flags& flags) {
   Flags provider = take_under(flags, "providers.docker");
   for (TraefikFlag& flag : take_under(flags, "providers.swarm")) provider.push_back(std::move(flag));
   // Without this, services that the old Traefik never saw would get routes.
-  if (provider.empty()) flags.push_back({"providers.swarm.exposedByDefault", "false"});
+  const auto turns_off = [](const TraefikFlag& flag) {
+    return (flag.is("providers.docker") || flag.is("providers.swarm")) && !flag.is_on();
+  };
+  if (std::ranges::all_of(provider, turns_off)) flags.push_back({"providers.swarm.exposedByDefault", "false"});
   for (const std::string_view option : {"exposedByDefault", "network", "defaultRule", "allowEmptyServices"})
     for (const TraefikFlag& flag : take_under(provider, fmt::format("providers.*.{}", option)))
       flags.push_back({fmt::format("providers.swarm.{}", option), flag.value});
@@ -73,13 +77,8 @@ void use_swarm_provider(Fitting& fitting, Flags& flags) {
   for (TraefikFlag& flag : flags) flag = with_swarm_provider(std::move(flag));
 }
 
-/// Traefik 3 does not start with these.
-void remove_flags_of_version_2(Fitting& fitting, Flags& flags) {
-  for (const std::string_view name :
-       {"pilot", "experimental.http3", "providers.marathon", "providers.rancher", "tracing.jaeger", "tracing.zipkin",
-        "tracing.datadog", "tracing.instana", "tracing.haystack", "tracing.elastic", "tracing.spanNameLimit",
-        "metrics.influxdb"})
-    leave_flags(fitting, take_under(flags, name));
+bool is_refused_by_version_3(const TraefikFlag& flag) {
+  return catalogue::refused_traefik_flag(flag.name, 3) != nullptr;
 }
 
 /// The port in the container behind the published port 80; nullopt if a variable hides it.
@@ -224,18 +223,31 @@ bool lacks_its_file(const Fitting& fitting, const TraefikFlag& flag, const std::
   return reads_file && !fitting.image.is_official() && std::ranges::none_of(fitting.old.as_read().all, has_file);
 }
 
-/// The recipe has its own socket, and its own volume for the certificates that it requests.
+/// True if a variable or a label names a file in this mount, such as a token or a list of users.
+bool is_named_by_setting(const OldService& old, const OldSetting& mount) {
+  const std::string folder = mount.target().ends_with('/') ? mount.target() : mount.target() + "/";
+  return std::ranges::any_of(old.as_read().all, [&](const OldSetting& each) {
+    return (each.kind == Kind::variable || each.kind == Kind::label) && each.value.text.starts_with(folder);
+  });
+}
+
+/// The recipe has its own socket, and its own volume for the certificates that it requests. The files of the provider
+/// file are not read, and they may name other files in the old folder for certificates.
 void fit_files(Fitting& fitting, const Flags& flags) {
-  fitting.old.take_if([&](const OldSetting& mount) {
+  const std::vector<OldSetting> stores = fitting.old.take_if([&](const OldSetting& mount) {
     const auto users = std::ranges::count_if(flags, [&](const auto& flag) { return points_into(flag, mount); });
     const auto is_store = [&](const TraefikFlag& flag) { return is_storage(flag) && points_into(flag, mount); };
-    return mount.kind == Kind::mount && users > 0 && users == std::ranges::count_if(flags, is_store);
+    return mount.kind == Kind::mount && users > 0 && users == std::ranges::count_if(flags, is_store) &&
+           !is_named_by_setting(fitting.old, mount);
   });
   move_files(fitting, {.objects = fitting.front(), .mounts = {fitting.front()}, .other_user = false},
              [](const OldSetting& each) {
                return each.kind != Kind::mount ||
                       (!each.name.ends_with("/docker.sock") && !each.name.ends_with("acme.json"));
              });
+  if (std::ranges::none_of(flags, [](const TraefikFlag& flag) { return flag.is_under("providers.file"); })) return;
+  for (const OldSetting& store : stores)
+    if (!store.name.ends_with(".json")) fitting.old.leave(store);
 }
 
 /// Traefik reads its settings from variables only if it has no flags, and the recipe has some.
@@ -252,7 +264,10 @@ void fit_traefik_variables(Fitting& fitting, bool had_flags) {
 /// A Traefik without ports is reached through a tunnel or another proxy, unless it is on the network of its node.
 void fit_ports(Fitting& fitting) {
   const std::vector<OldSetting> ports = fitting.old.take_all(Kind::port);
-  if (ports.empty() && fitting.old.find(Kind::key, "network_mode") != nullptr) return;
+  const auto is_host = [&](const OldSetting& each) { return is_host_network(fitting.old, each); };
+  const bool on_host =
+      fitting.old.find(Kind::key, "network_mode") != nullptr || std::ranges::any_of(fitting.old.as_read().all, is_host);
+  if (ports.empty() && on_host) return;
   fitting.lines.remove(fitting.front(), "ports");
   for (const OldSetting& port : ports) fitting.lines.append(fitting.front(), "ports", port.value);
 }
@@ -270,7 +285,7 @@ void fit_flags(Fitting& fitting, Flags flags) {
   fitting.lines.set_first_group({"services", "traefik", "command"}, {});
   const Flags own = flags_of_recipe(fitting);
   use_swarm_provider(fitting, flags);
-  remove_flags_of_version_2(fitting, flags);
+  leave_flags(fitting, take_flags(flags, is_refused_by_version_3));
   fit_resolvers(fitting, flags, own);
   fit_entry_points(fitting, flags, own);
 

@@ -115,4 +115,18 @@ bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path) {
 
 bool is_time_zone_file(const OldSetting& file) { return file.name == "/etc/localtime" || file.name == "/etc/timezone"; }
 
+std::string only_variable_of(const std::string& text) {
+  const docker::Template parts = docker::parse_template(text).value_or(docker::Template());
+  return parts.size() == 1 ? parts.front().name : "";
+}
+
+bool may_be_empty(const std::string& text) {
+  const docker::Evaluated unset = docker::evaluate(docker::parse_template(text).value_or(docker::Template()), {});
+  return unset.text.empty() && unset.missing.empty();
+}
+
+yaml::YamlValue required_password(std::string_view variable) {
+  return yaml::new_text(fmt::format("${{{}:?set it to the password}}", variable));
+}
+
 }  // namespace planner::recipes

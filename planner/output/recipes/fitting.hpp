@@ -33,6 +33,8 @@ void fit_traefik(Fitting& fitting);
 /// The names and networks by which clients reach the service, and the version of the file.
 void fit_access(Fitting& fitting);
 
+bool is_host_network(const OldService& old, const OldSetting& setting);
+
 /// Lets the proxy of a store listen on the port of the old server, and gives it the published ports and the routes that
 /// led there. `port` is the setting that replaces the usual port.
 void fit_proxy(Fitting& fitting, int usual, std::optional<OldSetting> port);
@@ -67,5 +69,14 @@ void move_files(Fitting& fitting, const FilePlaces& places, const std::function<
 bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path);
 
 bool is_time_zone_file(const OldSetting& file);
+
+/// NAME for "${NAME}" and "${NAME:-}"; empty for any other text.
+std::string only_variable_of(const std::string& text);
+
+/// True if the text is empty when no variable is set, and Docker accepts that.
+bool may_be_empty(const std::string& text);
+
+/// A value with which Docker refuses to deploy while this variable is empty.
+yaml::YamlValue required_password(std::string_view variable);
 
 }  // namespace planner::recipes

@@ -32,7 +32,7 @@ model::Mount without_volume(const stackfile::StackFile& stack, model::Mount moun
   return mount;
 }
 
-enum class Kind { relative_device, relative, relative_pinned, with_data, needed };
+enum class Kind { relative_device, relative, relative_pinned, with_data, needed, needed_by_member };
 
 /// A path that begins with a variable without a default may be anywhere, also where network storage is mounted.
 std::optional<Kind> kind_of(const model::Service& service, const model::Mount& mount, const std::string& source,
@@ -76,6 +76,10 @@ text::Finding word(const model::Service& service, const model::Cluster& layout, 
             .help = pin_apart(service, layout)
                         .value_or("label the node that has the data and add a constraint (node.labels.data == NAME)") +
                     ", or use storage that all nodes reach"};
+  if (kind == Kind::needed_by_member)
+    return {.severity = text::Severity::info,
+            .message = fmt::format("{}: its node rejects its tasks if it lacks {}", mounts, one ? "this path" : "these paths"),
+            .help = "copy the files to the node of each member, or use configs"};
   return {.severity = text::Severity::info,
           .message = fmt::format("{} and {}", mounts, rejected),
           .help = "create the path on every node that may run the service"};
@@ -84,7 +88,8 @@ text::Finding word(const model::Service& service, const model::Cluster& layout, 
 /// The judge counts the paths with data by itself.
 text::Bearing bearing_of(const model::Service& service, Kind kind, std::vector<std::string> paths) {
   if (paths.empty()) return {text::Bearing::Kind::none};
-  const std::string clause = kind == Kind::relative_pinned ? "the node of " + service.name + " has {}" : "";
+  std::string clause = kind == Kind::relative_pinned ? "the node of " + service.name + " has {}" : "";
+  if (kind == Kind::needed_by_member) clause = "the node of each member has {}";
   return {text::Bearing::Kind::condition, clause, std::move(paths)};
 }
 
@@ -92,6 +97,10 @@ text::Bearing bearing_of(const model::Service& service, Kind kind, std::vector<s
 bool may_deploy_there(const model::Service& service, const model::Cluster& layout) {
   return layout.topology.nodes.size() == 1 || held_to_role(service, "manager") != nullptr ||
          std::ranges::any_of(service.constraints, names_one_node);
+}
+
+bool is_only_read(const model::Mount& mount) {
+  return *mount.read_only || catalogue::lies_under(*mount.target, "/docker-entrypoint-initdb.d");
 }
 
 /// One finding for the paths of a service that have the same cure.
@@ -114,12 +123,14 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
       const bool on_network = !data.path.empty() && !(data.basis.empty() && data.shared_root.empty());
       const stackfile::Reach reach = on_network ? stackfile::Reach::all : data.reach;
       std::optional<Kind> kind = kind_of(service, mount, source, reach);
-      if (kind == Kind::with_data && (*mount.read_only || states_no_data_stays(in, service))) kind = Kind::needed;
+      const bool has_no_data = is_only_read(mount) || states_no_data_stays(in, service);
+      if (kind == Kind::with_data && has_no_data) kind = Kind::needed;
       if (stays && kind == Kind::relative && !may_deploy_there(service, in.layout)) kind = Kind::relative_pinned;
-      if (!kind || (stays && kind != Kind::relative_device && kind != Kind::relative_pinned)) continue;
+      if (stays && kind == Kind::needed && has_no_data && may_be_member(service, in.layout)) kind = Kind::needed_by_member;
+      if (!kind || (stays && (kind == Kind::relative || kind == Kind::with_data || kind == Kind::needed))) continue;
       paths[*kind].push_back(text::shortened(source));
       first.try_emplace(*kind, mount.where);
-      if (reach <= stackfile::Reach::all || *mount.read_only || states_no_data_stays(in, service))
+      if (reach <= stackfile::Reach::all || has_no_data)
         without_data[*kind].push_back(text::shortened(source));
     }
     for (const auto& [kind, where] : first) {

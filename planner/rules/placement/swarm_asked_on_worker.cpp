@@ -65,6 +65,10 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   const std::string runs = worker != nullptr ? "is constrained to workers by " + text::shortened(**worker)
                            : always          ? "may run only on workers of this layout"
                                              : "runs on every node, workers too";
+  text::Bearing bearing;
+  if (!always && !std::ranges::all_of(service.ports, &model::PortMapping::is_host))
+    bearing = {text::Bearing::Kind::condition,
+               "the Swarm has no workers, because the routing mesh also sends requests to the tasks of {} there"};
   return {unless_set(
       always && any_assumed(service.constraints),
       {.severity = always ? text::Severity::error : text::Severity::warning,
@@ -76,7 +80,8 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
                                   : service.mode.where,
        .help = fmt::format("{}, or a socket proxy on managers and its address as endpoint",
                            in.stack.planned ? "on = \"manager\" in the spec, with managers that are not drained"
-                                            : "constraints: [node.role == manager]")})};
+                                            : "constraints: [node.role == manager]"),
+       .bearing = std::move(bearing)})};
 }
 
 }  // namespace

@@ -43,7 +43,9 @@ text::Finding finding_of(const systems::UnreachedHost& found, const model::Servi
     finding.bearing = {text::Bearing::Kind::condition,
                        fmt::format("{} works without {{}}, with which it shares no network", user.name),
                        {used.name}};
-  if (may_be_spared(used) || (!certain && systems::is_store(user))) finding.bearing = {text::Bearing::Kind::none};
+  const bool is_server =
+      systems::is_store(user) || systems::server_of(user) || !user.label(model::kQuorumLabel).empty();
+  if (may_be_spared(used) || (!certain && is_server)) finding.bearing = {text::Bearing::Kind::none};
   return finding;
 }
 

@@ -1,9 +1,10 @@
-// A router of Traefik on entry points that no Traefik of the stack has.
+// A router of Traefik on entry points that no Traefik of the stack has, or whose ports it does not publish.
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <set>
 
+#include "planner/base/docker/short_syntax.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/systems/program_settings.hpp"
@@ -33,13 +34,58 @@ bool names_no_entry_point(const model::Text& list, const std::set<std::string>& 
   return list && !names.empty() && std::ranges::none_of(names, exists);
 }
 
+/// A Traefik that publishes no port at all is reached through a tunnel or another proxy.
+std::set<std::string> unpublished_entry_points(const model::Service& proxy) {
+  std::set<std::string> names;
+  if (proxy.ports.empty()) return names;
+  for (const TraefikFlag& flag : traefik_flags_of(proxy)) {
+    if (!flag.name.starts_with("entrypoints.") || !flag.name.ends_with(".address")) continue;
+    const std::string address = flag.value.substr(0, flag.value.find('/'));
+    const std::optional<docker::PortRange> port = docker::parse_port_range(address.substr(address.rfind(':') + 1));
+    const auto may_publish = [&](const model::PortMapping& each) {
+      return !each.target || (*each.target <= port->first && port->first < *each.target + each.count);
+    };
+    if (port && port->variable.empty() && std::ranges::none_of(proxy.ports, may_publish))
+      names.insert(label_path(flag.name)[1]);
+  }
+  return names;
+}
+
+/// Only for a service that has no other way in. Its clients may all be inside the Swarm, so this is a hint.
+std::optional<text::Finding> behind_unpublished(const RoutedService& routed, const std::set<std::string>& unpublished) {
+  const model::Service& service = *routed.service;
+  if (!service.ports.empty()) return std::nullopt;
+  std::string entry_point;
+  for (const TraefikObject& router : routed.labels.routers) {
+    const std::vector<std::string> names = systems::split_at(text::lower_case(*router.option("entrypoints")), ", ");
+    if (names.empty() || !std::ranges::all_of(names, [&](const auto& name) { return unpublished.contains(name); }))
+      return std::nullopt;
+    entry_point = text::shortened(names.front());
+  }
+  return text::Finding{
+      .severity = text::Severity::info,
+      .message = fmt::format("services.{}: its route is on the entry point {}, whose port Traefik does not publish",
+                             service.name, entry_point),
+      .where = service.where,
+      .place = service.name,
+      .help = "add that port to the ports of Traefik, unless all clients are inside the Swarm",
+      .bearing = {text::Bearing::Kind::condition,
+                  "no client outside the Swarm needs the entry point {}, whose port Traefik does not publish",
+                  {entry_point}}};
+}
+
 std::vector<text::Finding> check(const FileAndLayout& in) {
   const std::set<std::string> known = entry_points_in(in);
   if (known.empty()) return {};
   const std::string names = text::enumerate({known.begin(), known.end()});
   const TraefikSetup setup = traefik_setup_of(in);
+  const std::vector<const model::Service*> proxies = traefiks_for(in);
+  const std::set<std::string> unpublished =
+      proxies.size() == 1 ? unpublished_entry_points(*proxies.front()) : std::set<std::string>();
   std::vector<text::Finding> findings;
   for (const RoutedService& routed : routed_services(in.stack, setup)) {
+    if (std::optional<text::Finding> finding = behind_unpublished(routed, unpublished))
+      findings.push_back(std::move(*finding));
     std::vector<RouterFault> faults;
     for (const TraefikObject& router : routed.labels.routers) {
       const model::Text& list = router.option("entrypoints");

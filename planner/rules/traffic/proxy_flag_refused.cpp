@@ -1,8 +1,7 @@
 // A flag of another major version, with which Traefik does not start.
 #include <fmt/format.h>
 
-#include <algorithm>
-
+#include "planner/base/catalogue/traefik_dated_flags.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
 #include "planner/rules/assumed.hpp"
@@ -14,35 +13,7 @@ namespace {
 
 constexpr int kLatestMajor = 3;
 
-struct FlagOfVersion {
-  std::string_view name;  // it also stands for the options below it
-  int major;              // the only version that has it
-  std::string_view help;
-};
-
-constexpr std::string_view kUseSwarm = "write providers.swarm in place of providers.docker, and remove swarmMode";
-constexpr std::string_view kUseOtlp = "remove it; Traefik 3 sends traces only with tracing.otlp";
-
-constexpr FlagOfVersion kFlags[] = {
-    {"docker", 1, "use the image traefik:v1.7, or write the flags and labels of the later version"},
-    {"providers.docker.swarmmode", 2, kUseSwarm},
-    {"providers.docker.swarmmoderefreshseconds", 2, "write providers.swarm.refreshSeconds instead"},
-    {"experimental.http3", 2, "remove it; the option http3 of an entry point is enough"},
-    {"pilot", 2, "remove it"},
-    {"tracing.jaeger", 2, kUseOtlp},
-    {"tracing.zipkin", 2, kUseOtlp},
-    {"tracing.datadog", 2, kUseOtlp},
-    {"providers.swarm", 3, "use Traefik 3, or write providers.docker instead and add providers.docker.swarmMode=true"},
-};
-
-const FlagOfVersion* refused_row(const TraefikFlag& flag, int major) {
-  const FlagOfVersion* row = std::ranges::find_if(kFlags, [&](const FlagOfVersion& each) {
-    return each.major != major && (flag.name + ".").starts_with(std::string(each.name) + ".");
-  });
-  return row == std::end(kFlags) ? nullptr : row;
-}
-
-text::Finding finding_on(const model::Service& proxy, const TraefikFlag& flag, const FlagOfVersion& row,
+text::Finding finding_on(const model::Service& proxy, const TraefikFlag& flag, const catalogue::DatedTraefikFlag& row,
                          std::optional<int> major) {
   const std::string version = major ? fmt::format("Traefik {}", *major) : "the latest Traefik";
   const std::string why = fmt::format("{} does not start with the option {}, which belongs to version {}", version,
@@ -64,7 +35,7 @@ std::vector<text::Finding> check(const ServiceInFile& in) {
   if (releases ? releases->from.major == 1 : image != "traefik" && image != "traefik:latest") return {};
   const std::optional<int> major = releases ? std::optional(releases->from.major) : std::nullopt;
   for (const TraefikFlag& flag : traefik_flags_of(proxy)) {
-    const FlagOfVersion* row = refused_row(flag, major.value_or(kLatestMajor));
+    const catalogue::DatedTraefikFlag* row = catalogue::refused_traefik_flag(flag.name, major.value_or(kLatestMajor));
     const bool is_default = flag.written->is_assumed() && flag.written->written.starts_with('$');
     if (row != nullptr)
       return {unless_set(is_default || proxy.image.is_assumed(), finding_on(proxy, flag, *row, major))};

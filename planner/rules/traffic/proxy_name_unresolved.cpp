@@ -29,21 +29,26 @@ std::optional<RouterFault> fault_of_service(const TraefikObject& router, const s
                                             TraefikDefinitions& definitions) {
   const model::Text& named = router.option("service");
   if (!named.is_given() && own.size() > 1)
-    return RouterFault{&router, fmt::format("names no service, and its labels define {}", text::enumerate(own)),
+    return RouterFault{&router,
+                       fmt::format("names no service, and its labels define {}", text::shortened(text::enumerate(own))),
                        fmt::format("add the label traefik.{}.routers.{}.service with one of these names",
                                    router.protocol, text::shortened(router.name)),
                        router.where};
+  if (!named.is_given() && own.size() == 1) {
+    const std::optional<BrokenReference> broken = definitions.why_broken({router.protocol, "service", own.front()});
+    if (broken) return RouterFault{&router, "uses " + broken->why, broken->help, router.where, broken->unless};
+  }
   if (!named || named->empty() || (own.empty() && named->find('@') == std::string::npos)) return std::nullopt;
   std::optional<BrokenReference> broken = definitions.why_broken({router.protocol, "service", *named});
   if (!broken) return std::nullopt;
-  if (own.size() == 1 && named->find('@') == std::string::npos) broken->help = fmt::format("write {} instead", own[0]);
+  if (own.size() == 1 && *named != own.front() && named->find('@') == std::string::npos)
+    broken->help = fmt::format("write {} instead", text::shortened(own.front()));
   return fault_of(router, named, *broken);
 }
 
 std::vector<RouterFault> faults_of(const RoutedService& routed, TraefikDefinitions& definitions) {
   NamesByProtocol own;
-  for (const TraefikObject& service : routed.labels.services)
-    own[service.protocol].push_back(text::shortened(service.name));
+  for (const TraefikObject& service : routed.labels.services) own[service.protocol].push_back(service.name);
   std::vector<RouterFault> faults;
   for (const TraefikObject& router : routed.labels.routers) {
     if (std::optional<RouterFault> fault = fault_of_service(router, own[router.protocol], definitions))

@@ -4,6 +4,12 @@
 namespace planner::systems::known {
 namespace {
 
+/// A cookie only lets nodes talk to each other. A file, a script or an option may also make them join.
+bool may_join_unseen(const ProgramSettings& in) {
+  return !in.command.empty() || has_word(in.files, {"conf", "config", ".sh", "/etc"}) ||
+         has_word(in.text, {"cluster", "autocluster", "discovery", "config"});
+}
+
 Found read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::string_view /*name*/) {
   const Words joins{"cluster_node_name", "join_cluster_host", "cluster_with", "cluster_nodes", "cluster_node"};
   const Setting* sign = in.find(joins);
@@ -14,6 +20,8 @@ Found read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::
   if (config.sign.empty() && has_word(in.text, {"join_cluster", "cluster_formation", "cluster_nodes", "setcookie"}))
     config.sign = "its settings for a cluster";
   if (config.sign.empty() && has_word(in.files, {"cookie", "erlangcookie"})) config.sign = "its Erlang cookie";
+  if (!config.sign.empty() && sign == nullptr && in.image.starts_with("rabbitmq") && !may_join_unseen(in))
+    config.doubt = "its nodes share a cookie, but no setting joins them, so they may be separate servers";
   const bool has_quorum_queues = number_in(after(in.image, ":3."), 8) >= 8;
   if (!has_quorum_queues) config.voting = has_word(in.text, {"pause_minority"}) ? Voting::majority : Voting::any_one;
   config.holds_data = has_quorum_queues;

@@ -1,4 +1,4 @@
-#include "planner/output/recipes/traefik_labels.hpp"
+#include "planner/output/recipes/fit_traefik_labels.hpp"
 
 #include <fmt/format.h>
 
