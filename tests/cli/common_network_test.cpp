@@ -33,6 +33,57 @@ TEST_CASE("an address on another network stops its user") {
                    "networks: {front: {}, back: {aliases: [rest]}}") == "stops");
 }
 
+TEST_CASE("a name with a number is not surely an address, and a key does not stand for another") {
+  CHECK(state_with("command: 'chown api:999 /srv', networks: [front]") == "works");
+  CHECK(state_with("environment: [RESTIC_HOST=api], networks: [front]") == "works");
+  const GivenStack given("");
+  given.folder.write("stack.yml", R"(services:
+  web: {image: 'shop/web:1', ports: ['80:80'], environment: [API_HOST=api], networks: [web_back]}
+  api: {image: 'shop/api:1', networks: [back]}
+networks: {back: {}, web_back: {}}
+)");
+  CHECK(GivenStack::application()["verdict"]["node"] == "stops");
+}
+
+/// The report on api, which has these networks and further labels, behind a Traefik on the network front.
+std::string behind_traefik(const std::string& networks, const std::string& labels = "") {
+  const GivenStack given("");
+  given.folder.write("stack.yml", fmt::format(R"(services:
+  traefik:
+    image: traefik:v3.7.11
+    command: [--providers.swarm, '--entrypoints.web.address=:80', '--entrypoints.side.address=:81']
+    networks: [front]
+    ports: ['80:80']
+    volumes: ['/var/run/docker.sock:/var/run/docker.sock']
+    deploy: {{mode: global, placement: {{constraints: [node.role == manager]}}}}
+  api:
+    image: shop/api:1
+    networks: [{}]
+    deploy:
+      replicas: 2
+      labels: ['traefik.http.routers.api.rule=Path(`/`)', traefik.http.services.api.loadbalancer.server.port=80, {}]
+networks: {{front: {{}}, back: {{}}}}
+)",
+                                              networks, labels));
+  return GivenStack::words({"report", "stack.yml"});
+}
+
+TEST_CASE("Traefik reaches a service only over a network that both are on") {
+  CHECK(has(behind_traefik("back"), "api CANNOT BE REACHED"));
+  CHECK(has(behind_traefik("front, back", "traefik.swarm.network=shop_back"), "api CANNOT BE REACHED"));
+  CHECK(has(behind_traefik("front, back"), "only if Traefik happens to choose a network on which it reaches api"));
+  for (const std::string& sound :
+       {behind_traefik("front"), behind_traefik("front, back", "traefik.swarm.network=shop_front")}) {
+    CHECK(has(sound, "THE APPLICATION SURVIVES"));
+    CHECK_FALSE(has(sound, "only if"));
+  }
+}
+
+TEST_CASE("a route on an entry point whose port is not published is a condition") {
+  CHECK(has(behind_traefik("front", "traefik.http.routers.api.entrypoints=side"), "needs the entry point side"));
+  CHECK_FALSE(has(behind_traefik("front", "traefik.http.routers.api.entrypoints=web"), "only if"));
+}
+
 TEST_CASE("a common network, or a name that is not an address, changes nothing") {
   CHECK(state_with("environment: [API_HOST=api], networks: [front, back]") == "works");
   CHECK(state_with("environment: [API_HOST=api], networks: [same]") == "works");

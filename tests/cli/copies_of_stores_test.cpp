@@ -33,6 +33,31 @@ TEST_CASE("a declaration holds if something may join the servers, and is listed 
   }
 }
 
+TEST_CASE("a cookie alone does not join the nodes of RabbitMQ") {
+  const std::string keys = "image: 'rabbitmq:4', environment: [RABBITMQ_ERLANG_COOKIE=x]";
+  const auto report_on = [](const std::string& services) {
+    const GivenStack given(services);
+    return report();
+  };
+  CHECK(has(report_on("  mq: {deploy: {replicas: 3, placement: {max_replicas_per_node: 1}}, " + keys + "}\n"),
+            "its nodes share a cookie, but no setting joins them"));
+  CHECK(has(report_on(members("s", kThree, keys + ", hostname: s#")), "somebody has joined its nodes by hand"));
+}
+
+TEST_CASE("a primary without a volume and without Sentinel may wipe its replica") {
+  const GivenStack given(
+      "  main: {image: 'redis:7'}\n"
+      "  copy: {image: 'redis:7', command: redis-server --replicaof main 6379}\n");
+  CHECK(has(GivenStack::words({"report", "stack.yml"}), "main, which may come back empty and then wipes its replicas"));
+}
+
+TEST_CASE("servers that copy each other are not replicas that may be missing") {
+  const GivenStack given(
+      "  one: {image: 'redis:7', command: redis-server --replicaof two 6379}\n"
+      "  two: {image: 'redis:7', command: redis-server --replicaof one 6379}\n");
+  CHECK_FALSE(has(GivenStack::words({"report", "stack.yml"}), "does not need"));
+}
+
 TEST_CASE("the other declarations are listed as assumed") {
   const GivenStack given(
       "  web: {image: shop/web:1, deploy: {labels: [swarmplan.uses=cache]}}\n"

@@ -121,5 +121,24 @@ TEST_CASE("a scale to 0 fails --against") {
   CHECK(has(outcome.out, "0 replicas"));
 }
 
+TEST_CASE("a required variable in a constraint is a condition, and its name stands in the label") {
+  const GivenStack given(
+      "  web: {image: shop/web:1, deploy: {placement: {constraints: ['node.labels.${STACK?not set}.web == true']}}}\n");
+  const std::string report = GivenStack::words({"report", "stack.yml"});
+  CHECK(has(report, "you set STACK in the shell that deploys"));
+  CHECK(has(report, "the label STACK.web=true"));
+}
+
+TEST_CASE("files that only some nodes may have are conditions") {
+  const GivenStack given(
+      "  web: {image: shop/web:1, ports: ['80:80'], volumes: ['data:/certs:ro']}\n"
+      "  db:\n    image: postgres:17\n    volumes: ['data1:/var/lib/postgresql/data', "
+      "'/srv/sql:/docker-entrypoint-initdb.d']\n"
+      "    deploy: {labels: [swarmplan.quorum=db], placement: {constraints: [node.labels.db == 1]}}\n");
+  const std::string conditions = GivenStack::application()["only_if"].dump();
+  CHECK(has(conditions, "every node has the files in the volume data"));
+  CHECK(has(conditions, "the node of each member has /srv/sql"));
+}
+
 }  // namespace
 }  // namespace cli::test::deployable_green_test

@@ -272,6 +272,43 @@ TEST_CASE("what is left over is a condition of the report until the mark is remo
   CHECK_FALSE(has(conditions(unmarked), "left over"));
 }
 
+TEST_CASE("a variable without which the old server did not start is required") {
+  const std::string required = "${PASSWORD:?set it to the password}";
+  CHECK(redis_password("image: redis, command: 'redis-server --requirepass ${PASSWORD}'") == required);
+  CHECK(redis_password("image: bitnami/redis, environment: {REDIS_PASSWORD: '${PASSWORD}'}") == required);
+  CHECK(redis_password("image: redis, command: [redis-server, --requirepass, '${PASSWORD}']") == "${PASSWORD}");
+  CHECK(fitted_keys("postgres", kPostgres).stack["x-settings"]["POSTGRES_PASSWORD"] == required);
+  CHECK(fitted_keys("postgres", "image: 'postgres:${TAG}'").stack["x-settings"]["POSTGRES_MAJOR"] ==
+        "${POSTGRES_MAJOR:?set it to your major version}");
+}
+
+TEST_CASE("the network of the node is left over, because Docker joins no other beside it") {
+  const Fitted recipe =
+      fitted_keys("postgres", kPostgres + "networks: [outside]", "networks: {outside: {external: true, name: host}}");
+  CHECK(has(recipe.mark(), "outside"));
+  CHECK_FALSE(has(recipe.stack["services"]["old"]["networks"].dump(), "outside"));
+  CHECK(has(recipe.said, "publish its port"));
+}
+
+TEST_CASE("init scripts that only another image runs are left over") {
+  const std::string mount = "volumes: ['/srv/roles.sql:/docker-entrypoint-initdb.d/first/roles.sql']";
+  CHECK(has(fitted_keys("postgres", "image: 'shop/postgres:17', " + mount).mark(), "roles.sql"));
+  CHECK(fitted_keys("postgres", kPostgres + mount).mark().empty());
+}
+
+TEST_CASE("the folder of Traefik's certificates is kept or left over if it may have other files") {
+  const std::string traefik =
+      "image: 'traefik:v3.7', volumes: ['/srv/proxy:/data'], command: [--entrypoints.web.address=:80, "
+      "--certificatesresolvers.le.acme.storage=/data/acme.json";
+  const auto is_mounted = [](const Fitted& recipe) {
+    return has(recipe.stack["services"]["old"].value("volumes", json()).dump(), "/srv/proxy");
+  };
+  CHECK_FALSE(is_mounted(fitted_keys("traefik", traefik + "]")));
+  CHECK(is_mounted(fitted_keys("traefik", traefik + "], environment: {DESEC_TOKEN_FILE: /data/token}")));
+  CHECK(has(fitted_keys("traefik", traefik + ", --providers.file.directory=/routes]").mark(), "/data"));
+  CHECK(has(fitted_keys("traefik", traefik + ", --providers.docker=false]").text, "exposedByDefault=false"));
+}
+
 TEST_CASE("only its owner can read a recipe that may hold a password") {
   const auto is_private = [](const std::string& recipe, const std::string& keys) {
     const TemporaryFolder folder;
@@ -290,6 +327,9 @@ TEST_CASE("only its owner can read a recipe that may hold a password") {
   CHECK(is_private("redis", "image: redis, command: --user default on >secret"));
   CHECK(is_private("traefik", "image: traefik, environment: {CF_DNS_API_TOKEN: secret}"));
   CHECK(is_private("traefik", "image: traefik, labels: {traefik.http.middlewares.a.basicauth.users: 'a:b'}"));
+  CHECK(is_private("traefik", "image: traefik, environment: {DESEC_KEY: '1'}"));
+  CHECK(
+      is_private("traefik", "image: traefik, labels: {traefik.http.middlewares.a.headers.customRequestHeaders.X: b}"));
   const TemporaryFolder folder;
   const auto usual = std::filesystem::status(folder.write("usual", "")).permissions();
   if ((usual & std::filesystem::perms::group_read) == std::filesystem::perms::none) return;  // by the umask

@@ -6,6 +6,8 @@
 // which at least two nodes must have.
 #include "planner/commands/pipeline/asked_labels.hpp"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -14,6 +16,7 @@
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
+#include "planner/base/text/wording.hpp"
 #include "planner/input/stackfile/kept_data.hpp"
 #include "planner/input/systems/known_systems.hpp"
 
@@ -85,8 +88,14 @@ std::vector<model::AskedLabels> find_asked_labels(const model::Cluster& cluster)
 }
 
 void take_labels_for_pins(model::Cluster& cluster) {
-  if (!cluster.as_written || !cluster.has_layout()) return;
-  for (model::AskedLabels& asked : cluster.as_written->labels) asked.pins = true;
+  if (!cluster.as_written) return;
+  for (model::AskedLabels& asked : cluster.as_written->labels) {
+    if (cluster.has_layout())
+      asked.pins = true;
+    else if (!asked.pins)
+      cluster.as_written->assumed.push_back(
+          fmt::format("At least {} nodes have {}.", asked.nodes, text::join(asked.labels, " and ")));
+  }
 }
 
 }  // namespace planner::pipeline

@@ -39,6 +39,7 @@ constexpr std::string_view kBitnamiOwners = " bitnami bitnamilegacy ";
 constexpr std::string_view kPostgresImages = " postgres postgis pgvector timescaledb ";
 constexpr std::string_view kPostgresSettings = " PGDATA -D data_directory --data-directory ";
 constexpr std::string_view kOldPostgresFolder = "/var/lib/postgresql/data", kPostgresHome = "/var/lib/postgresql";
+constexpr std::string_view kMongoConfigFolder = "/data/configdb";
 constexpr int kFirstWithVersionFolder = 18;
 
 constexpr auto kImageLayouts = std::to_array<ImageLayout>({
@@ -129,7 +130,9 @@ std::optional<std::string> chosen_folder(const model::Service& service, const st
   return std::nullopt;
 }
 
-std::vector<PossibleFolder> folders_in(const ImageLayout& layout, int major) {
+std::vector<PossibleFolder> folders_in(const ImageLayout& layout, int major, const std::vector<std::string>& words) {
+  if (layout.images == " mongo " && std::ranges::count(words, "--configsvr") > 0)
+    return {{std::string(kMongoConfigFolder), kMongoConfigFolder}};
   const PossibleFolder usual{std::string(layout.folder), layout.volume};
   if (layout.images != kPostgresImages || (major > 0 && major < kFirstWithVersionFolder)) return {usual};
   const PossibleFolder newer{fmt::format("{}/{}/docker", kPostgresHome, std::max(major, kFirstWithVersionFolder)),
@@ -217,7 +220,7 @@ DataFolder data_folder_of(const model::Service& service) {
     const std::optional<std::string> chosen = chosen_folder(service, words, *layout);
     const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
-    std::vector<PossibleFolder> folders = folders_in(*layout, chosen && !shown ? 0 : postgres_major(service));
+    std::vector<PossibleFolder> folders = folders_in(*layout, chosen && !shown ? 0 : postgres_major(service), words);
     for (PossibleFolder& folder : folders) {
       if (shown) folder.path = *chosen;
       if (is_covered(service, folder))

@@ -57,7 +57,7 @@ int limit_losses(const Copies& rule, const Stated& stated, const Tally& holders,
     tolerates = std::min(tolerates, spare(std::min(own.copies, most), own.needed > 0 ? own.needed : stated.needed));
   }
   if (shards && !holders.open) tolerates = std::min(tolerates, (holders.members() / fewest - 1) / 2);
-  quorum.assumption = assumption_on_copies(rule, stated, usual, fewest);
+  quorum.assumption += (quorum.assumption.empty() ? "" : ", and ") + assumption_on_copies(rule, stated, usual, fewest);
   quorum.copies = fewest;
   quorum.rests_on_it = stated.copies == 0 && !rule.by_default && fewest > 1;
   quorum.tolerates = std::max(0, tolerates);

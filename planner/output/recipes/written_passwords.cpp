@@ -11,15 +11,16 @@
 namespace planner::recipes {
 namespace {
 
-constexpr std::string_view kSecretWords[] = {"password", "secret",     "token",       "_key",
-                                             "apikey",   "auth.users", "hmacencoded", "customrequestheaders"};
+constexpr std::string_view kSecretWords[] = {
+    "secret", "token", "_key", "apikey", "auth.users", "hmacencoded", "customrequestheaders"};
 
 /// The default of a variable counts too, because it is written in the file.
 bool is_password_entry(std::string_view name, const std::string& value) {
   const std::string written = docker::evaluate(docker::parse_template(value).value_or(docker::Template()), {}).text;
   const std::string low = text::lower_case(name);
-  const bool is_secret =
-      std::ranges::any_of(kSecretWords, [&](auto word) { return low.find(word) != std::string::npos; });
+  const bool is_secret = low.ends_with("password") || std::ranges::any_of(kSecretWords, [&](auto word) {
+                           return low.find(word) != std::string::npos;
+                         });
   const bool mounts_with_password = name == "o" && written.find("pass") != std::string::npos;
   const bool is_path = low.ends_with("file") || low == "secrets";
   return (is_secret && !is_path && !written.empty()) || mounts_with_password || docker::holds_password(name, written);

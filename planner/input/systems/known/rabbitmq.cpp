@@ -20,8 +20,11 @@ Found read_rabbitmq(const ProgramSettings& in, std::string_view /*image*/, std::
   if (config.sign.empty() && has_word(in.text, {"join_cluster", "cluster_formation", "cluster_nodes", "setcookie"}))
     config.sign = "its settings for a cluster";
   if (config.sign.empty() && has_word(in.files, {"cookie", "erlangcookie"})) config.sign = "its Erlang cookie";
-  if (!config.sign.empty() && sign == nullptr && in.image.starts_with("rabbitmq") && !may_join_unseen(in))
-    config.doubt = "its nodes share a cookie, but no setting joins them, so they may be separate servers";
+  if (!config.sign.empty() && sign == nullptr && in.image.starts_with("rabbitmq") && !may_join_unseen(in)) {
+    if (in.files.empty())  // without a volume, a node forgets a cluster that it has joined by hand
+      config.doubt = "its nodes share a cookie, but no setting joins them, so they may be separate servers";
+    config.assumption = "somebody has joined its nodes by hand";
+  }
   const bool has_quorum_queues = number_in(after(in.image, ":3."), 8) >= 8;
   if (!has_quorum_queues) config.voting = has_word(in.text, {"pause_minority"}) ? Voting::majority : Voting::any_one;
   config.holds_data = has_quorum_queues;
