@@ -296,8 +296,8 @@ TEST_CASE("the fix for members that may share a node does not pin them to one zo
 }
 
 TEST_CASE("a member that is down is started or removed before another is added") {
-  std::string dump = R"({"ID": "s", "Spec": {"Name": "etcd", "TaskTemplate": {"ContainerSpec": {"Image": "etcd:3"}},
-                         "Mode": {"Replicated": {"Replicas": 3}}}})";
+  std::string dump = R"({"ID": "s", "Spec": {"Name": "etcd", "TaskTemplate": {"ContainerSpec": {"Image": "etcd:3",
+                         "Env": ["ETCD_DISCOVERY_SRV=example.net"]}}, "Mode": {"Replicated": {"Replicas": 3}}}})";
   int slot = 0;
   for (const std::string zone : {"a", "b", "c"}) {
     dump += dumped_node("m" + zone, zone, zone == "a" ? "leader" : "follower");

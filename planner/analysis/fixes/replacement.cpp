@@ -52,7 +52,10 @@ std::string weakness_of_proxy(const Judged& judged, const application::Part& par
   };
   const bool stops = !part.fatal.nodes.empty() && !part.hindered();
   if (has_rule("proxy-sees-one-node")) return "sees only the containers of its own node";
-  if (has_rule("docker-socket-unpinned") && std::ranges::any_of(judged.cluster.hazards, is_fixed))
+  const auto is_unpinned = [&](const model::Hazard& each) {
+    return each.rule == "docker-socket-unpinned" && each.service == part.id;
+  };
+  if (std::ranges::any_of(judged.cluster.hazards, is_unpinned) && std::ranges::any_of(judged.cluster.hazards, is_fixed))
     return "runs on one node, which may not be a manager";
   if (stops) return "stops with its node";
   if (judged.verdict.weakest == nullptr && application::interrupted_parts(judged.verdict).contains(&part))

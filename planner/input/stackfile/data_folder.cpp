@@ -202,12 +202,11 @@ int leading_number(std::string_view text) {
 
 }  // namespace
 
-int postgres_major(const model::Service& service) {
-  constexpr int kOldest = 9, kNewest = 40;  // any other number is the version of something else
-  const std::string tag = image_tag(service);
+int postgres_major(std::string_view tag) {
+  constexpr int kOldest = 8, kNewest = 30;  // any other number is the version of something else
   int major = leading_number(tag);
   for (std::size_t at = tag.find("pg"); at != std::string::npos; at = tag.find("pg", at + 1))
-    if (const int marked = leading_number(std::string_view(tag).substr(at + 2)); marked > 0) major = marked;
+    if (const int marked = leading_number(tag.substr(at + 2)); marked > 0) major = marked;
   return major >= kOldest && major <= kNewest ? major : 0;
 }
 
@@ -220,7 +219,8 @@ DataFolder data_folder_of(const model::Service& service) {
     const std::optional<std::string> chosen = chosen_folder(service, words, *layout);
     const bool shown = chosen && chosen->starts_with('/') && chosen->find_first_of("${") == std::string::npos;
     if (chosen && !shown) elsewhere = "the input does not show the folder that its settings choose";
-    std::vector<PossibleFolder> folders = folders_in(*layout, chosen && !shown ? 0 : postgres_major(service), words);
+    std::vector<PossibleFolder> folders =
+        folders_in(*layout, chosen && !shown ? 0 : postgres_major(image_tag(service)), words);
     for (PossibleFolder& folder : folders) {
       if (shown) folder.path = *chosen;
       if (is_covered(service, folder))

@@ -2,6 +2,7 @@
 // Says whether a mount covers the folder in which a database, a cache or a queue keeps its data.
 #include <cstdint>
 #include <string>
+#include <string_view>
 
 #include "planner/base/model/service.hpp"
 
@@ -23,6 +24,6 @@ struct DataFolder {
 DataFolder data_folder_of(const model::Service& service);
 
 /// 16 for the tags "16.4-alpine" and "2.17-pg16"; 0 if the tag does not say.
-int postgres_major(const model::Service& service);
+int postgres_major(std::string_view tag);
 
 }  // namespace planner::stackfile

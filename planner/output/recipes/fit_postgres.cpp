@@ -8,6 +8,7 @@
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/recipes/fitting.hpp"
 #include "planner/output/recipes/old_command.hpp"
 #include "planner/output/recipes/postgres_options.hpp"
@@ -86,13 +87,12 @@ void fit_credentials(Fitting& fitting) {
 
 /// 16 and 4 for "16.4-alpine", and 16 for "2.17-pg16". It is empty if the tag does not show a release of PostgreSQL.
 std::vector<int> postgres_release(const OldImage& image) {
-  constexpr int kFirstInImages = 8, kFarAhead = 30;
-  std::vector<int> release = read_tag(image.tag).release;
-  for (std::size_t at = image.tag.find("pg"); at != std::string::npos; at = image.tag.find("pg", at + 1))
-    if (const ImageTag marked = read_tag(image.tag.substr(at + 2)); !marked.release.empty() && image.tag[at + 2] != 'v')
-      release = marked.release;
-  if (!release.empty() && (release.front() < kFirstInImages || release.front() > kFarAhead)) release.clear();
-  return release;
+  const int major = stackfile::postgres_major(image.tag);
+  if (major == 0) return {};
+  const std::size_t mark = image.tag.rfind(fmt::format("pg{}", major));
+  const std::vector<int> release =
+      read_tag(std::string_view(image.tag).substr(mark == std::string::npos ? 0 : mark + 2)).release;
+  return release.size() > 1 ? std::vector{major, release[1]} : std::vector{major};
 }
 
 void note_minor_release(Fitting& fitting, const std::vector<int>& release) {
