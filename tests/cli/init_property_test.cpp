@@ -154,8 +154,8 @@ void check_outcomes(const std::string& recipe, const RandomService& service, con
   CHECK_FALSE(has(written.mark(), "secretq"));
   for (const auto& [sample, value] : service.settings) {
     const bool is_listed = !sample->listed.empty() && has(manual, "`" + sample->listed + "`");
-    const std::string keys(sample->keys);
-    CHECK_MESSAGE((has(deployed, value) || has(left, value) || is_listed), keys);
+    const std::string own_keys(sample->keys);
+    CHECK_MESSAGE((has(deployed, value) || has(left, value) || is_listed), own_keys);
     if (recipe == "redis" && has(sample->keys, "--requirepass"))
       CHECK(written.stack["x-settings"]["REDIS_PASSWORD"] != "");
   }
