@@ -84,6 +84,24 @@ TEST_CASE("a route on an entry point whose port is not published is a condition"
   CHECK_FALSE(has(behind_traefik("front", "traefik.http.routers.api.entrypoints=web"), "only if"));
 }
 
+TEST_CASE("a member that cannot start does not count among those that take the same port") {
+  const GivenStack given("");
+  std::string stack = "networks: {back: {}}\nservices:\n";
+  for (const char* name : {"a", "b", "c"})
+    stack += fmt::format(R"(  {}:
+    image: etcd:3.5
+    ports: [{{target: 2379, published: 2379, mode: host}}]
+    environment: ['ETCD_INITIAL_CLUSTER=a=http://a:2380,b=http://b:2380,c=http://c:2380']
+    networks: [{}]
+)",
+                         name,
+                         *name == 'a'   ? "back"
+                         : *name == 'b' ? "back, default"
+                                        : "default");
+  given.folder.write("stack.yml", stack);
+  CHECK(GivenStack::application()["verdict"]["node"] == "stops");
+}
+
 TEST_CASE("a common network, or a name that is not an address, changes nothing") {
   CHECK(state_with("environment: [API_HOST=api], networks: [front, back]") == "works");
   CHECK(state_with("environment: [API_HOST=api], networks: [same]") == "works");

@@ -218,7 +218,10 @@ void PartFinder::add_voting_services(const model::DataQuorum& quorum, Part& part
       if (port.empty() && is_apart(tasks.unseen_labels, labels) &&
           part.members.up + tasks.group.count <= std::ssize(application_.sets[tasks.eligible]))
         port = "label";
-      if ((votes || port == "label") && !port.empty() && !service.is_global() && tasks.group.branches.size() == 1) {
+      const bool runs =
+          tasks.group.count > 0 && !prevents_tasks(worst_hazard(hazards_of(service.declared_name())), tasks.seen);
+      if (runs && (votes || port == "label") && !port.empty() && !service.is_global() &&
+          tasks.group.branches.size() == 1) {
         const std::tuple alike(tasks.eligible, port, servers_of(places_.of(service)));
         if (const auto [found, fresh] = by_port.emplace(alike, part.members.groups.size()); !fresh) {
           Group& group = part.members.groups[found->second];

@@ -69,6 +69,11 @@ const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards) {
   return worst == hazards.end() || worst->kind == text::Bearing::Kind::condition ? nullptr : &*worst;
 }
 
+bool prevents_tasks(const model::Hazard* hazard, bool seen) {
+  return hazard != nullptr && hazard->harm != model::Harm::comeback && hazard->kind != text::Bearing::Kind::doubt &&
+         !seen;
+}
+
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part) {
   const bool comeback = hazard.harm == model::Harm::comeback;
   if (!part.basis.hazard && (!comeback || part.kind == Kind::service)) part.basis.hazard = hazard;
@@ -77,10 +82,10 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
     if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
       part.basis.conditions.push_back(
           {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
-  } else if (hazard.kind == text::Bearing::Kind::doubt || seen) {
-    part.doubts.always = {Cause::settings, hazard.why};
-  } else {
+  } else if (prevents_tasks(&hazard, seen)) {
     group.count = 0;
+  } else {
+    part.doubts.always = {Cause::settings, hazard.why};
   }
 }
 

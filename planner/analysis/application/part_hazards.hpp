@@ -17,6 +17,9 @@ HazardsByService hazards_by_service(const model::Cluster& cluster);
 /// The one that decides the state of a service; null if all are conditions.
 const model::Hazard* worst_hazard(const std::vector<model::Hazard>& hazards);
 
+/// True if no task of its service counts as working. `hazard` may be null, and `seen` says that the input shows tasks.
+bool prevents_tasks(const model::Hazard* hazard, bool seen);
+
 /// `group` has the tasks of the harmed service. `seen`: the input shows that they run, whatever the finding expects.
 void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& part);
 
