@@ -15,7 +15,8 @@ class Sentinel(Cluster):
 
     def service(self, i):
         return {"image": "bitnami/redis-sentinel:7.0",
-                "environment": {"REDIS_MASTER_HOST": self.PRIMARY, "REDIS_SENTINEL_QUORUM": str(self.quorum)}}
+                "environment": {"REDIS_MASTER_HOST": self.PRIMARY, "REDIS_SENTINEL_QUORUM": str(self.quorum),
+                                "REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS": "3000"}}
 
     def start(self):
         server = ["redis-server", "--save", "", "--protected-mode", "no", "--repl-diskless-sync-delay", "0", "--bind"]
@@ -34,7 +35,7 @@ sentinel resolve-hostnames yes
 sentinel announce-hostnames {by_name}
 sentinel announce-ip {self.names[i] if by_name == "yes" else self.hosts[i]}
 sentinel monitor m {variables["REDIS_MASTER_HOST"]} 6379 {variables["REDIS_SENTINEL_QUORUM"]}
-sentinel down-after-milliseconds m 3000
+sentinel down-after-milliseconds m {variables["REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS"]}
 sentinel failover-timeout m 5000
 """)
         self.run(i, ["redis-sentinel", file])
