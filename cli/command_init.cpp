@@ -136,6 +136,12 @@ void tell_next_steps(const planner::pipeline::OrderedRecipe& ordered, const std:
   tell(streams, "Read {} before you deploy: the recipe starts without data.\n", (folder / "README.md").string());
 }
 
+void tell_demands(const InitArguments& arguments, const planner::recipes::WrittenRecipe& written, Streams& streams) {
+  if (written.check_query.empty()) return;
+  tell(streams, "{}\n", std::string(planner::stackfile::find_recipe(arguments.recipe)->demands));
+  for (const std::string& line : written.check_query) tell(streams, "    {}\n", line);
+}
+
 ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   planner::text::Sources env_files;
   const ComposeFiles found = arguments.in.empty() ? compose_files_in("") : ComposeFiles();
@@ -150,6 +156,7 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
   if (arguments.path == "-") {
     print(streams, ordered.written.files.front().second, Look::source);
     for (const std::string& note : ordered.written.notes) tell(streams, "{}\n", note);
+    tell_demands(arguments, ordered.written, streams);
     return ExitCode::done;
   }
   const std::string folder =
@@ -157,6 +164,7 @@ ExitCode init_recipe(const InitArguments& arguments, Streams& streams) {
                              : arguments.path;
   write_changed_files(new_files_of(ordered.written, folder));
   tell_next_steps(ordered, folder, streams);
+  tell_demands(arguments, ordered.written, streams);
   return ExitCode::done;
 }
 

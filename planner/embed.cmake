@@ -34,7 +34,7 @@ endfunction()
 # embed_recipes(TARGET FOLDER): "embedded/recipe_files.hpp" has the files that `init --recipe` writes.
 function(embed_recipes target folder)
   set(folder ${CMAKE_SOURCE_DIR}/${folder})
-  file(GLOB files CONFIGURE_DEPENDS ${folder}/*/*.yml ${folder}/*/*.md)
+  file(GLOB files CONFIGURE_DEPENDS ${folder}/*/*.yml ${folder}/*/*.md ${folder}/*/*.sh)
   set(script ${CMAKE_CURRENT_FUNCTION_LIST_DIR}/embed_recipes.cmake)
   set(header ${CMAKE_BINARY_DIR}/generated/embedded/recipe_files.hpp)
   add_custom_command(OUTPUT ${header} DEPENDS ${files} ${script} COMMENT "Embedding the recipes"

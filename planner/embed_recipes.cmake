@@ -1,7 +1,7 @@
 # Writes the files in the subfolders of FOLDER, byte for byte, into the header OUTPUT. The build runs it.
 cmake_minimum_required(VERSION 3.25)
 
-file(GLOB files RELATIVE ${FOLDER} ${FOLDER}/*/*.yml ${FOLDER}/*/*.md)
+file(GLOB files RELATIVE ${FOLDER} ${FOLDER}/*/*.yml ${FOLDER}/*/*.md ${FOLDER}/*/*.sh)
 set(rows "")
 foreach(file ${files})
   get_filename_component(recipe ${file} DIRECTORY)

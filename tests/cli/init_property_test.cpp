@@ -35,6 +35,11 @@ const std::vector<Sample> kSamples{
     {"{'volumes': ['@:/data']}", "/data", "redis"},
     {"{'volumes': ['@:/var/lib/postgresql/data']}", "/var/lib/postgresql/data", "postgres"},
     {"{'command': ['--certificatesresolvers.le.acme.storage=/@']}", "--*.acme.storage", "traefik"},
+    {"{'volumes': ['@:/var/lib/mysql']}", "/var/lib/mysql", "mariadb"},
+    {"{'environment': {'MARIADB_AUTO_UPGRADE': '@'}}", "MARIADB_AUTO_UPGRADE", "mariadb"},
+    {"{'environment': {'MYSQL_DATABASE': '@'}}"},
+    {"{'environment': {'MARIADB_ROOT_PASSWORD_FILE': '/run/secrets/@'}}"},
+    {"{'command': ['--sql-mode', '@']}"},
     {"{'image': 'shop/@:1'}"},
     {"{'build': '@'}"},
     {"{'user': '@'}"},
@@ -165,7 +170,7 @@ void check_outcomes(const std::string& recipe, const RandomService& service, con
 
 TEST_CASE("each setting of a service is taken over, is on the list of the manual, or is left over") {
   const std::string manual = read_file(repository("docs/recipes.md"));
-  for (const std::string recipe : {"postgres", "redis", "traefik"}) {
+  for (const std::string recipe : {"postgres", "redis", "traefik", "mariadb"}) {
     std::mt19937 random(1);
     for (int i = 0; i < planner::test::cases(100); ++i) check_outcomes(recipe, random_service(recipe, random), manual);
   }

@@ -70,7 +70,7 @@ TEST_CASE("init keeps the managers active if a service runs only on them") {
 }
 
 TEST_CASE("a recipe with members says that they need node labels, and the command that it names prints them") {
-  for (const std::string recipe : {"postgres", "redis", "traefik"}) {
+  for (const std::string recipe : {"postgres", "redis", "traefik", "mariadb"}) {
     CAPTURE(recipe);
     const TemporaryFolder folder;
     const WorkingFolder here(folder.path);
@@ -137,8 +137,9 @@ TEST_CASE("each recipe is written as the example has it, lints clean, and surviv
     const WorkingFolder here(folder.path);
     REQUIRE(run({"init", "--recipe", recipe}).code == 0);
     for (const auto& file : std::filesystem::directory_iterator(repository("examples/recipes/" + recipe)))
-      CHECK(read_file(folder.file("recipes/" + recipe + "/" + file.path().filename().string())) ==
-            read_file(file.path().string()));
+      if (recipe != "mariadb" || file.path().extension() == ".md")  // init_mariadb_test compares its other files
+        CHECK(read_file(folder.file("recipes/" + recipe + "/" + file.path().filename().string())) ==
+              read_file(file.path().string()));
     const std::string stack = "recipes/" + recipe + "/stack.yml";
     const Outcome linted = run({"lint", stack, "--fail-on", "info"});
     CHECK_MESSAGE(linted.code == 0, linted.out);

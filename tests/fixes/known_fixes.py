@@ -82,6 +82,22 @@ class Fixes(InOwnFolder):
                  "Restore a backup"]
         self.assertEqual(sorted(steps, key=said.index), steps)
 
+    def test_mariadb_gets_its_recipe_and_the_query_before_anything_stops(self):
+        store("mariadb:11.4", "/var/lib/mysql", environment={"MYSQL_ROOT_PASSWORD": "x"})
+        output = fix("stack.yml")
+        self.assertEqual(deployed_files(output), ["stack.yml", "recipes/mariadb/stack.yml"])
+        self.assertTrue(is_green(application_of(*deployed_files(output))))
+        steps = ["Galera needs InnoDB", "SELECT table_name", "Move existing data in", "service rm", "Restore a backup"]
+        self.assertEqual(sorted(steps, key=one_line(output).index), steps)
+
+    def test_mysql_is_only_offered_the_recipe_for_mariadb(self):
+        store("mysql:8.4", "/var/lib/mysql", environment={"MYSQL_ROOT_PASSWORD": "x"})
+        details = one_line(swarmplan("report", "stack.yml", "--details").stdout)
+        for words in ["init --recipe mariadb --replace db", "MariaDB in place of MySQL", "As one pinned task"]:
+            self.assertIn(words, details)
+        self.assertIn("it runs MariaDB, which is another product", one_line(fix("stack.yml")))
+        self.assertFalse(os.path.exists("recipes"))
+
     def test_recipes_stop_before_the_network_is_full(self):
         services = {f"db{number}": {"image": "postgres:16", "environment": {"POSTGRES_PASSWORD": "x"},
                                     "volumes": [f"/srv/db{number}:/var/lib/postgresql/data"]} for number in range(8)}

@@ -31,4 +31,6 @@ for file in sorted(RECIPES.glob("*/stack.yml")):
         assert not re.search(r"\$", script.replace("$$", "")), f"{file}: Docker would replace a single dollar sign"
         subprocess.run(["shellcheck", "--shell", shell, "-"], input=script.replace("$$", "$"), text=True, check=True)
         checked += 1
+for file in RECIPES.glob("*/*.sh"):
+    subprocess.run(["shellcheck", file], check=True)
 assert checked >= 3, checked

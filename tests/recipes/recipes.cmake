@@ -6,12 +6,17 @@ add_oracle_test(NAME recipe_images ENGINE COST 3000
   COMMAND ${RECIPES}/save_all ${RECIPE_IMAGES} ${CMAKE_SOURCE_DIR}/build/traefik)
 set_tests_properties(recipe_images PROPERTIES FIXTURES_SETUP recipe_images)
 set_property(TEST recipe_images APPEND PROPERTY DEPENDS saved_images)  # both may install Traefik
+add_oracle_test(NAME mariadb_images ENGINE SLOW recipes COMMAND ${RECIPES}/save_mariadb ${RECIPE_IMAGES})
+set_tests_properties(mariadb_images PROPERTIES FIXTURES_SETUP mariadb_images)
 
 # add_recipe_test(NAME WORD…): the command on the system's engine, and with the folder of the newer one.
 function(add_recipe_test name)
   add_oracle_test(NAME ${name} ENGINE SLOW recipes COMMAND ${ARGN})
   add_oracle_test(NAME ${name}_on_newer_engines NEWER SLOW newer-recipes COMMAND ${ARGN} ${NEWER_ENGINE})
   set_property(TEST ${name} ${name}_on_newer_engines APPEND PROPERTY FIXTURES_REQUIRED recipe_images)
+  if(name MATCHES mariadb)
+    set_property(TEST ${name} ${name}_on_newer_engines APPEND PROPERTY FIXTURES_REQUIRED mariadb_images)
+  endif()
   set_tests_properties(${name} ${name}_on_newer_engines PROPERTIES RUN_SERIAL ON)
 endfunction()
 
@@ -23,12 +28,14 @@ foreach(line ${RECIPE_CASES})
   add_recipe_test(${name} ${CMAKE_SOURCE_DIR}/tests/${program} ${words} $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
 endforeach()
 
+add_oracle_test(NAME recipe_mariadb_founding COMMAND ${PYTHON} ${RECIPES}/mariadb/founding.py)
+
 # `./dev test recipes ARCHIVE` runs the same cases with the images of an archive.
 add_oracle_test(NAME given_images_refused COMMAND ${RECIPES}/given_images_refused at_once)
 add_oracle_test(NAME given_images_refused_after_loading ENGINE COMMAND ${RECIPES}/given_images_refused after_loading)
 add_oracle_test(NAME given_images_run ENGINE SLOW recipes
   COMMAND ${RECIPES}/given_images_run $<TARGET_FILE:swarmplan> ${RECIPE_IMAGES})
-set_tests_properties(given_images_run PROPERTIES FIXTURES_REQUIRED recipe_images RUN_SERIAL ON)
+set_tests_properties(given_images_run PROPERTIES FIXTURES_REQUIRED "recipe_images;mariadb_images" RUN_SERIAL ON)
 
 # add_redis_order(CASE [SLOW PART]): members that fail and return in a given order, without an engine. Valkey runs the same
 # case among the slow tests.

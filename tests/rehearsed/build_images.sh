@@ -6,6 +6,8 @@
 . "$(dirname "${BASH_SOURCE[0]}")/../swarm/engines.sh"
 # shellcheck source=tests/swarm/stand_in_images.sh
 . "$(dirname "${BASH_SOURCE[0]}")/../swarm/stand_in_images.sh"
+# shellcheck source=tests/swarm/debian_archive.sh
+. "$(dirname "${BASH_SOURCE[0]}")/../swarm/debian_archive.sh"
 postgres=$(find /usr/lib/postgresql -maxdepth 2 -name bin 2>/dev/null | sort -V | tail -n 1)
 export PATH=${postgres:-/nowhere}:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
 unset DOCKER_HOST DOCKER_CONTEXT DOCKER_TLS_VERIFY
@@ -32,6 +34,26 @@ begin() {
   printf '%s\n' 'root:x:0:0::/:/bin/sh' 'postgres:x:70:70::/tmp:/bin/sh' >"images/$1/etc/passwd"
   printf '%s\n' 'root:x:0:' 'postgres:x:70:' >"images/$1/etc/group"
   with_libraries "images/$1" "${@:2}"
+}
+
+# with_debian SUITE PACKAGES "$0" "$@": installs a small Debian, and starts the script again, where this returns. Call it
+# before engines_enter, because those namespaces reach no name server. PACKAGES has commas.
+with_debian() {
+  [[ ! -v DEBIAN_ROOT ]] || return 0
+  stand_ins_or_skip mmdebstrap
+  DEBIAN_ROOT=$(mktemp -d)
+  export DEBIAN_ROOT
+  trap 'rm -rf --one-file-system "$DEBIAN_ROOT"' EXIT
+  debian_in "$DEBIAN_ROOT" "$1" "$2"
+  chmod 755 "$DEBIAN_ROOT"
+  "${@:3}"
+  exit
+}
+
+# begin_with_debian NAME: makes that Debian the folder images/NAME.
+begin_with_debian() {
+  mkdir -p images
+  ln -s "$DEBIAN_ROOT" "images/$1"
 }
 
 # finish NAME TAG INSTRUCTION...: makes the folder an image, with these lines of a Dockerfile.

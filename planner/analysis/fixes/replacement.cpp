@@ -100,19 +100,23 @@ Replacement replacement_of_store(const model::Cluster& cluster, const ClusterInd
   const stackfile::TestedRecipe* recipe = usable_recipe(cluster, own);
   Replacement replacement{.service = service, .engine = engine_of(product), .recipe = recipe};
   replacement.one_of_several = index.services_for(recipe) > 1;
+  replacement.changes_product = recipe != nullptr && stackfile::changes_product(*recipe, own);
   const std::string otherwise =
-      recipe == nullptr
+      recipe == nullptr || replacement.changes_product
           ? fmt::format("replicate it{} on three nodes", stackfile::own_replication(product))
           : fmt::format("replace it with a tested {} for three nodes", stackfile::product_of(*recipe, own));
   replacement.words = fmt::format("use a managed {}, or {}", database ? "database" : "service", otherwise);
+  if (recipe != nullptr && replacement.changes_product)
+    replacement.words +=
+        fmt::format(", or change to a tested {} cluster if your application supports that product", recipe->product);
   if (const std::string why = stackfile::why_no_recipe(own); !why.empty()) replacement.words += ", because " + why;
   return replacement;
 }
 
 std::string cluster_words(const model::Cluster& cluster, const Replacement& replacement) {
   const model::Service& service = cluster.services[replacement.service];
-  const std::string_view product = replacement.recipe != nullptr ? stackfile::product_of(*replacement.recipe, service)
-                                                                 : stackfile::database_served(service);
+  const std::string_view product = replacement.has_own_recipe() ? stackfile::product_of(*replacement.recipe, service)
+                                                                : stackfile::database_served(service);
   return product.empty() ? "a cluster on three nodes" : fmt::format("a {} cluster", product);
 }
 

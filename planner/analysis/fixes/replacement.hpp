@@ -19,6 +19,9 @@ struct Replacement {
   std::string_view engine = {};  // of [database], for a managed one; empty: it is not a known database
   const stackfile::TestedRecipe* recipe = nullptr;  // null: none runs its program
   bool one_of_several = false;                      // that recipe fits other services too
+  bool changes_product = false;  // the recipe is only offered, beside all that a store without one can do
+
+  bool has_own_recipe() const { return recipe != nullptr && !changes_product; }
 };
 
 struct RecipeCommand {

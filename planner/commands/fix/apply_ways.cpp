@@ -108,7 +108,7 @@ void Batch::add_recipe_to(const edits::RecipeUse& recipe, report::FixRecord& rec
                 : " on every manager"});
   record.recipes.push_back({service.name, recipe.replacement.recipe, folder,
                             written.files.front().second.find(".acme.storage") != std::string::npos,
-                            written.before_deploy});
+                            written.before_deploy, written.check_query});
 }
 
 void Batch::add_to(report::FixRecord& record) const {

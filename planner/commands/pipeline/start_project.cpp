@@ -71,7 +71,8 @@ UserFiles read_user_files(const RecipeOrder& order) {
 std::vector<std::string> services_fitting(const stackfile::TestedRecipe& recipe, const stackfile::StackFile& stack) {
   std::vector<std::string> names;
   for (const model::Service& service : stack.services)
-    if (stackfile::recipe_for(service) == &recipe) names.push_back(service.name);
+    if (stackfile::recipe_for(service) == &recipe && !stackfile::changes_product(recipe, service))
+      names.push_back(service.name);
   std::ranges::sort(names);
   return names;
 }
@@ -121,11 +122,21 @@ std::string why_not_meant(const std::string& name, const stackfile::TestedRecipe
     return "";
   }
   const stackfile::TestedRecipe* fitting = stackfile::recipe_for(*named);
-  const std::string_view product =
-      fitting != nullptr ? stackfile::product_of(*fitting, *named) : stackfile::database_in_image(*named);
-  if (product.empty() || product == stackfile::product_of(recipe, *named)) return "";
+  std::string_view product = stackfile::database_in_image(*named);
+  if (fitting != nullptr && !stackfile::changes_product(*fitting, *named))
+    product = stackfile::product_of(*fitting, *named);
+  if (fitting == &recipe || product.empty() || product == stackfile::product_of(recipe, *named)) return "";
   return fmt::format("--replace: {} runs {}, and the recipe runs {}; give the recipe another name", name, product,
                      recipe.product);
+}
+
+/// Empty unless the recipe could replace a service of another product, which the user has to ask for by its name.
+std::string offer_of_other_product(const stackfile::TestedRecipe& recipe, const stackfile::StackFile& stack) {
+  for (const model::Service& service : stack.services)
+    if (stackfile::recipe_for(service) == &recipe)
+      return fmt::format("{0} runs {1}, and the recipe runs {2}; to change the product, add --replace {0}",
+                         text::shortened(service.name), stackfile::database_in_image(service), recipe.product);
+  return "";
 }
 
 OrderedRecipe follow_order(const RecipeOrder& order, const UserFiles& files) {
@@ -139,7 +150,8 @@ OrderedRecipe follow_order(const RecipeOrder& order, const UserFiles& files) {
   ordered.service = order.service;
   if (ordered.service.empty()) ordered.service = fitting.empty() ? std::string(recipe.service) : fitting.front();
   if (files.with_service.contains(ordered.service)) ordered.found_in = files.with_service.at(ordered.service);
-  ordered.refusal = why_not_replaceable(order, recipe, fitting, ordered);
+  if (order.service.empty() && fitting.empty()) ordered.refusal = offer_of_other_product(recipe, stack);
+  if (ordered.refusal.empty()) ordered.refusal = why_not_replaceable(order, recipe, fitting, ordered);
   if (ordered.refusal.empty() && !order.service.empty()) ordered.refusal = why_not_meant(order.service, recipe, stack);
   if (!ordered.refusal.empty()) return ordered;
 

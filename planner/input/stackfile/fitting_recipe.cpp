@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "planner/input/stackfile/database_product.hpp"
 #include "planner/input/stackfile/database_server.hpp"
 #include "planner/input/stackfile/plain_image.hpp"
 
@@ -14,6 +15,9 @@ constexpr TestedRecipe kTestedRecipes[] = {
      R"(OPERATIONS.md, "Restore a backup")"},
     {"redis", "Redis", "redis", R"(README.md, "Move your data in")"},
     {"traefik", "Traefik", "traefik"},
+    {"mariadb", "MariaDB", "db", R"(OPERATIONS.md, "Move existing data in")", R"(OPERATIONS.md, "Restore a backup")",
+     "Galera needs InnoDB and a primary key for every table, and its scheduled events do not fail over. In an existing "
+     "database, this query lists what to change first:"},
 };
 
 /// The last part of the image's name, and the product.
@@ -58,11 +62,17 @@ const TestedRecipe* find_recipe(std::string_view name) {
 
 const TestedRecipe* recipe_for(const model::Service& service) {
   const std::string image = image_word(service);
-  if (database_served(service) == "PostgreSQL") return find_recipe("postgres");
+  const std::string_view database = database_served(service);
+  if (database == "PostgreSQL") return find_recipe("postgres");
+  if (database == "MariaDB" || database == "MySQL") return find_recipe("mariadb");
   const bool is_redis = image == "redis" || image == "valkey";
   if (is_redis && !runs_redis_client(service) && !follows_another_redis(service)) return find_recipe("redis");
   if (image == "traefik" && !is_traefik_1(service)) return find_recipe("traefik");
   return nullptr;
+}
+
+bool changes_product(const TestedRecipe& recipe, const model::Service& service) {
+  return recipe.name == "mariadb" && database_in_image(service) == "MySQL";
 }
 
 std::string_view product_of(const TestedRecipe& recipe, const model::Service& service) {

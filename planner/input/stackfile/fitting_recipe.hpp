@@ -14,6 +14,7 @@ struct TestedRecipe {
   std::string_view service;             // the name of the service that its clients use, unless it replaces one
   std::string_view data_steps = {};     // the page and the heading on moving old data in; empty for a proxy
   std::string_view restore_steps = {};  // the same for what follows the deploy; may be empty
+  std::string_view demands = {};  // sentences on what it needs of an application, which lead to a query; may be empty
 };
 
 std::span<const TestedRecipe> tested_recipes();
@@ -21,8 +22,16 @@ std::span<const TestedRecipe> tested_recipes();
 /// Returns null for an unknown name.
 const TestedRecipe* find_recipe(std::string_view name);
 
-/// Returns null if no recipe runs the program of the service.
+/// Returns null if no recipe can serve the clients of the service.
 const TestedRecipe* recipe_for(const model::Service& service);
+
+/// True for MariaDB in place of MySQL. Only the owner may choose that.
+bool changes_product(const TestedRecipe& recipe, const model::Service& service);
+
+inline constexpr std::string_view kFromMySqlToMariaDb =
+    "The recipe runs MariaDB in place of MySQL, so check that your application supports MariaDB. The data moves only "
+    "as "
+    "a dump. MariaDB stores JSON as text, and lacks the operators -> and ->> and indexes on expressions.";
 
 inline constexpr std::string_view kValkey = "Valkey";
 

@@ -239,6 +239,10 @@ Way recipe_way(const WrittenInput& input, const fixes::Replacement& replacement)
       way.checks.push_back(
           {"The recipe for ", service.name,
            fmt::format(" lacks the constraint {}. If that still matters, label nodes that meet it.", *constraint)});
+  if (replacement.changes_product)
+    way.obstacle =
+        fmt::format("it runs {}, which is another product. With --details, the report says what that change means",
+                    replacement.recipe->product);
   if (origin.file == 0) way.obstacle = "a recipe takes its settings only from a stack file";
   if (const std::vector<std::string>& standbys = cluster.roles[replacement.service].replicas; !standbys.empty())
     way.obstacle = fmt::format("{} would have nothing to copy", text::enumerate(standbys));

@@ -6,7 +6,6 @@
 
 #include "planner/base/catalogue/volume_storage.hpp"
 #include "planner/base/docker/variables.hpp"
-#include "planner/base/text/word_list.hpp"
 #include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/input/stackfile/data_folder.hpp"
 #include "planner/output/recipes/fitting.hpp"
@@ -36,9 +35,15 @@ constexpr std::array<Credential, 3> kCredentials{{
 /// The least limit also has room for the 128 MiB of shared buffers that PostgreSQL has by default.
 constexpr Companion kPatroni{.name = "Patroni", .takes_mib = 55, .least_limit_mib = 256};
 
-/// Stacks share these with the clients. Source: github.com/docker-library/postgres, docker-entrypoint.sh.
-constexpr std::string_view kUnreadByPostgres =
-    " POSTGRES_HOST POSTGRES_HOSTNAME POSTGRES_SERVER POSTGRES_PORT DATABASE_URL DB_HOST DB_PORT ";
+/// Source: github.com/docker-library/postgres, docker-entrypoint.sh.
+constexpr MemberVariables kPatroniVariables{
+    .known = " TZ PGTZ PGUSER PGPASSWORD PGDATABASE ",
+    .unread = " POSTGRES_HOST POSTGRES_HOSTNAME POSTGRES_SERVER POSTGRES_PORT DATABASE_URL DB_HOST DB_PORT ",
+    .reserved =
+        " POSTGRES_HOST_AUTH_METHOD POSTGRES_MAJOR POSTGRES_USER_FILE POSTGRES_PASSWORD_FILE POSTGRES_DB_FILE "
+        "PGDATA PGPORT PGHOST PGHOSTADDR PGSERVICE LANG HOME PATH RES_OPTIONS MEMBER_PASSWORD ",
+    .reserved_starts = "POSTGRES_INITDB_ PATRONI AFTER_ LC_ LD_",
+};
 
 FilePlaces places_of_members(const Fitting& fitting) {
   return {{"x-member"}, fitting.members(), "/var/lib/postgresql"};
@@ -152,49 +157,6 @@ void fit_parameters(Fitting& fitting, const std::vector<std::string>& words) {
   fit_proxy(fitting, 5432, std::move(port));
 }
 
-/// The official image and the recipe run no file in a folder below the one for scripts. Another image may do that.
-bool is_init_script(const OldSetting& file, const OldImage& image) {
-  constexpr std::string_view kFolder = "/docker-entrypoint-initdb.d";
-  const std::string target = file.target();
-  const bool is_below = target.find('/', kFolder.size() + 1) < target.size() - 1;
-  return catalogue::lies_under(target, kFolder) && (image.is_official() || !is_below);
-}
-
-/// Returns whether there are any. They get all secrets, because nothing shows which ones they read.
-bool fit_init_scripts(Fitting& fitting) {
-  const auto is_script = [&](const OldSetting& each) { return is_init_script(each, fitting.image); };
-  if (std::ranges::none_of(fitting.old.remaining(), is_script)) return false;
-  move_files(fitting, places_of_members(fitting),
-             [&](const OldSetting& each) { return is_script(each) || each.kind == Kind::secret; });
-  fitting.warn(
-      "Your scripts in /docker-entrypoint-initdb.d run once, when the cluster is created. The image has psql, but it "
-      "lacks createdb and createuser.");
-  return true;
-}
-
-/// The members ignore these variables, or have their own.
-bool is_reserved_by_members(std::string_view name) {
-  for (const std::string_view start : {"POSTGRES_INITDB_", "PATRONI", "AFTER_", "LC_", "LD_"})
-    if (name.starts_with(start)) return true;
-  return text::is_listed(name,
-                         " POSTGRES_HOST_AUTH_METHOD POSTGRES_MAJOR POSTGRES_USER_FILE POSTGRES_PASSWORD_FILE "
-                         "POSTGRES_DB_FILE PGDATA PGPORT PGHOST PGHOSTADDR PGSERVICE LANG HOME PATH RES_OPTIONS "
-                         "MEMBER_PASSWORD ");
-}
-
-/// Init scripts may read any variable. So may another image, and the members do not follow it in that.
-void fit_other_variables(Fitting& fitting, bool has_scripts) {
-  if (!has_scripts) take_unread_variables(fitting, kUnreadByPostgres);
-  for (OldSetting& variable : fitting.old.take_all(Kind::variable)) {
-    const bool is_known = text::is_listed(variable.name, " TZ PGTZ PGUSER PGPASSWORD PGDATABASE ");
-    const bool is_in_file = !variable.env_file.empty();
-    const bool is_passed_on = !is_reserved_by_members(variable.name) && (is_known || has_scripts || is_in_file) &&
-                              !docker::holds_variable(variable.name);
-    if (is_passed_on && !is_in_file) fitting.lines.set({"x-settings"}, variable.name, variable.value);
-    if (!is_passed_on || !(is_known || fitting.image.is_official())) fitting.old.leave(std::move(variable));
-  }
-}
-
 /// The members have volumes of their own for the folder that PGDATA names.
 void take_data_mount(Fitting& fitting) {
   const OldSetting* folder = fitting.old.find(Kind::variable, "PGDATA");
@@ -213,7 +175,12 @@ void fit_postgres(Fitting& fitting) {
   take_data_mount(fitting);
   pass_on_env_files(fitting, {"x-member"});
   fit_credentials(fitting);
-  fit_other_variables(fitting, fit_init_scripts(fitting));
+  const bool has_scripts = move_init_scripts(fitting, places_of_members(fitting));
+  if (has_scripts)
+    fitting.warn(
+        "Your scripts in /docker-entrypoint-initdb.d run once, when the cluster is created. The image has psql, but it "
+        "lacks createdb and createuser.");
+  fit_other_variables(fitting, kPatroniVariables, has_scripts);
   move_files(fitting, places_of_members(fitting), is_time_zone_file);
   move_keys(fitting, {"logging", "ulimits", "sysctls"}, {"x-member"});
   fit_resources(fitting, kPatroni);

@@ -37,6 +37,7 @@ struct Fitting {
 };
 
 /// What only one recipe has, each in a file of its own.
+void fit_mariadb(Fitting& fitting);
 void fit_postgres(Fitting& fitting);
 void fit_redis(Fitting& fitting);
 void fit_traefik(Fitting& fitting);
@@ -94,6 +95,21 @@ void move_files(Fitting& fitting, const FilePlaces& places, const std::function<
 
 /// Moves the mount, secret or config that has this file. Returns false if the recipe cannot have the file.
 bool keep_file(Fitting& fitting, const FilePlaces& places, std::string path);
+
+/// Returns whether there are any. They get all secrets, because nothing shows which ones they read.
+bool move_init_scripts(Fitting& fitting, const FilePlaces& places);
+
+/// The variables of a database, apart from its credentials. The first three lists have a space on both sides of each
+/// name.
+struct MemberVariables {
+  std::string_view known;            // the members read them as any image did
+  std::string_view unread;           // stacks share them with the clients, and the official image does not read them
+  std::string_view reserved;         // the members ignore them, or have their own
+  std::string_view reserved_starts;  // the same by the start of the name
+};
+
+/// Init scripts may read any variable. So may another image, and the members do not follow it in that.
+void fit_other_variables(Fitting& fitting, const MemberVariables& variables, bool has_scripts);
 
 bool is_time_zone_file(const OldSetting& file);
 

@@ -32,6 +32,16 @@ constexpr Unimportant kUnimportant[] = {
     {"", Kind::key, "deploy.mode deploy.replicas deploy.restart_policy deploy.update_config deploy.rollback_config"},
     {"", Kind::label, "swarmplan.data"},
 
+    {"mariadb", Kind::mount, "/var/lib/mysql /bitnami /bitnami/mariadb /bitnami/mariadb/data"},
+    {"mariadb", Kind::variable, "MARIADB_AUTO_UPGRADE MARIADB_DISABLE_UPGRADE_BACKUP MARIADB_MYSQL_LOCALHOST_*"},
+    {"mariadb", Kind::variable, "MARIADB_HEALTHCHECK_GRANTS MYSQL_HOST MARIADB_HOST MYSQL_PWD"},
+    {"mariadb", Kind::key, "user", "mysql|mysql:mysql|root"},
+    {"mariadb", Kind::option, "--binlog-format", "ROW|row"},
+    {"mariadb", Kind::option, "--bind-address", "0.0.0.0|*"},
+    {"mariadb", Kind::option, "--default-storage-engine", "InnoDB|innodb|INNODB"},
+    {"mariadb", Kind::option, "--innodb-flush-log-at-trx-commit --sync-binlog", "1"},
+    {"mariadb", Kind::option, "--default-authentication-plugin --mysql-native-password", "mysql_native_password|ON"},
+
     {"postgres", Kind::mount, "/var/lib/postgresql /var/lib/postgresql/data /var/lib/postgresql/*/docker"},
     {"postgres", Kind::mount, "/bitnami/postgresql /dev/shm"},
     {"postgres", Kind::variable, "PGDATA PGHOST PGHOSTADDR PGSERVICE"},

@@ -72,6 +72,11 @@ std::optional<Words> fill_in_variables(Words& words, const OldService& old, cons
   return names;
 }
 
+bool is_read_by_recipes(std::string_view variable) {
+  return text::is_listed(variable.substr(0, variable.find('_')), " POSTGRES MARIADB MYSQL ") ||
+         variable == "REDIS_PASSWORD";
+}
+
 /// Removes the words that start the server. Returns false if the others are not its arguments.
 bool remove_program(Words& words, const ServerProgram& program) {
   const auto starts_next = [](std::string_view word) {
@@ -99,8 +104,7 @@ std::optional<ServerArguments> take_arguments(OldService& old, const ServerProgr
   if (!words || !used || !remove_program(*words, program)) return std::nullopt;
   for (const std::string& name : *used) old.note_copy_of(*old.find(OldSetting::Kind::variable, name));
   for (const std::string& name : *used)
-    if (!name.starts_with("POSTGRES_") && name != "REDIS_PASSWORD")  // the recipes read these themselves
-      old.take(OldSetting::Kind::variable, name);
+    if (!is_read_by_recipes(name)) old.take(OldSetting::Kind::variable, name);
   old.take(OldSetting::Kind::key, "entrypoint");
   old.take(OldSetting::Kind::key, "command");
   return ServerArguments{std::move(*words), by_shell};

@@ -23,8 +23,8 @@ constexpr std::string_view kPgvectorImages = " pgvector/pgvector docker.io/pgvec
 
 OldImage::Maker maker_of(const std::string& name, const stackfile::TestedRecipe& recipe) {
   const std::string folder = name.substr(0, name.rfind('/') + 1), last = name.substr(folder.size());
-  if (last == recipe.name && (folder.empty() || text::is_listed(folder, kOfficialFolders)))
-    return OldImage::Maker::official;
+  const bool has_name = last == recipe.name || (recipe.name == "mariadb" && last == "mysql");
+  if (has_name && (folder.empty() || text::is_listed(folder, kOfficialFolders))) return OldImage::Maker::official;
   if (recipe.name == "redis" && text::is_listed(name, kValkeyImages)) return OldImage::Maker::official;
   if (recipe.name == "postgres" && text::is_listed(name, kPgvectorImages)) return OldImage::Maker::pgvector;
   const bool is_bitnami = text::same_word(last, recipe.product) && text::is_listed(folder, kBitnamiFolders);

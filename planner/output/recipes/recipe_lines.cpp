@@ -119,9 +119,13 @@ const yaml::YamlValue& RecipeLines::own_value(const Path& path) const {
 }
 
 void RecipeLines::set(const Path& mapping, const std::string& key, const yaml::YamlValue& value) {
+  set_lines(mapping, key, printed_entry(key, value));
+}
+
+void RecipeLines::set_lines(const Path& mapping, std::string_view key, std::string_view entry) {
   const Block block = opened_block(mapping);
   const std::size_t line = line_of(block, key);
-  put(line, line == block.end ? line : end_of_entry(line), block.indent, printed_entry(key, value));
+  put(line, line == block.end ? line : end_of_entry(line), block.indent, entry);
 }
 
 void RecipeLines::remove(const Path& mapping, std::string_view key) {

@@ -25,6 +25,8 @@ class RecipeLines {
 
   /// Replaces the entry with this key, or adds it to the end of the mapping. The mapping is added if it is missing.
   void set(const Path& mapping, const std::string& key, const yaml::YamlValue& value);
+  /// Replaces the entry with this key by these lines of YAML.
+  void set_lines(const Path& mapping, std::string_view key, std::string_view entry);
   /// Does nothing if the mapping lacks the key.
   void remove(const Path& mapping, std::string_view key);
   /// Gives an entry another key.

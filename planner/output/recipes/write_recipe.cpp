@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <sstream>
 
 #include "embedded/recipe_files.hpp"
 #include "planner/base/text/ascii.hpp"
@@ -17,6 +18,8 @@
 namespace planner::recipes {
 namespace {
 
+constexpr std::string_view kMemberScript = "member.sh";
+
 struct RecipeSteps {
   std::string_view recipe;
   void (*fit)(Fitting& fitting);
@@ -26,7 +29,8 @@ struct RecipeSteps {
 };
 
 const RecipeSteps& steps_of(const stackfile::TestedRecipe& recipe) {
-  static const std::array<RecipeSteps, 3> kSteps{{
+  static const std::array<RecipeSteps, 4> kSteps{{
+      {"mariadb", fit_mariadb, {"member", "cluster"}},
       {"postgres", fit_postgres, {"member", "etcd", "cluster"}},
       {"redis", fit_redis, {"member", "cluster", "disk"}},
       {"traefik", fit_traefik, {"peers", "acme"}, false},
@@ -70,6 +74,36 @@ std::string fitted_page(const stackfile::TestedRecipe& recipe, const std::string
                   fmt::format(" service={} ", recipe.service), fmt::format(" service={} ", service));
 }
 
+/// Returns an empty text if the recipe does not have that file.
+std::string file_of(const stackfile::TestedRecipe& recipe, std::string_view name) {
+  for (const embedded::RecipeFile& file : embedded::recipe_files)
+    if (file.recipe == recipe.name && file.name == name) return file.text;
+  return "";
+}
+
+/// The example gives its members their script as a config. Docker would look for that file beside the user's first
+/// stack file, and cannot change a config that exists. So the written stack file has the script in it.
+void put_script_inline(RecipeLines& lines, const std::string& script) {
+  std::string entry =
+      "# Docker reads each \"$$\" of the script as one dollar sign.\nentrypoint:\n  - bash\n  - -c\n  - |\n";
+  std::istringstream escaped(replaced(script, "$", "$$"));
+  for (std::string line; std::getline(escaped, line);) entry += line.empty() ? "\n" : "    " + line + "\n";
+  lines.set_lines({"x-member"}, "entrypoint", fmt::format("{}  - {}", entry, kMemberScript));
+  lines.remove({"x-member"}, "configs");
+  lines.remove({}, "configs");
+}
+
+/// The query is the first here-document of OPERATIONS.md, where the tests on engines run it.
+std::vector<std::string> check_query_of(const stackfile::TestedRecipe& recipe) {
+  constexpr std::string_view kStart = "<<'END'\n";
+  if (recipe.demands.empty()) return {};
+  const std::string page = file_of(recipe, "OPERATIONS.md");
+  std::istringstream rest(page.substr(page.find(kStart) + kStart.size()));
+  std::vector<std::string> query;
+  for (std::string line; std::getline(rest, line) && line != "END";) query.push_back(line);
+  return query;
+}
+
 /// Returns the settings that are left over, which the service names in its mark.
 std::vector<OldSetting> fit_and_mark(Fitting fitting) {
   steps_of(fitting.recipe).fit(fitting);
@@ -95,14 +129,16 @@ WrittenRecipe write_recipe(const stackfile::TestedRecipe& recipe, const std::str
                            const yaml::YamlValue& stack, std::optional<OldService> old) {
   const std::string prefix = prefix_for(recipe, service, stack);
   WrittenRecipe written;
+  written.check_query = check_query_of(recipe);
   for (const embedded::RecipeFile& file : embedded::recipe_files) {
-    if (file.recipe != recipe.name) continue;
+    if (file.recipe != recipe.name || file.name == kMemberScript) continue;
     const std::string text = with_own_names(file.text, recipe, prefix);
     if (file.name != stackfile::kRecipeStackFile) {
       written.files.emplace_back(file.name, fitted_page(recipe, text, service));
       continue;
     }
     RecipeLines lines(text);
+    if (const std::string script = file_of(recipe, kMemberScript); !script.empty()) put_script_inline(lines, script);
     std::vector<OldSetting> left;
     if (old) left = fit_and_mark({recipe, prefix, lines, *old, image_of(*old, recipe), written});
     lines.rename({"services"}, recipe.service, service);

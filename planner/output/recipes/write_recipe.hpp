@@ -15,6 +15,7 @@ struct WrittenRecipe {
   std::vector<std::string> notes;                          // sentences on what differs from the old service
   std::vector<std::string> before_deploy;                  // those of the notes that the owner must know first
   std::vector<std::string> left_over;                      // the names of the settings that were not copied
+  std::vector<std::string> check_query;                    // lines of SQL that find what misses TestedRecipe::demands
   bool has_password = false;                               // only its owner may read the stack file
   bool has_env_values = false;                             // the stack file has a value from an env file
 };

@@ -40,6 +40,7 @@ class DeploySteps {
 
   Section list() {
     warn_of_empty_start();
+    add_demands();
     add_labels_for_data();
     for (std::string& sentences : edits::joined_phrases(record_.data_risks)) add(std::move(sentences));
     add_other_labels();
@@ -80,6 +81,16 @@ class DeploySteps {
                                       text::enumerate({movers_.begin(), movers_.end()}), one ? "starts" : "start"));
     if (!sentences.empty())
       add(fmt::format("{} If you have data, the next steps move it. Keep their order.", fmt::join(sentences, " ")));
+  }
+
+  void add_demands() {
+    std::set<const stackfile::TestedRecipe*> named;
+    for (const NewRecipe& recipe : record_.recipes) {
+      if (recipe.check_query.empty() || !named.insert(recipe.recipe).second) continue;
+      add(fmt::format("{}/README.md says what the cluster demands of your application. {}", recipe.folder,
+                      recipe.recipe->demands));
+      section_.blocks.emplace_back(Listing{"sql", recipe.check_query, 1});
+    }
   }
 
   void add_labels_for_data() {

@@ -14,7 +14,8 @@ struct NewRecipe {
   const stackfile::TestedRecipe* recipe = nullptr;
   std::string folder;
   bool has_certificates = false;
-  std::vector<std::string> notes;  // sentences on what differs from the old service
+  std::vector<std::string> notes;        // sentences on what differs from the old service
+  std::vector<std::string> check_query;  // as in recipes::WrittenRecipe
 };
 
 /// A way that was not taken.

@@ -50,7 +50,7 @@ ReplacementSteps::ReplacementSteps(const edits::WrittenInput& input)
 void ReplacementSteps::add_managed(const fixes::Replacement& replacement, std::vector<FixLines>& steps) const {
   const bool can_be_stated = input_.has_spec() && !cluster_.written.database && !replacement.engine.empty() &&
                              has_two_zones(cluster_.topology);
-  if (!can_be_stated && replacement.recipe != nullptr) return;
+  if (!can_be_stated && replacement.has_own_recipe()) return;
   const edits::Change change{.managed = replacement};
   const edits::Draft draft = edits::draft_of(input_, change);
   const std::string removal = removal_clauses(input_, draft, replacement).front();
@@ -71,6 +71,7 @@ std::vector<FixLines> ReplacementSteps::recipe_for(const fixes::Replacement& rep
   const edits::Draft draft = edits::draft_of(input_, change);
   const bool has_file = model::origin_of(cluster_, cluster_.services[replacement.service]).file > 0;
   std::vector<FixLines> steps;
+  if (replacement.changes_product) steps.push_back({std::string(stackfile::kFromMySqlToMariaDb)});
   steps.push_back({has_file ? "To write a tested stack file that keeps the name and the port of your service, run:"
                             : "To write a tested stack file, run this, and copy the passwords, the version, the "
                               "networks and the ports of your service into it:",
@@ -104,7 +105,7 @@ void ReplacementSteps::add_move(const std::string& lead, const edits::Change& ch
 void ReplacementSteps::add_single_task(const fixes::Replacement& replacement, std::vector<FixLines>& steps) {
   const model::Service& service = cluster_.services[replacement.service];
   const application::Part& part = *input_.part_of(service);
-  const bool is_last_way = replacement.recipe == nullptr;
+  const bool is_last_way = !replacement.has_own_recipe();
   if (!part.service.store || (!is_last_way && cluster_.shared.empty())) return;
   if (is_last_way)
     steps.push_back(

@@ -40,10 +40,14 @@ ShortWords on_replacing(const rules::Facts& facts, const Part& part, const fixes
                 ". Otherwise replace them with clusters, or with managed services.",
             {part.id}};
   }
+  const std::string other_product =
+      replacement.changes_product
+          ? fmt::format(", with a {} cluster if your application supports that", replacement.recipe->product)
+          : "";
   const std::string replace =
-      fmt::format("Replace {}{} with {}, or with a managed {}.", part.id,
+      fmt::format("Replace {}{} with {}{}, or with a managed {}.", part.id,
                   part.dependencies.replicas.empty() ? "" : " and its standbys",
-                  part.dependencies.replicas.empty() ? cluster : cluster + " that fails over by itself",
+                  part.dependencies.replicas.empty() ? cluster : cluster + " that fails over by itself", other_product,
                   part.importance == application::Importance::database ? "database" : "service");
   const std::string together = "Replace {} with clusters that fail over by themselves, or with managed services.";
   if (!finding.empty()) return {replace + " " + first_sentences(as_sentence(finding), 1), together, {part.id}};

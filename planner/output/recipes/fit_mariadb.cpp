@@ -1,0 +1,173 @@
+// Gives the recipe for MariaDB the variables, the release, the options and the init scripts of the old server.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+
+#include "planner/base/docker/variables.hpp"
+#include "planner/base/text/word_list.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
+#include "planner/input/stackfile/database_password.hpp"
+#include "planner/output/recipes/fitting.hpp"
+#include "planner/output/recipes/mariadb_options.hpp"
+#include "planner/output/recipes/old_command.hpp"
+
+namespace planner::recipes {
+namespace {
+
+using Kind = OldSetting::Kind;
+using Release = std::vector<int>;
+
+/// The series with long-term support before that of the recipe's own image.
+constexpr std::array<std::string_view, 2> kEarlierMariaDbTags{"10.11.18", "11.4.12"};
+/// Galera is a package of its own from this series on, and the images of later ones may lack it.
+constexpr std::string_view kLastSeriesWithGalera = "12.3";
+
+constexpr Companion kGaleraCopy{.name = "a copy between members", .takes_mib = 150, .least_limit_mib = 512};
+
+/// Each follows MARIADB_ or MYSQL_. Source: github.com/MariaDB/mariadb-docker, docker-entrypoint.sh.
+constexpr std::string_view kCreationVariables =
+    " ROOT_PASSWORD ROOT_PASSWORD_HASH RANDOM_ROOT_PASSWORD ALLOW_EMPTY_PASSWORD ALLOW_EMPTY_ROOT_PASSWORD ROOT_HOST "
+    "USER USER_HOST PASSWORD PASSWORD_HASH DATABASE INITDB_SKIP_TZINFO ";
+
+constexpr MemberVariables kGaleraVariables{
+    .known = " TZ ",
+    .unread = " MYSQL_PORT MARIADB_PORT DATABASE_URL DB_HOST DB_PORT ",
+    .reserved =
+        " MEMBER MEMBER_PREFIX RES_OPTIONS HOME PATH MYSQL_HOME MARIADB_HOME MYSQL_UNIX_PORT MYSQL_TCP_PORT "
+        "MYSQL_ONETIME_PASSWORD ",
+    .reserved_starts = "MARIADB_REPLICATION_ MARIADB_MASTER_ LD_",
+};
+
+FilePlaces places_of_galera(const Fitting& fitting) { return {{"x-member"}, fitting.members(), "/var/lib/mysql"}; }
+
+bool is_creation_variable(const OldSetting& setting) {
+  std::string_view name = setting.name;
+  if (setting.kind != Kind::variable || !(name.starts_with("MARIADB_") || name.starts_with("MYSQL_"))) return false;
+  name.remove_prefix(name.find('_') + 1);
+  if (name.ends_with("_FILE")) name.remove_suffix(std::string_view("_FILE").size());
+  return text::is_listed(name, kCreationVariables);
+}
+
+/// The image creates no database without one of the variables for the root password. `given` has those of the members.
+void require_root_password(Fitting& fitting, const std::vector<OldSetting>& given) {
+  if (given.empty()) {
+    fitting.lines.set({"x-settings"}, "MARIADB_ROOT_PASSWORD", required_password("MARIADB_ROOT_PASSWORD"));
+    fitting.warn(fmt::format(
+        "{} had no root password that the recipe can read, and the recipe needs one. Set MARIADB_ROOT_PASSWORD in your "
+        "variables.",
+        fitting.old.name()));
+    return;
+  }
+  const OldSetting& only = given.front();
+  const std::string variable = only_variable_of(only.value.text);
+  if (given.size() == 1 && only.env_file.empty() && !variable.empty() && may_be_empty(only.value.text))
+    fitting.lines.set({"x-settings"}, only.name, required_password(variable));
+}
+
+/// The entrypoint of the official image creates the database, so its variables keep their names. Returns those that
+/// name a file which the members cannot have.
+std::vector<OldSetting> fit_creation_variables(Fitting& fitting) {
+  for (const yaml::YamlField& own : fitting.lines.own_value({"x-settings"}).entries)
+    if (own.key.starts_with("MARIADB_")) fitting.lines.remove({"x-settings"}, own.key);
+
+  std::vector<OldSetting> for_root, without_file;
+  for (OldSetting& variable : fitting.old.take_if(is_creation_variable)) {
+    const std::string& value = variable.value.text;
+    if (variable.name.ends_with("_FILE") && !value.empty() && !keep_file(fitting, places_of_galera(fitting), value)) {
+      if (!variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, yaml::new_text(""));
+      without_file.push_back(std::move(variable));
+      continue;
+    }
+    if (variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, variable.value);
+    if (!value.empty() && stackfile::is_password_variable(variable.name)) for_root.push_back(std::move(variable));
+  }
+  require_root_password(fitting, for_root);
+  return without_file;
+}
+
+/// 11 and 4 for 11.4.2. A tag such as "11" stands for the last series of that major version.
+Release series_of(const Release& release) {
+  constexpr int kLastOf10 = 11, kLastOf11 = 8, kLastOfLater = 3;
+  if (release.size() > 1) return {release[0], release[1]};
+  return {release[0], release[0] == 10 ? kLastOf10 : release[0] == 11 ? kLastOf11 : kLastOfLater};
+}
+
+/// Applications name the series that they support, so this is the first one that is not a downgrade.
+ImageTag tag_for(const ImageTag& old, const ImageTag& own) {
+  const auto fits = [&](const ImageTag& tag) { return series_of(old.release) <= series_of(tag.release); };
+  const auto* earlier = std::ranges::find_if(kEarlierMariaDbTags, fits, read_tag);
+  const ImageTag known = earlier == kEarlierMariaDbTags.end() ? own : read_tag(*earlier);
+  return old.release > known.release ? old : known;
+}
+
+/// Returns false if the recipe runs an earlier series than the old server.
+bool fit_mariadb_release(Fitting& fitting) {
+  const std::string& image = fitting.lines.own_value({"x-member", "image"}).text;
+  const ImageTag own = read_tag(std::string_view(image).substr(image.find(':') + 1));
+  const ImageTag old = read_tag(fitting.image.tag);
+  if (stackfile::changes_product(fitting.recipe, fitting.old.service())) {
+    fitting.warn(std::string(stackfile::kFromMySqlToMariaDb));
+    return true;
+  }
+  if (old.release.empty() || fitting.image.maker == OldImage::Maker::other) {
+    fitting.warn(fmt::format(
+        "The recipe runs MariaDB {}, which may be a downgrade, because your image does not show its release.",
+        own.release_text()));
+    return true;
+  }
+  if (series_of(old.release) > read_tag(kLastSeriesWithGalera).release) {
+    fitting.warn(
+        fmt::format("The recipe runs MariaDB {}, which is a downgrade from your {}, whose image may lack Galera.",
+                    own.release_text(), old.release_text()));
+    return false;
+  }
+  const ImageTag tag = tag_for(old, own);
+  fitting.lines.set({"x-member"}, "image", yaml::new_text("mariadb:" + tag.release_text()));
+  const std::string runs = "The recipe runs MariaDB " + tag.release_text();
+  if (docker::holds_variable(fitting.image.written))
+    fitting.warn(runs + ", and does not follow the variable in your image. If you run a later release, set that.");
+  else if (series_of(tag.release) > series_of(own.release))
+    fitting.warn(runs + ", as you did. It was tested only with 10.11 and 11.8.");
+  else if (series_of(tag.release) != series_of(old.release))
+    fitting.warn(fmt::format("{}, and you had {}. Check that your application supports it.", runs, old.release_text()));
+  else if (old.release.size() < tag.release.size())
+    fitting.remark(runs + ", and your tag may pull a later release. If it does, set that in the new stack file.");
+  return true;
+}
+
+void fit_server_options(Fitting& fitting, const std::vector<std::string>& words) {
+  std::optional<OldSetting> port = fitting.old.take(Kind::variable, "MYSQL_TCP_PORT");
+  for (MariaDbOption& option : mariadb_options_in(words)) {
+    if (option.name == "--port") {
+      port = {Kind::option, option.name, {"command"}, yaml::new_text(option.value), "", option.words};
+    } else if (suits_galera(option)) {
+      for (const std::string& word : option.words) fitting.lines.append({"x-member"}, "command", yaml::new_text(word));
+    } else {
+      fitting.old.leave_option(std::move(option.name), std::move(option.value), std::move(option.words));
+    }
+  }
+  fit_proxy(fitting, 3306, std::move(port));
+}
+
+}  // namespace
+
+void fit_mariadb(Fitting& fitting) {
+  const std::optional<ServerArguments> arguments = take_arguments(fitting.old, {" mariadbd mysqld "});
+  fit_server_options(fitting, arguments.value_or(ServerArguments()).words);
+  if (fit_mariadb_release(fitting))
+    fit_maker(fitting, "it lacks the settings, scripts and plugins that are built into it");
+  pass_on_env_files(fitting, {"x-member"});
+  std::vector<OldSetting> without_file = fit_creation_variables(fitting);
+  const bool has_scripts = move_init_scripts(fitting, places_of_galera(fitting));
+  if (has_scripts)
+    fitting.warn(
+        "Your scripts in /docker-entrypoint-initdb.d run once, on member 1, and reach nothing outside the cluster.");
+  fit_other_variables(fitting, kGaleraVariables, has_scripts);
+  for (OldSetting& variable : without_file) fitting.old.leave(std::move(variable));
+  move_files(fitting, places_of_galera(fitting), is_time_zone_file);
+  move_keys(fitting, {"logging", "ulimits", "sysctls"}, {"x-member"});
+  fit_resources(fitting, kGaleraCopy);
+}
+
+}  // namespace planner::recipes

@@ -1,0 +1,148 @@
+# Sourced by the tests of a database's recipe: a Swarm of three managers a1, b1 and c1, and a client that writes numbers.
+# The test sets `here`, `recipe` (its folder) and `archives` (the names of the image files), and defines these:
+#
+#   sql NODE QUERY    asks the member on that node
+#   put NODE NUMBER   stores the number in the table `numbers`, as a client on that node
+#   is_whole          succeeds if all three members are in the cluster
+#   show_members      prints what helps to understand a failure
+# shellcheck shell=bash
+# shellcheck disable=SC2154  # see above
+
+# shellcheck source=tests/swarm/engines.sh
+. "$here/../../swarm/engines.sh"
+# shellcheck source=tests/swarm/scripted_swarm.sh
+. "$here/../../swarm/scripted_swarm.sh"
+# shellcheck source=tests/recipes/image_names.sh
+. "$here/../image_names.sh"
+
+witness=a1
+node_of=('' a1 b1 c1) # by the number of its member
+
+# enter_test CASE SWARMPLAN IMAGES [DIR]: returns in the namespaces of the engines, and in an empty folder.
+enter_test() {
+  local name
+  export PATH=/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
+  if [[ ${4-} ]]; then PATH=$(realpath "$4")/usr/sbin:$(realpath "$4")/usr/bin:$PATH; fi
+  swarmplan=$(realpath "$2") images=$(realpath -m "$3")
+  engines_or_skip
+  for name in "${archives[@]}"; do
+    [[ -e $images/$name.tar ]] || { echo "########## ${0##*/}: the images could not be built" >&2 && exit 77; }
+  done
+  engines_enter "$0" "$@"
+  cd "$engines_home" || exit
+  engine_options=(--storage-driver overlay2) # vfs would copy the large image for each container
+  mount -o remount,size=90% /run             # up to four engines keep their copy of it there
+}
+
+on() { DOCKER_HOST=$(engine_socket "$1") "${@:2}"; }
+
+# add_node NAME manager|worker
+add_node() {
+  local name
+  boot "$1"
+  for name in "${archives[@]}"; do on "$1" docker load --quiet --input "$images/$name.tar" >/dev/null; done
+  if [[ $1 == "$witness" ]]; then
+    # Few managers on a busy machine would take each other for dead.
+    ask swarm init --advertise-addr "$(address_for "$1")" --dispatcher-heartbeat 10s --task-history-limit 2 >/dev/null
+  else
+    engine_join "$1" "$(ask swarm join-token -q "$2")" "$(address_for "$witness")"
+  fi
+}
+
+start_swarm() {
+  local number
+  ip -n switch address add 192.0.2.1/24 dev switch
+  for number in 1 2 3; do
+    add_node "${node_of[number]}" manager
+    engine_change a1 node update --label-add "db-member=$number" "${node_of[number]}"
+  done
+  passed "three engines $(ask version --format '{{.Server.Version}}') are a Swarm"
+}
+
+# deploy_files FILE...
+deploy_files() { engine_change "$witness" stack deploy --resolve-image never "${@/#/--compose-file=}" shop || fail "deploy of $*"; }
+
+# block HEADING NUMBER: prints that block of commands of OPERATIONS.md.
+block() {
+  awk -v heading="$1" -v wanted="$2" '
+    /^```/ { open = !open; count += open; next }
+    !open && /^#+ / { sub(/^#+ /, ""); section = $0; count = 0 }
+    open && section == heading && count == wanted { print; found = 1 }
+    END { exit !found }' "$recipe/OPERATIONS.md"
+}
+
+# follow NODE HEADING NUMBER: runs that block against the engine of NODE.
+follow() {
+  local commands
+  commands=$(block "$(sed -n '1s/^# //p' "$recipe/OPERATIONS.md")" 1 && block "$2" "$3") || fail "OPERATIONS.md has no block $3 in \"$2\""
+  run 0 on "$1" timeout 180 bash -e -o pipefail -c "$commands"
+}
+
+# within NODE SERVICE COMMAND...
+within() { on "$1" docker exec -i "$(on "$1" docker ps -q --filter "name=shop_$2")" "${@:3}"; }
+
+# member_log NODE: of the present container and those before it, the newest first.
+member_log() { on "$1" docker ps -aq --filter name=shop_db-member | on "$1" xargs -r -n 1 docker logs 2>&1; }
+
+# eventually WHAT COMMAND...
+eventually() {
+  wait_for 180 "${@:2}" && return
+  ask stack ps --no-trunc shop >&2 || true
+  show_members >&2 || true
+  fail "this did not happen: $1"
+}
+
+# Each line of `acknowledged` has a number and the time in microseconds.
+start_writing() {
+  : >writing
+  : >>acknowledged
+  (
+    number=$(($(tail -n 1 acknowledged | cut -d ' ' -f 1) + 1000))
+    while [[ -e writing ]]; do
+      number=$((number + 1))
+      ! put "${node_of[number % 3 + 1]}" "$number" || echo "$number ${EPOCHREALTIME/./}" >>acknowledged
+      sleep 0.2 # keeps the writer from taking a whole processor
+    done
+    : >written
+  ) &
+  writes_go_on
+}
+stop_writing() { rm writing && wait_for 60 test -e written && rm written; }
+
+has_written_since() { [[ $(tail -n 1 acknowledged) =~ \ ([0-9]+)$ ]] && ((BASH_REMATCH[1] > $1)); }
+writes_go_on() { eventually 'a write was acknowledged' has_written_since "${EPOCHREALTIME/./}"; }
+
+has_numbers_of() { [[ -z $(sql "$1" 'SELECT n FROM numbers' | sort | comm -13 - "$2") ]]; }
+
+# nothing_lost WHAT: once the cluster is whole, every member has every acknowledged write.
+nothing_lost() {
+  local node longest
+  eventually 'the cluster is whole' is_whole
+  writes_go_on
+  cut -d ' ' -f 1 acknowledged | sort >expected
+  for node in "${node_of[@]:1}"; do eventually "$node has all acknowledged writes" has_numbers_of "$node" expected; done
+  longest=$(awk -v from="${judged:-1}" 'NR > from && $2 - last > most { most = $2 - last } { last = $2 }
+    END { print int(most / 1000000) }' acknowledged)
+  judged=$(wc -l <expected)
+  passed "$1: each member has all $judged writes, and the longest pause took $longest s"
+}
+
+has_logged() { [[ $(member_log "$1") == *"$2"* ]]; }
+
+member_container() { on "$1" docker ps -q --filter name=shop_db-member; }
+
+cut_all_power() {
+  disown -a # or bash would tell of the end of each engine
+  engine_power_off a1 b1 c1
+  engine_power_on a1 b1 c1
+  writes_go_on
+  nothing_lost 'all nodes lost their power'
+}
+
+# Writes maintain.sh, and the command ./restart for it.
+write_maintenance() {
+  here=$here/../../swarm write_restart
+  # The engines start again with the same storage driver.
+  sed -i 's/ && engine_start_again/ \&\& engine_options=(--storage-driver overlay2)&/' restart
+  on a1 "$swarmplan" maintain --live --format sh >maintain.sh
+}
