@@ -62,6 +62,18 @@ TEST_CASE("the recipe for MariaDB takes over a server as Nextcloud has it") {
   CHECK(has_item(recipe.stack["services"]["old"]["ports"], "3306:3307"));
 }
 
+TEST_CASE("common settings of MariaDB do not stand in the way of its recipe") {
+  CHECK(in_place_of("image: mariadb, security_opt: ['seccomp:unconfined'], command: --innodb-large-prefix, "
+                    "environment: {MYSQL_LOG_CONSOLE: 'true', PUID: '1000', MYSQL_ROOT_HOST: '%'}")
+            .mark()
+            .empty());
+  const Fitted bitnami = in_place_of("image: bitnami/mariadb, environment: {MARIADB_COLLATE: utf8mb4_bin}");
+  CHECK(has_item(member_of(bitnami)["command"], "--collation-server=utf8mb4_bin"));
+  const Fitted scripts = in_place_of("image: mariadb, volumes: ['/sql:/docker-entrypoint-initdb.d']");
+  CHECK(has_item(scripts.stack["services"]["old-member1"]["volumes"], "/sql:/docker-entrypoint-initdb.d"));
+  CHECK(member_of(scripts)["volumes"].size() == 1);
+}
+
 TEST_CASE("what could break Galera or its promise is left over") {
   for (const auto& [keys, mark] : std::vector<std::pair<std::string, std::string>>{
            {"command: --innodb_flush_log_at_trx_commit=2", "option --innodb-flush-log-at-trx-commit"},
@@ -70,6 +82,8 @@ TEST_CASE("what could break Galera or its promise is left over") {
            {"command: --default-storage-engine=MyISAM", "option --default-storage-engine"},
            {"command: --wsrep-new-cluster", "option --wsrep-new-cluster"},
            {"command: --event-scheduler=ON", "option --event-scheduler"},
+           {"command: --sql-mode=TIME_TRUNCATE_FRACTIONAL", "option --sql-mode"},
+           {"environment: {MYSQL_ROOT_HOST: '10.0.1.%'}", "variable MYSQL_ROOT_HOST"},
            {"command: --log-bin=/logs/bin", "option --log-bin"},
            {"volumes: ['./my.cnf:/etc/mysql/conf.d/my.cnf']", "mount /etc/mysql/conf.d/my.cnf"},
            {"environment: {MARIADB_MASTER_HOST: other}", "variable MARIADB_MASTER_HOST"},
@@ -87,7 +101,7 @@ TEST_CASE("the recipe for MariaDB keeps the release series, and names each chang
            {"11.2", "11.4.12", "and you had 11.2."},
            {"11.4.2-ubi9", "11.4.12", ""},
            {"11", "11.8.8", "may pull a later release"},
-           {"12.3.2", "12.3.2", "tested only with"},
+           {"12.3.1-rc", "12.3.2", "tested only with"},
            {"13.0", "11.8.8", "is a downgrade from your 13.0"},
            {"latest", "11.8.8", "may be a downgrade"},
            {"${TAG}", "11.8.8", "may be a downgrade"},

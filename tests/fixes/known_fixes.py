@@ -87,6 +87,7 @@ class Fixes(InOwnFolder):
         output = fix("stack.yml")
         self.assertEqual(deployed_files(output), ["stack.yml", "recipes/mariadb/stack.yml"])
         self.assertTrue(is_green(application_of(*deployed_files(output))))
+        self.assertIn("Writes pause if db-member loses a member.", one_line(output))
         steps = ["Galera needs InnoDB", "SELECT table_name", "Move existing data in", "service rm", "Restore a backup"]
         self.assertEqual(sorted(steps, key=one_line(output).index), steps)
 
@@ -95,7 +96,7 @@ class Fixes(InOwnFolder):
         details = one_line(swarmplan("report", "stack.yml", "--details").stdout)
         for words in ["init --recipe mariadb --replace db", "MariaDB in place of MySQL", "As one pinned task"]:
             self.assertIn(words, details)
-        self.assertIn("it runs MariaDB, which is another product", one_line(fix("stack.yml")))
+        self.assertIn("only you can choose MariaDB in place of your product", one_line(fix("stack.yml")))
         self.assertFalse(os.path.exists("recipes"))
 
     def test_recipes_stop_before_the_network_is_full(self):

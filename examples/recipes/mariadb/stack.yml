@@ -7,7 +7,7 @@ x-settings: &settings
   # Docker asks outside for the name of a member that is gone. A slow answer must not hold up the others.
   RES_OPTIONS: timeout:1 attempts:1
   # The variables of the official mariadb image, whose own entrypoint creates the database.
-  MARIADB_ROOT_PASSWORD: ${MARIADB_ROOT_PASSWORD:-}
+  MARIADB_ROOT_PASSWORD: ${MARIADB_ROOT_PASSWORD:?set it to the password}
   MARIADB_USER: ${MARIADB_USER:-}
   MARIADB_PASSWORD: ${MARIADB_PASSWORD:-}
   MARIADB_DATABASE: ${MARIADB_DATABASE:-}

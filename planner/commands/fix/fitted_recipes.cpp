@@ -48,12 +48,11 @@ void choose_folder(const model::InputFiles& files, const edits::WrittenInput& in
   }
 }
 
-std::string why_not_fitting(const pipeline::OrderedRecipe& ordered) {
+std::string why_not_fitting(const pipeline::OrderedRecipe& ordered, const std::string& by_hand) {
   if (!ordered.findings.empty()) return ordered.findings.front().message;
   if (!ordered.refusal.empty()) return ordered.refusal;
   if (!ordered.written.left_over.empty())
-    return "it does not take over these settings: " + text::enumerate(ordered.written.left_over) +
-           ". With --details, the report says how to add it yourself";
+    return "it does not take over these settings: " + text::enumerate(ordered.written.left_over) + by_hand;
   return ordered.written.has_env_values ? "its stack file would have values of an env file" : "";
 }
 
@@ -100,14 +99,18 @@ FittedRecipes fit_recipes(const Project& project, const edits::WrittenInput& inp
     std::vector<pipeline::OrderedRecipe> ordered = order_for_stack(files, input, stack, of_stack);
     for (std::size_t i = 0; i < of_stack.size(); ++i) {
       edits::Way& way = *of_stack[i];
-      way.obstacle = why_not_fitting(ordered[i]);
+      // If the service moves to shared storage instead, no later report names this command.
+      const std::string by_hand =
+          fmt::format(". To add it yourself, run `{}`",
+                      fixes::command_for(input.cluster, way.change.recipes.front().replacement).line);
+      way.obstacle = why_not_fitting(ordered[i], by_hand);
       if (const auto keys = in_spec.find(way.part); keys != in_spec.end())
         way.obstacle = fmt::format("it does not take over these keys of {}: {}", project.layout_name,
                                    text::enumerate({keys->second.begin(), keys->second.end()}));
       if (!way.obstacle.empty()) continue;
       if (const std::string name = new_variable(files, input, ordered[i].written.files.front().second); !name.empty()) {
-        way.obstacle =
-            fmt::format("it needs the variable {}. Set that in the file of --env-file, and for the deploy", name);
+        way.obstacle = fmt::format("it needs the variable {}. Set that in the file of --env-file, and for the deploy{}",
+                                   name, by_hand);
         continue;
       }
       choose_folder(files, input, ordered[i].written, folders, way.change.recipes.front());

@@ -30,8 +30,7 @@ bool changes_product(const TestedRecipe& recipe, const model::Service& service);
 
 inline constexpr std::string_view kFromMySqlToMariaDb =
     "The recipe runs MariaDB in place of MySQL, so check that your application supports MariaDB. The data moves only "
-    "as "
-    "a dump. MariaDB stores JSON as text, and lacks the operators -> and ->> and indexes on expressions.";
+    "as a dump. MariaDB stores JSON as text, and lacks the operators -> and ->> and indexes on expressions.";
 
 inline constexpr std::string_view kValkey = "Valkey";
 

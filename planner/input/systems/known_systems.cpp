@@ -23,6 +23,11 @@ std::span<const System> known_systems() {
   return kSystems;
 }
 
+bool waits_for_all_members(const model::DataQuorum& quorum) {
+  const System* system = find_system(quorum.system);
+  return system != nullptr && system->all_confirm;
+}
+
 bool names_known_cluster(std::string_view text) {
   return std::ranges::any_of(known_systems(),
                              [&](const System& system) { return has_listed_word(text, system.cluster_words); });

@@ -113,6 +113,7 @@ struct System {
   Voting voting = Voting::majority;
   int most_voters = 0;             // of any number of servers, only this many vote; 0: all
   bool majority_confirms = false;  // a write waits for a majority of the voters, and arbiters confirm none
+  bool all_confirm = false;        // a write waits for all members, until a silent one has been excluded
   Copies copies = {};
   model::Replication replication = model::Replication::unknown;
   bool clients_learn = false;     // a client that is given one member learns the others from it
@@ -133,6 +134,9 @@ std::span<const System> known_systems();
 
 /// Returns null for an unknown name.
 const System* find_system(std::string_view name);
+
+/// True if its writes pause whenever it loses a member.
+bool waits_for_all_members(const model::DataQuorum& quorum);
 
 /// True if the text has one of the System::cluster_words of any system.
 bool names_known_cluster(std::string_view text);

@@ -240,9 +240,9 @@ Way recipe_way(const WrittenInput& input, const fixes::Replacement& replacement)
           {"The recipe for ", service.name,
            fmt::format(" lacks the constraint {}. If that still matters, label nodes that meet it.", *constraint)});
   if (replacement.changes_product)
-    way.obstacle =
-        fmt::format("it runs {}, which is another product. With --details, the report says what that change means",
-                    replacement.recipe->product);
+    way.obstacle = fmt::format(
+        "only you can choose {} in place of your product. `{}` writes the recipe, and says what that change means",
+        replacement.recipe->product, fixes::command_for(cluster, replacement).line);
   if (origin.file == 0) way.obstacle = "a recipe takes its settings only from a stack file";
   if (const std::vector<std::string>& standbys = cluster.roles[replacement.service].replicas; !standbys.empty())
     way.obstacle = fmt::format("{} would have nothing to copy", text::enumerate(standbys));

@@ -20,10 +20,12 @@ using Release = std::vector<int>;
 
 /// The series with long-term support before that of the recipe's own image.
 constexpr std::array<std::string_view, 2> kEarlierMariaDbTags{"10.11.18", "11.4.12"};
-/// Galera is a package of its own from this series on, and the images of later ones may lack it.
-constexpr std::string_view kLastSeriesWithGalera = "12.3";
+/// The series after it. Its earlier images lack Galera, and those of later series may.
+/// Source: github.com/docker-library/official-images, pull requests 20864 and 21570.
+constexpr std::string_view kLaterMariaDbTag = "12.3.2";
 
-constexpr Companion kGaleraCopy{.name = "a copy between members", .takes_mib = 150, .least_limit_mib = 512};
+constexpr Companion kGaleraCopy{
+    .name = "mariadb-backup, which copies the data to another member,", .takes_mib = 50, .least_limit_mib = 512};
 
 /// Each follows MARIADB_ or MYSQL_. Source: github.com/MariaDB/mariadb-docker, docker-entrypoint.sh.
 constexpr std::string_view kCreationVariables =
@@ -32,14 +34,27 @@ constexpr std::string_view kCreationVariables =
 
 constexpr MemberVariables kGaleraVariables{
     .known = " TZ ",
-    .unread = " MYSQL_PORT MARIADB_PORT DATABASE_URL DB_HOST DB_PORT ",
+    .unread = " MYSQL_PORT MARIADB_PORT DATABASE_URL DB_HOST DB_PORT MYSQL_LOG_CONSOLE PUID PGID ",
     .reserved =
         " MEMBER MEMBER_PREFIX RES_OPTIONS HOME PATH MYSQL_HOME MARIADB_HOME MYSQL_UNIX_PORT MYSQL_TCP_PORT "
         "MYSQL_ONETIME_PASSWORD ",
     .reserved_starts = "MARIADB_REPLICATION_ MARIADB_MASTER_ LD_",
 };
 
-FilePlaces places_of_galera(const Fitting& fitting) { return {{"x-member"}, fitting.members(), "/var/lib/mysql"}; }
+constexpr std::string_view kGaleraVolume = "/var/lib/mysql";
+
+/// Only the first member creates the database, so only its node needs the mounts for that.
+FilePlaces places_for_creation(const Fitting& fitting) {
+  return {{"x-member"}, {fitting.members().front()}, kGaleraVolume};
+}
+
+/// Returns false for a file that the members cannot have, and for an account that the proxy's address may not match.
+bool can_use_variable(Fitting& fitting, const OldSetting& variable) {
+  const std::string& value = variable.value.text;
+  if (value.empty()) return true;
+  if (variable.name.ends_with("_HOST")) return value == "%" || value == "localhost";
+  return !variable.name.ends_with("_FILE") || keep_file(fitting, places_for_creation(fitting), value);
+}
 
 bool is_creation_variable(const OldSetting& setting) {
   std::string_view name = setting.name;
@@ -66,24 +81,24 @@ void require_root_password(Fitting& fitting, const std::vector<OldSetting>& give
 }
 
 /// The entrypoint of the official image creates the database, so its variables keep their names. Returns those that
-/// name a file which the members cannot have.
+/// the members cannot use.
 std::vector<OldSetting> fit_creation_variables(Fitting& fitting) {
   for (const yaml::YamlField& own : fitting.lines.own_value({"x-settings"}).entries)
     if (own.key.starts_with("MARIADB_")) fitting.lines.remove({"x-settings"}, own.key);
 
-  std::vector<OldSetting> for_root, without_file;
+  std::vector<OldSetting> for_root, unusable;
   for (OldSetting& variable : fitting.old.take_if(is_creation_variable)) {
     const std::string& value = variable.value.text;
-    if (variable.name.ends_with("_FILE") && !value.empty() && !keep_file(fitting, places_of_galera(fitting), value)) {
+    if (!can_use_variable(fitting, variable)) {
       if (!variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, yaml::new_text(""));
-      without_file.push_back(std::move(variable));
+      unusable.push_back(std::move(variable));
       continue;
     }
     if (variable.env_file.empty()) fitting.lines.set({"x-settings"}, variable.name, variable.value);
     if (!value.empty() && stackfile::is_password_variable(variable.name)) for_root.push_back(std::move(variable));
   }
   require_root_password(fitting, for_root);
-  return without_file;
+  return unusable;
 }
 
 /// 11 and 4 for 11.4.2. A tag such as "11" stands for the last series of that major version.
@@ -97,7 +112,8 @@ Release series_of(const Release& release) {
 ImageTag tag_for(const ImageTag& old, const ImageTag& own) {
   const auto fits = [&](const ImageTag& tag) { return series_of(old.release) <= series_of(tag.release); };
   const auto* earlier = std::ranges::find_if(kEarlierMariaDbTags, fits, read_tag);
-  const ImageTag known = earlier == kEarlierMariaDbTags.end() ? own : read_tag(*earlier);
+  ImageTag known = fits(own) ? own : read_tag(kLaterMariaDbTag);
+  if (earlier != kEarlierMariaDbTags.end()) known = read_tag(*earlier);
   return old.release > known.release ? old : known;
 }
 
@@ -116,7 +132,7 @@ bool fit_mariadb_release(Fitting& fitting) {
         own.release_text()));
     return true;
   }
-  if (series_of(old.release) > read_tag(kLastSeriesWithGalera).release) {
+  if (series_of(old.release) > series_of(read_tag(kLaterMariaDbTag).release)) {
     fitting.warn(
         fmt::format("The recipe runs MariaDB {}, which is a downgrade from your {}, whose image may lack Galera.",
                     own.release_text(), old.release_text()));
@@ -126,14 +142,27 @@ bool fit_mariadb_release(Fitting& fitting) {
   fitting.lines.set({"x-member"}, "image", yaml::new_text("mariadb:" + tag.release_text()));
   const std::string runs = "The recipe runs MariaDB " + tag.release_text();
   if (docker::holds_variable(fitting.image.written))
-    fitting.warn(runs + ", and does not follow the variable in your image. If you run a later release, set that.");
-  else if (series_of(tag.release) > series_of(own.release))
-    fitting.warn(runs + ", as you did. It was tested only with 10.11 and 11.8.");
+    fitting.warn("The recipe does not follow the variable in your image, and takes its default for your release.");
+  if (series_of(tag.release) > series_of(own.release))
+    fitting.warn(runs + ", so that it is not a downgrade. It was tested only with 10.11 and 11.8.");
   else if (series_of(tag.release) != series_of(old.release))
     fitting.warn(fmt::format("{}, and you had {}. Check that your application supports it.", runs, old.release_text()));
   else if (old.release.size() < tag.release.size())
     fitting.remark(runs + ", and your tag may pull a later release. If it does, set that in the new stack file.");
   return true;
+}
+
+/// Bitnami's image has variables for these options.
+void fit_character_set(Fitting& fitting) {
+  if (fitting.image.maker != OldImage::Maker::bitnami) return;
+  for (const auto& [name, option] : {std::pair("MARIADB_CHARACTER_SET", "--character-set-server="),
+                                     std::pair("MARIADB_COLLATE", "--collation-server=")}) {
+    const OldSetting* variable = fitting.old.find(Kind::variable, name);
+    if (variable == nullptr || may_be_empty(variable->value.text)) continue;
+    fitting.lines.append({"x-member"}, "command", yaml::new_text(option + variable->value.text));
+    fitting.old.note_copy_of(*variable);
+    fitting.old.take(Kind::variable, name);
+  }
 }
 
 void fit_server_options(Fitting& fitting, const std::vector<std::string>& words) {
@@ -154,18 +183,20 @@ void fit_server_options(Fitting& fitting, const std::vector<std::string>& words)
 
 void fit_mariadb(Fitting& fitting) {
   const std::optional<ServerArguments> arguments = take_arguments(fitting.old, {" mariadbd mysqld "});
+  fit_character_set(fitting);
   fit_server_options(fitting, arguments.value_or(ServerArguments()).words);
   if (fit_mariadb_release(fitting))
     fit_maker(fitting, "it lacks the settings, scripts and plugins that are built into it");
   pass_on_env_files(fitting, {"x-member"});
-  std::vector<OldSetting> without_file = fit_creation_variables(fitting);
-  const bool has_scripts = move_init_scripts(fitting, places_of_galera(fitting));
+  std::vector<OldSetting> unusable = fit_creation_variables(fitting);
+  const bool has_scripts = move_init_scripts(fitting, places_for_creation(fitting));
   if (has_scripts)
     fitting.warn(
-        "Your scripts in /docker-entrypoint-initdb.d run once, on member 1, and reach nothing outside the cluster.");
+        "Your scripts in /docker-entrypoint-initdb.d run once, on member 1. They must create only InnoDB tables, and "
+        "they reach nothing outside the cluster.");
   fit_other_variables(fitting, kGaleraVariables, has_scripts);
-  for (OldSetting& variable : without_file) fitting.old.leave(std::move(variable));
-  move_files(fitting, places_of_galera(fitting), is_time_zone_file);
+  for (OldSetting& variable : unusable) fitting.old.leave(std::move(variable));
+  move_files(fitting, {{"x-member"}, fitting.members(), kGaleraVolume}, is_time_zone_file);
   move_keys(fitting, {"logging", "ulimits", "sysctls"}, {"x-member"});
   fit_resources(fitting, kGaleraCopy);
 }

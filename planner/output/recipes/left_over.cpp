@@ -28,7 +28,7 @@ struct Unimportant {
 /// The recipe has its own, or Swarm ignores them. docs/recipes.md shows this list.
 constexpr Unimportant kUnimportant[] = {
     {"", Kind::key, "healthcheck stop_signal stop_grace_period restart init tty stdin_open shm_size"},
-    {"", Kind::key, "depends_on expose profiles pull_policy x-*"},
+    {"", Kind::key, "depends_on expose profiles pull_policy security_opt x-*"},
     {"", Kind::key, "deploy.mode deploy.replicas deploy.restart_policy deploy.update_config deploy.rollback_config"},
     {"", Kind::label, "swarmplan.data"},
 
@@ -36,6 +36,7 @@ constexpr Unimportant kUnimportant[] = {
     {"mariadb", Kind::variable, "MARIADB_AUTO_UPGRADE MARIADB_DISABLE_UPGRADE_BACKUP MARIADB_MYSQL_LOCALHOST_*"},
     {"mariadb", Kind::variable, "MARIADB_HEALTHCHECK_GRANTS MYSQL_HOST MARIADB_HOST MYSQL_PWD"},
     {"mariadb", Kind::key, "user", "mysql|mysql:mysql|root"},
+    {"mariadb", Kind::option, "--innodb-large-prefix --innodb-file-format --innodb-buffer-pool-instances"},
     {"mariadb", Kind::option, "--binlog-format", "ROW|row"},
     {"mariadb", Kind::option, "--bind-address", "0.0.0.0|*"},
     {"mariadb", Kind::option, "--default-storage-engine", "InnoDB|innodb|INNODB"},

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string_view>
 
+#include "planner/base/text/ascii.hpp"
 #include "planner/base/text/word_list.hpp"
 #include "planner/output/recipes/old_command.hpp"
 
@@ -12,7 +13,7 @@ namespace {
 /// MariaDB 10.11 and 11.8 accept these, and they change neither replication nor durability. An unknown option would
 /// keep the members from starting, and many options of MySQL are unknown to MariaDB.
 constexpr std::string_view kHarmlessOptions =
-    " character-set-server collation-server character-set-client-handshake init-connect default-time-zone sql-mode "
+    " character-set-server collation-server character-set-client-handshake init-connect default-time-zone "
     "transaction-isolation lower-case-table-names explicit-defaults-for-timestamp group-concat-max-len local-infile "
     "max-connections max-user-connections max-connect-errors max-allowed-packet max-prepared-stmt-count back-log "
     "wait-timeout interactive-timeout connect-timeout net-read-timeout net-write-timeout lock-wait-timeout "
@@ -20,7 +21,7 @@ constexpr std::string_view kHarmlessOptions =
     "tmp-table-size max-heap-table-size key-buffer-size sort-buffer-size join-buffer-size read-buffer-size "
     "read-rnd-buffer-size optimizer-search-depth performance-schema name-resolve host-cache host-cache-size "
     "symbolic-links slow-query-log long-query-time log-queries-not-using-indexes log-warnings general-log "
-    "log-bin expire-logs-days binlog-expire-logs-seconds max-binlog-size log-bin-trust-function-creators "
+    "expire-logs-days binlog-expire-logs-seconds max-binlog-size log-bin-trust-function-creators "
     "innodb-buffer-pool-size innodb-log-file-size innodb-log-buffer-size innodb-file-per-table innodb-strict-mode "
     "innodb-read-only-compressed innodb-lock-wait-timeout innodb-rollback-on-timeout innodb-default-row-format "
     "innodb-io-capacity innodb-io-capacity-max innodb-read-io-threads innodb-write-io-threads innodb-use-native-aio "
@@ -53,9 +54,10 @@ bool suits_galera(const MariaDbOption& option) {
   for (const std::string_view start : {"--", "loose-", "skip-", "disable-", "enable-"})
     if (name.starts_with(start)) name.remove_prefix(start.size());
   if (name == "innodb-flush-method") return text::is_listed(option.value, " fsync O_DIRECT O_DSYNC ");
-  const bool has_path =
-      name == "log-bin" && option.value.find('/') != std::string::npos;  // the data folder is another one
-  return !name.empty() && text::is_listed(name, kHarmlessOptions) && !has_path;
+  // The members have another data folder, and only MySQL has that mode.
+  if (name == "log-bin") return option.value.find('/') == std::string::npos;
+  if (name == "sql-mode") return text::lower_case(option.value).find("time_truncate_fractional") == std::string::npos;
+  return !name.empty() && text::is_listed(name, kHarmlessOptions);
 }
 
 }  // namespace planner::recipes

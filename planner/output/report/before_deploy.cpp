@@ -44,9 +44,9 @@ class DeploySteps {
     add_labels_for_data();
     for (std::string& sentences : edits::joined_phrases(record_.data_risks)) add(std::move(sentences));
     add_other_labels();
+    add_checks();
     add_old_services();
     add_moves();
-    add_checks();
     add_deploy();
     add_restores();
     return std::move(section_);

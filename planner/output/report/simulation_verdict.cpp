@@ -9,6 +9,7 @@
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/application/settle_doubt.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/systems/known_systems.hpp"
 #include "planner/output/report/loss_survey.hpp"
 #include "planner/output/report/simulation_cut_off.hpp"
 #include "planner/output/report/simulation_report.hpp"
@@ -287,10 +288,12 @@ void add_working(const model::Cluster& cluster, const PartOutcomes& hits, std::v
            fmt::format("{} keeps its quorum: {}{}", hit.part->id,
                        hit.outcome.left < hit.outcome.left_at_best ? "at least " : "",
                        left_and_needed(hit.outcome.left, hit.part->members.total, hit.part->members.needs, "members")));
-    const bool has_primary =
-        hit.part->kind == application::Kind::quorum && cluster.quorums[*hit.part->quorum].has_primary;
-    if (has_primary && hit.outcome.state == State::works && hit.outcome.left < hit.part->members.up)
-      tell(blocks, "", fmt::format("Writes pause if {} has to fail over", hit.part->id));
+    const bool loses_member = hit.outcome.state == State::works && hit.outcome.left < hit.part->members.up;
+    if (hit.part->kind != application::Kind::quorum || !loses_member) continue;
+    const model::DataQuorum& quorum = cluster.quorums[*hit.part->quorum];
+    if (quorum.has_primary) tell(blocks, "", fmt::format("Writes pause if {} has to fail over", hit.part->id));
+    if (systems::waits_for_all_members(quorum))
+      tell(blocks, "", fmt::format("Writes pause until {} has noticed the loss", hit.part->id));
   }
 }
 

@@ -9,6 +9,7 @@
 #include "planner/analysis/capacity/capacity_words.hpp"
 #include "planner/analysis/quorum/unplaced_managers.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/input/systems/known_systems.hpp"
 #include "planner/output/report/loss_survey.hpp"
 
 namespace planner::report {
@@ -125,11 +126,16 @@ void add_doubts(const Survey& survey, Section& section) {
 }
 
 std::string failover_words(const Survey& survey) {
-  std::vector<std::string> names;
-  for (const application::Part* part : survey.verdict.parts)
-    if (part->kind == application::Kind::quorum && survey.facts.cluster.quorums[*part->quorum].has_primary)
-      names.push_back(part->id);
-  return names.empty() ? "" : fmt::format(". Writes pause if {} has to fail over", any_of_names(names, " or "));
+  std::vector<std::string> with_primary, waiting, causes;
+  for (const application::Part* part : survey.verdict.parts) {
+    if (part->kind != application::Kind::quorum) continue;
+    const model::DataQuorum& quorum = survey.facts.cluster.quorums[*part->quorum];
+    if (quorum.has_primary) with_primary.push_back(part->id);
+    if (systems::waits_for_all_members(quorum)) waiting.push_back(part->id);
+  }
+  if (!with_primary.empty()) causes.push_back(any_of_names(with_primary, " or ") + " has to fail over");
+  if (!waiting.empty()) causes.push_back(any_of_names(waiting, " or ") + " loses a member");
+  return causes.empty() ? "" : ". Writes pause if " + text::join(causes, ", or if ");
 }
 
 /// "it may be down for up to 57 s while Swarm restarts web"; empty if no single loss interrupts a part.

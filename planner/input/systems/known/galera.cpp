@@ -61,6 +61,7 @@ extern const System kGalera{
     .without = "refuses queries",
     .source = "https://galeracluster.com/library/documentation/weighted-quorum.html",
     .read = read_galera,
+    .all_confirm = true,
     .replication = model::Replication::majority,
     .settings = {.prefixes = "wsrep xtradb",
                  .marks = "semi_sync pc_npvo",
