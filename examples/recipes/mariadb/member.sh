@@ -4,6 +4,7 @@
 #
 # Member N answers on port 920N with one line, for the other members and for the proxy. Its first word is the state:
 #   ready ID     its server is in the cluster with that id, and takes clients
+#   synced ID    the same, but it does not take clients yet
 #   busy         it reads its data, or its server starts, copies data or stops
 #   stopped ID   it waits with the data of that cluster; read_position says what follows
 #   partial ID   it waits with an unfinished copy from that cluster
@@ -128,7 +129,7 @@ describe_data() {
 # note NUMBER LINE
 note() {
   case ${2%% *} in
-    ready | busy | stopped | partial | empty) lines[$1]=$2 ;;
+    ready | synced | busy | stopped | partial | empty) lines[$1]=$2 ;;
     *) lines[$1]=silent ;;
   esac
   read -r "states[$1]" "clusters[$1]" "positions[$1]" "intact[$1]" "last_members[$1]" _ <<<"${lines[$1]}"
@@ -174,7 +175,7 @@ doubt_about() {
 # Prints "join NUMBER", "found NUMBER", or "wait" with the reason.
 decide() {
   local number first newest doubt
-  if number=$(members_in ready); then
+  if number=$(members_in ready synced); then
     echo "join ${number%% *}"
   elif number=$(members_in busy); then
     echo "wait Member ${number%% *} must finish its start or its stop."
@@ -213,7 +214,7 @@ is_ordered_to_found() {
     say 'It ignores the order to found the cluster, because it has no whole data.'
   elif [ "$newest" != "$MEMBER" ]; then
     say "It ignores the order to found the cluster. Give it to member $newest."
-  elif members_in ready busy >/dev/null || ! claim; then
+  elif members_in ready synced busy >/dev/null || ! claim; then
     say 'It ignores the order to found the cluster, because another member is not waiting.'
   else
     return 0
@@ -307,12 +308,28 @@ server_status() {
     sort | cut -f 2 | paste -s -d ' '
 }
 
-# take_clients ID
-take_clients() {
-  [ "$action" = serve ] || remove_marks
-  action='serve'
-  publish "ready $1"
-  say 'It is ready.'
+# A cluster that has just been founded does not survive the loss of its founder. So the clients wait until all members that
+# answer have joined, but at most two minutes, because a full copy can take hours. The first member lets them in first.
+may_take_clients() {
+  ask_others
+  if members_in ready >/dev/null || ((SECONDS - synced_at >= 120)); then return 0; fi
+  ! members_in busy stopped partial empty >/dev/null && [[ $(members_in synced) == "$MEMBER"* ]]
+}
+
+# serve ID
+serve() {
+  if [ "$action" != serve ]; then
+    remove_marks
+    action='serve' synced_at=$SECONDS
+    note "$MEMBER" "synced $1"
+  fi
+  if [ "${states[MEMBER]}" = ready ] || may_take_clients; then
+    note "$MEMBER" "ready $1"
+    say 'It is ready.'
+  else
+    say 'It waits up to two minutes for the other members to join, and then takes clients.'
+  fi
+  publish "${lines[MEMBER]}"
 }
 
 # follow_status STATUS: publishes what it means. Fails if the server has no way into a cluster with a majority.
@@ -320,7 +337,7 @@ take_clients() {
 follow_status() {
   case "$action $1" in
     *' Primary Synced' | *' Primary Donor'* | serve*' Primary Joined')
-      take_clients "${1%% *}"
+      serve "${1%% *}"
       ;;
     *' non-Primary '* | join*' Disconnected '* | serve*' Disconnected '* | serve*'Access denied'* | join*'Access denied'*)
       action='join'
@@ -334,9 +351,10 @@ follow_status() {
       ;;
     *)
       action='join'
+      note "$MEMBER" busy
       publish busy
       ask_others
-      members_in ready >/dev/null
+      members_in ready synced >/dev/null
       ;;
   esac
 }

@@ -100,6 +100,7 @@ for answer, *lines in [
     ("wait No member with data", "empty", "empty", ""),
     ("wait No member with data", "empty", "empty", "partial id"),
     ("wait No member with data", "empty", "empty", "something new"),
+    ("join 2", "empty", "synced id", ""),
     ("join 3", "empty", "busy", "ready id"),
     ("wait Member 3 must finish", "stopped id 5 1 12", "stopped id 5 1 12", "busy"),
     ("found 2", "", "stopped id 5 1 23", "stopped id 5 1 23"),
