@@ -21,6 +21,8 @@ constexpr ComposeKey kObjectKeys[] = {
     {"configs.*.x-*", 7, kAny, Treatment::taken, Outcome::left_out},
     {"include", kNever, kAny, Treatment::refused, Outcome::refused,
      "the whole file, as docker compose config prints it; or each file by itself, with -c or in [stack] compose"},
+    {"jobs", kNever, kAny, Treatment::refused, Outcome::left_out,
+     "a service whose deploy.mode is replicated-job or global-job; Swarm does not run jobs on a schedule"},
     {"models", kNever, kAny, Treatment::refused, Outcome::refused},
     {"name", kNever, kAny, Treatment::refused, Outcome::left_out,
      "the stack name that you give to docker stack deploy, or cluster.name in a spec"},
