@@ -15,7 +15,10 @@ matters to who runs a Swarm: what stops, hangs, is ignored or changes with an up
 the `engine` of [cluster], places and pools, and for the engines in a node dump. `swarmplan explain engines` prints it.
 
 "Tried" names the releases on which it was looked at; all else was read
-in the source. What `docker stack deploy` does depends on the release of the client, which on a manager is that of its
+in the source or, after 29.7.2, in release notes and advisories. Those seldom say when a fault began, so "before" may
+include releases that do not have it yet.
+
+What `docker stack deploy` does depends on the release of the client, which on a manager is that of its
 engine.
 
 | engines | what is true there | what helps | source |
@@ -42,7 +45,7 @@ std::string list_engine_facts(int columns) {
   for (const docker::EngineFact& fact : docker::kEngineFactRows) {
     list += fmt::format("{}{}:\n", list.empty() ? "" : "\n", docker::write_releases(fact.in));
     add(fact.what);
-    if (!fact.cure.empty()) add(fmt::format("Cure: {}", fact.cure));
+    if (!fact.cure.empty()) add(fmt::format("Fix: {}", fact.cure));
     add(fact.source);
   }
   return list;

@@ -88,6 +88,20 @@ TEST_CASE("an upgrade names what breaks in between and afterwards, and the relea
   CHECK(harmless["better"].is_null());
 }
 
+TEST_CASE("an old fault is new only after a downgrade, also if the present release is not stated") {
+  const auto lists_it = [](const Json& json) {
+    return std::ranges::count(each(json["upgrade"]["after"]["facts"], "name"), "virtual-ips-leak") == 1;
+  };
+  CHECK(lists_it(upgrade("29.10.1", "29.9.3")));
+  CHECK_FALSE(lists_it(upgrade("29", "29.9.3")));
+  CHECK_FALSE(lists_it(Json::parse(run({"maintain", "-", "--engine", "29.9.3", "--format", "json"}, kZones).out)));
+}
+
+TEST_CASE("an upgrade to 29.8 names what changes in the routing mesh") {
+  CHECK(each(upgrade("29.7.2", "29.8.2")["upgrade"]["after"]["facts"], "name") ==
+        Names{"own-node-unreachable", "own-node-behind-firewall", "mesh-reserves-ports"});
+}
+
 TEST_CASE("leaving a release that no other understands breaks encrypted networks too") {
   CHECK(each(upgrade("28.2.2", "28.5.2")["upgrade"]["mixed"]["findings"], "rule") ==
         Names{"encrypted-network-on-engine"});

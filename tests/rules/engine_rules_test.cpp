@@ -99,7 +99,7 @@ TEST_CASE("an encrypted network between engines that do not understand each othe
   CHECK(on(zones("20.10.23", "", ""), stack, rule).at(0).severity == text::Severity::warning);
 }
 
-TEST_CASE("faulty releases: a warning with the release that mends it, a hint where none does, of specs and dumps") {
+TEST_CASE("faulty releases: a warning or a hint with the release that fixes it, of specs and dumps") {
   constexpr std::string_view rule = "engine-release-faulty";
   const std::vector<text::Finding> found = only(judge_spec(zones("28.2", "28.5", "28.5")), rule);
   REQUIRE(found.size() == 1);
@@ -112,7 +112,8 @@ TEST_CASE("faulty releases: a warning with the release that mends it, a hint whe
   const std::vector<text::Finding> newest = only(judge_spec(zones("29.7.2", "29.7.2", "29.7.2")), rule);
   REQUIRE(newest.size() == 1);
   CHECK(newest[0].severity == text::Severity::info);
-  CHECK(newest[0].help == "docker service update --force for each service whose name is not found");
+  CHECK(newest[0].help ==
+        "upgrade to 29.8 or later; until then docker service update --force for each service whose name is not found");
   // Mixed releases, from a running Swarm.
   const auto node = [](std::string_view name, std::string_view engine) {
     return fmt::format(
@@ -125,6 +126,40 @@ TEST_CASE("faulty releases: a warning with the release that mends it, a hint whe
   CHECK(mixed[1].message ==
         "engine 29.2.0 on 1 node: encrypted overlay networks carry nothing between such an engine and one of any other "
         "release, such as 28.5.2 on 1 node");
+}
+
+TEST_CASE("the fault of 29.8 is a hint, and faults of nearly every release are not reported") {
+  constexpr std::string_view rule = "engine-release-faulty";
+  const std::vector<text::Finding> found = only(judge_spec(zones("29.8.1", "29.8.1", "29.8.1")), rule);
+  REQUIRE(found.size() == 1);
+  CHECK(found[0].severity == text::Severity::info);
+  CHECK(found[0].help == "upgrade to 29.9 or later; until then call the service by its name on an overlay network");
+  for (const char* engine : {"26.1.5", "28.5.2", "29", "29.9.0", "29.10.1"}) {
+    CAPTURE(engine);
+    CHECK(only(judge_spec(zones(engine, engine, engine)), rule).empty());
+  }
+}
+
+TEST_CASE("engines that are certainly newer than the facts get one hint") {
+  constexpr std::string_view rule = "engine-release-unknown";
+  const std::vector<text::Finding> found = only(judge_spec(zones("28.5", "29.10.2", "29.10.2")), rule);
+  REQUIRE(found.size() == 1);
+  CHECK(found[0].severity == text::Severity::info);
+  CHECK(found[0].message == "Docker Engine 29.10.2 is newer than 29.10.1, the last release that swarmplan knows");
+  CHECK(only(judge_spec(zones("29.11", "30", "30.1")), rule).size() == 1);
+  CHECK(only(judge_spec(zones("29", "29.10", "29.10.1")), rule).empty());
+  CHECK(only(judge_spec(zones("", "", "")), rule).empty());
+}
+
+TEST_CASE("from 29.8 on the routing mesh leaves a port to the program that listens on it") {
+  const std::string stack = "version: '3.8'\nservices:\n  git: {image: 'git:1', ports: ['22:22']}\n";
+  const auto with = [&](std::string_view engine) {
+    return on(zones("29.8", "29.8", engine), stack, "port-taken-from-host").at(0);
+  };
+  CHECK(with("29.8").message.ends_with("publishes none of the service's ports"));
+  CHECK(with("29.8").severity == text::Severity::warning);
+  CHECK(with("29.7").message.ends_with("nobody can log in to any node over it"));
+  CHECK(with("").message.ends_with("nobody can log in to any node over it"));
 }
 
 TEST_CASE("stack files for newer clients than that of the managers") {

@@ -24,12 +24,22 @@ std::optional<EngineRisk> risk_when_mixed(std::span<const model::EngineGroup> en
   return risk;
 }
 
+/// Whether the fact holds from the oldest release that `version` may mean up to the target, so that no upgrade brings
+/// it.
+bool holds_all_the_way(const docker::EngineFact& fact, std::string_view version, std::string_view target) {
+  const docker::Release oldest = docker::parse_releases(version).value_or(docker::kUnstated).from;
+  const docker::Release wanted = docker::parse_releases(target)->from;
+  return std::ranges::any_of(fact.in, [&](const docker::Releases& range) {
+    return range.from <= oldest && oldest <= wanted && wanted < range.until;
+  });
+}
+
 std::optional<docker::Release> better_release(const std::string& target, bool mixing_fails) {
   std::optional<docker::Release> better;
   for (std::string version = target, tried; version != tried;) {
     tried = version;
     for (const docker::EngineFact& fact : docker::kEngineFactRows)
-      if (fact.fault || (mixing_fails && &fact == &kMixedOnly))
+      if (fact.fault == docker::Fault::warning || (mixing_fails && &fact == &kMixedOnly))
         better = std::max(better, docker::mended_in(fact, tried));
     if (better) version = fmt::format("{}.{}.{}", better->major, better->minor, better->patch);
   }
@@ -74,7 +84,8 @@ Upgrade judge_upgrade(std::span<const model::EngineGroup> engines, const std::st
   for (const docker::EngineFact& fact : docker::kEngineFactRows) {
     const Holds then = docker::holds(fact, target);
     const auto is_new = [&](const model::EngineGroup& group) {
-      return !runs_release(group.version, target) && docker::holds(fact, group.version) != Holds::yes;
+      return !runs_release(group.version, target) && docker::holds(fact, group.version) != Holds::yes &&
+             !holds_all_the_way(fact, group.version, target);
     };
     if (&fact != &kMixedOnly && then != Holds::no && std::ranges::any_of(engines, is_new))
       upgrade.after.push_back({&fact, then == Holds::yes});

@@ -21,7 +21,7 @@ struct Upgrade {
   std::string target;                          // "29.1.3", or less of it
   std::vector<EngineRisk> mixed = {};          // while old and new engines run side by side
   std::vector<EngineRisk> after = {};          // true of the target, and not of every engine now
-  std::optional<docker::Release> better = {};  // the first later release without the faults that are fixed since
+  std::optional<docker::Release> better = {};  // the first later release without the faults that lint warns of
   std::vector<std::string> notes = {};         // whole sentences
   // What the rules find in the user's services then, and not now. Whoever can run the rules fills these in.
   std::vector<text::Finding> found_mixed = {}, found_after = {};

@@ -1,7 +1,7 @@
 #pragma once
 // What is true of a Swarm on some releases of Docker Engine and not on others: the one place that knows versions.
 // Rules, models and docs/engines.md read it. The releases come from the tags that contain the change in
-// github.com/moby/moby, moby/swarmkit and docker/cli, up to 29.7.2.
+// github.com/moby/moby, moby/swarmkit and docker/cli, up to 29.7.2, and from release notes and advisories after that.
 #include <array>
 #include <span>
 #include <string>
@@ -12,6 +12,10 @@
 
 namespace planner::docker {
 
+/// How the rule engine-release-faulty reports a fact. A new fault of a release that is already out is a hint, so that
+/// `lint --fail-on warning` keeps passing. A fault of nearly every release is not reported.
+enum class Fault { no, hint, warning };
+
 struct EngineFact {
   std::string_view name;       // what is true
   std::array<Releases, 3> in;  // of these releases; the rest are empty
@@ -19,7 +23,7 @@ struct EngineFact {
   std::string_view cure;       // on such a release; a clause
   std::string_view source;
   std::string_view seen = "";  // engines on which it was tried; empty: only read
-  bool fault = false;          // harms every Swarm on these releases: the rule engine-release-faulty reports it
+  Fault fault = Fault::no;
 };
 
 /// The releases that an engine may have of which the spec says nothing: those that Docker and the current releases of
@@ -63,6 +67,11 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "a short `interval`, or from 25.0 on `start_interval`",
      "https://github.com/moby/moby/commit/c514952774",
      "20.10.24 waits, 28.5.2 checks after 5 s"},
+    {"start-interval-outlasts-period",
+     {{{{25, 0, 0}, {29, 8, 0}}}},
+     "a `start_interval` that is longer than the `start_period` delays health checks beyond that period",
+     "keep `start_interval` below `start_period`",
+     "https://github.com/moby/moby/pull/52317"},
     {"lock-outlives-leaving",
      {{{{}, {29, 5, 0}}}},
      "after a locked node left its Swarm, the next `docker swarm init` or `join` there may ask for the old unlock key",
@@ -74,15 +83,70 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "a leader with a large state, such as thousands of configs, may crash when it sends it to a new manager",
      "remove configs and secrets that no service uses",
      "https://github.com/moby/swarmkit/issues/3231"},
+    {"worker-gets-manager-certificate",
+     {{{{23, 0, 0}, {29, 9, 3}}}},
+     "just after the leader changes, someone with a worker's certificate and key may get a manager's certificate",
+     "",
+     "https://www.cve.org/CVERecord?id=CVE-2026-115539"},
 
     // Networks.
     {"names-lost-after-cut",
-     {{{{29, 0, 0}, kAfterNewest}}},
+     {{{{29, 0, 0}, {29, 8, 0}}}},
      "after a node was out of reach for some 10 s, other nodes may no longer find the names of services that run there",
      "docker service update --force for each service whose name is not found",
-     "https://github.com/moby/moby/issues/53141",
+     "https://github.com/moby/moby/pull/53142",
      "",
-     true},
+     Fault::hint},
+    {"own-node-unreachable",
+     {{{{29, 8, 0}, {29, 9, 0}}}},
+     "a task may not reach a port of the routing mesh at the address of its own node, as when it calls another service "
+     "through a proxy",
+     "call the service by its name on an overlay network",
+     "https://github.com/moby/moby/issues/53713",
+     "",
+     Fault::hint},
+    {"own-node-behind-firewall",
+     {{{{29, 8, 0}, {29, 10, 0}}}},
+     "a host firewall that drops incoming traffic, such as ufw, keeps a task from reaching a port of the routing mesh "
+     "at the address of its own node",
+     "allow the published ports on the interface docker_gwbridge",
+     "https://github.com/moby/moby/pull/54006"},
+    {"mesh-reserves-ports",
+     {{{{29, 8, 0}, kAfterAll}}},
+     "the routing mesh reserves its ports as a container does, so a node on which another program listens on one of "
+     "them publishes none of that service's ports",
+     "publish ports that are free on every node",
+     "https://github.com/moby/moby/pull/53118"},
+    {"mesh-without-ipv6",
+     {{{{}, {29, 8, 0}}}},
+     "ports of the routing mesh do not answer at a node's IPv6 addresses",
+     "upgrade, and leave the userland proxy on",
+     "https://github.com/moby/moby/pull/53727"},
+    {"names-lost-with-announcement",
+     {{{{}, {29, 8, 0}}}},
+     "a node that misses the message that another one joined a network may stop finding the names of services",
+     "",
+     "https://github.com/moby/moby/pull/53437"},
+    {"peer-unreachable-after-rejoin",
+     {{{{}, {29, 9, 0}}}},
+     "tasks may be unreachable on an overlay network after their node rejoins or their service is deployed again",
+     "",
+     "https://github.com/moby/moby/pull/53663"},
+    {"node-left-out-after-restart",
+     {{{{}, {29, 9, 0}}}},
+     "after an engine restarts, other nodes may leave its tasks out of service discovery and load balancing",
+     "",
+     "https://github.com/moby/moby/pull/53688"},
+    {"overlay-stays-partitioned",
+     {{{{}, {29, 10, 0}}}},
+     "if a manager was replaced by one with another address, overlay networks may not recover from a partition",
+     "",
+     "https://github.com/moby/moby/pull/53715"},
+    {"virtual-ips-leak",
+     {{{{}, {29, 10, 0}}}},
+     "a service that cannot get an address on one network uses up a virtual IP on its other networks with each attempt",
+     "give each network a subnet that is large enough",
+     "https://github.com/moby/moby/pull/54148"},
     {"connections-cut-at-stop",
      {{{{25, 0, 13}, {25, 0, 15}}, {{29, 0, 0}, {29, 1, 5}}}},
      "each update and each drain cuts open connections at once, without the grace period, where a published port leads "
@@ -90,35 +154,35 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "",
      "https://github.com/moby/moby/pull/51843",
      "",
-     true},
+     Fault::warning},
     {"names-not-found",
      {{{{25, 0, 11}, {25, 0, 12}}, {{28, 2, 0}, {28, 3, 0}}}},
      "some services are not found by their names, and requests through the ingress network time out",
      "",
      "https://github.com/moby/moby/issues/50129",
      "",
-     true},
+     Fault::warning},
     {"ingress-rules-misplaced",
      {{{{28, 0, 0}, {28, 0, 1}}}},
      "published ports may be unreachable, because firewall rules are in the wrong order",
      "",
      "https://github.com/moby/moby/pull/49538",
      "",
-     true},
+     Fault::warning},
     {"subnets-given-twice",
      {{{{27, 0, 0}, {27, 0, 3}}}},
      "two overlay networks may get the same subnet, and no task starts on the second one",
      "a subnet of its own for each network",
      "https://github.com/moby/moby/issues/48069",
      "",
-     true},
+     Fault::warning},
     {"present-image-rejected",
      {{{{29, 6, 0}, {29, 7, 0}}}},
      "a task is rejected when the registry asks for a login, even if its node has the image",
      "docker stack deploy --with-registry-auth",
      "https://github.com/moby/moby/commit/898a7d799e",
      "",
-     true},
+     Fault::warning},
     {"encryption-not-understood",
      {{{{25, 0, 13}, {25, 0, 15}}, {{28, 2, 2}, {28, 3, 0}}, {{29, 0, 0}, {29, 2, 1}}}},
      "encrypted overlay networks carry nothing between such an engine and one of any other release",
@@ -134,6 +198,21 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "encrypted overlay networks accept packets that are not encrypted, and may send such packets",
      "",
      "https://github.com/moby/moby/security/advisories/GHSA-vwm3-crmr-xfxw"},
+    {"encryption-takes-forged-frames",
+     {{{{}, {29, 8, 2}}}},
+     "any user of a node can send forged frames into the encrypted overlay networks of other nodes (CVE-2026-92542)",
+     "",
+     "https://github.com/moby/moby/releases/tag/docker-v29.8.2"},
+    {"encryption-skipped-on-error",
+     {{{{}, {29, 9, 0}}}},
+     "if the engine fails to set up encryption in the kernel, an encrypted overlay network may send plain packets",
+     "",
+     "https://github.com/moby/moby/pull/53420"},
+    {"encryption-lost-with-firewalld",
+     {{{{}, {29, 9, 3}}}},
+     "overlay networks are no longer encrypted after firewalld removes Docker's iptables rules",
+     "",
+     "https://www.cve.org/CVERecord?id=CVE-2026-115538"},
     {"encryption-needs-input-rule",
      {{{{25, 0, 0}, kAfterAll}}},
      "the engine no longer opens the host's firewall for encrypted overlay networks",
@@ -145,6 +224,11 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "give the nodes IPv4 addresses",
      "https://github.com/moby/moby/pull/46790",
      "20.10.24 loses every packet, 26.1.5 and 28.5.2 do not"},
+    {"overlay-mtu-on-ipv6",
+     {{{{25, 0, 0}, {29, 10, 0}}}},
+     "between nodes with IPv6 addresses, the MTU of overlay networks is too large by 20 bytes",
+     "",
+     "https://github.com/moby/moby/pull/54067"},
     {"ports-lost-at-firewalld-reload",
      {{{{}, {25, 0, 13}}, {{26, 0, 0}, {29, 0, 0}}}},
      "published ports are unreachable after firewalld was reloaded",
@@ -163,11 +247,16 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "https://github.com/moby/moby/pull/52236",
      "20.10.24, 26.1.5 and 28.5.2 with two replicas"},
     {"nftables-without-swarm",
-     {{{{29, 0, 0}, kAfterAll}}},
+     {{{{29, 0, 0}, {29, 10, 0}}}},
      "an engine with `firewall-backend: nftables` cannot be in a Swarm, unless it has the experimental feature "
      "`swarm-nftables`, which came with 29.6",
      "leave the option out",
      "https://github.com/moby/moby/pull/50467"},
+    {"nftables-experimental",
+     {{{{29, 10, 0}, kAfterNewest}}},
+     "an engine with `firewall-backend: nftables` can join a Swarm, but that is experimental",
+     "leave the option out",
+     "https://github.com/moby/moby/pull/53125"},
 
     // Programs that use the engine's API.
     {"api-from-1.24",
@@ -194,6 +283,12 @@ inline constexpr EngineFact kEngineFactRows[] = {
      "package containerd.io 2, so an older engine has it too once that is installed",
      "`ulimits: {nofile: 65536}`",
      "https://github.com/moby/moby/issues/51485"},
+    {"loopback-registry-needs-entry",
+     {{{{29, 10, 0}, kAfterAll}}},
+     "an engine with `insecure-registries` no longer pulls over HTTP from a registry at a loopback address that is not "
+     "in that list",
+     "add the registry to `insecure-registries`",
+     "https://github.com/moby/moby/pull/53868"},
 
     // docker stack deploy, by the release of the client.
     {"format-3.10-unknown",

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <vector>
 
+#include "planner/base/docker/engine_facts.hpp"
 #include "planner/base/docker/swarm_defaults.hpp"
 #include "planner/rules/assumed.hpp"
 #include "planner/rules/rule.hpp"
@@ -47,10 +48,19 @@ std::vector<HostPort> host_ports(const model::Network& network) {
   return ports;
 }
 
-text::Finding finding_of(const model::Service& service, const model::PortMapping& port, const HostPort& taken) {
-  const std::string consequence = port.is_host()
-                                      ? "in host mode its tasks fail, because the address is already in use"
-                                      : fmt::format("the routing mesh takes it on every node, and {}", taken.loss);
+std::string consequence_of(const model::PortMapping& port, const HostPort& taken, const model::Cluster& layout) {
+  if (port.is_host()) return "in host mode its tasks fail, because the address is already in use";
+  const auto reserves = [](const model::EngineGroup& group) {
+    return docker::holds(docker::engine_fact("mesh-reserves-ports"), group.version) == docker::Holds::yes;
+  };
+  if (!layout.engines.empty() && std::ranges::all_of(layout.engines, reserves))
+    return "a node on which it is in use publishes none of the service's ports";
+  return fmt::format("the routing mesh takes it on every node, and {}", taken.loss);
+}
+
+text::Finding finding_of(const model::Service& service, const model::PortMapping& port, const HostPort& taken,
+                         const model::Cluster& layout) {
+  const std::string consequence = consequence_of(port, taken, layout);
   return {
       .severity = taken.severity,
       .message = fmt::format("services.{} publishes port {}/{}, which belongs to {}: {}", service.name, taken.port,
@@ -75,7 +85,7 @@ std::vector<text::Finding> check(const FileAndLayout& in) {
         if (port.is_host() && !taken.everywhere && !(on_managers && taken.port == kOfManagers)) continue;
         if (taken.port < *port.published || port.last_published() < taken.port || *port.protocol != taken.protocol)
           continue;
-        findings.push_back(unless_set(port.is_assumed(), finding_of(service, port, taken)));
+        findings.push_back(unless_set(port.is_assumed(), finding_of(service, port, taken, in.layout)));
       }
   }
   return findings;
