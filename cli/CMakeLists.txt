@@ -5,7 +5,7 @@ room(cli/console USES model)
 room(cli/process USES console)
 room(cli/rehearse USES process pipeline)
 end_unit()  # the namespaces above are inline in cli, so their names would collide with its own
-room(cli USES rehearse lint fix)
+room(cli USES rehearse lint fix comparison)
 embed(cli cli/completion)
 check_includes(cli)
 

@@ -8,16 +8,16 @@
 #include "cli/lint_of_report.hpp"
 #include "cli/report_fixes.hpp"
 #include "planner/commands/pipeline/plan.hpp"
-#include "planner/output/report/report_changes.hpp"
+#include "planner/output/comparison/report_changes.hpp"
 #include "planner/output/report/story.hpp"
 
 namespace cli {
 namespace {
 
-planner::report::ReportSummary read_earlier_report(const ReportArguments& arguments, Streams& streams) {
+planner::comparison::ReportSummary read_earlier_report(const ReportArguments& arguments, Streams& streams) {
   if (arguments.format == "html")
     throw Error(ExitCode::bad_input, Message("--against prints text, json or markdown, and not html"));
-  planner::report::SummaryReading reading = planner::report::read_report(read_text(arguments.against, streams));
+  planner::comparison::SummaryReading reading = planner::comparison::read_report(read_text(arguments.against, streams));
   if (!reading.summary)
     throw Error(ExitCode::bad_input,
                 Message("{}: --against needs the output of `swarmplan report --format json`, but {}",
@@ -26,9 +26,9 @@ planner::report::ReportSummary read_earlier_report(const ReportArguments& argume
 }
 
 /// Returns whether nothing got worse.
-bool print_changes(const planner::report::ReportSummary& earlier, const std::string& report,
+bool print_changes(const planner::comparison::ReportSummary& earlier, const std::string& report,
                    const ReportArguments& arguments, Streams& streams) {
-  const std::optional<planner::report::ReportSummary> now = planner::report::read_report(report).summary;
+  const std::optional<planner::comparison::ReportSummary> now = planner::comparison::read_report(report).summary;
   if (!now)
     throw Error(ExitCode::bad_input,
                 Message("the Swarm has no leader, so there is nothing to compare; run `swarmplan report` without "
@@ -37,16 +37,16 @@ bool print_changes(const planner::report::ReportSummary& earlier, const std::str
     throw Error(ExitCode::bad_input,
                 Message("the compose files have errors, so their services cannot be compared; `swarmplan lint` shows "
                         "the errors"));
-  const planner::report::ReportChanges changes = planner::report::compare_reports(earlier, *now);
+  const planner::comparison::ReportChanges changes = planner::comparison::compare_reports(earlier, *now);
   const int columns = streams.columns_out.value_or(planner::text::kPageWidth);
   const std::string earlier_name = std::filesystem::path(arguments.against).filename().string();
-  print(streams, planner::report::print_changes(changes, earlier_name, arguments.format, columns),
+  print(streams, planner::comparison::print_changes(changes, earlier_name, arguments.format, columns),
         arguments.format == "text" ? Look::report : Look::plain);
   return !changes.worse();
 }
 
 ExitCode print_report(const JudgedInput& input, const ReportArguments& arguments, Streams& streams) {
-  std::optional<planner::report::ReportSummary> earlier;
+  std::optional<planner::comparison::ReportSummary> earlier;
   if (!arguments.against.empty()) earlier = read_earlier_report(arguments, streams);
   planner::text::Sources read;
   const bool details = arguments.details && (arguments.format == "text" || arguments.format == "markdown");

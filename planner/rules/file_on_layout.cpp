@@ -55,6 +55,7 @@ std::optional<Facts> facts_of_file(const FileAndLayout& in, bool with_fixes) {
   cluster.network = in.layout.network;
   cluster.node_p = in.layout.node_p;
   cluster.node_failures_per_year = in.layout.node_failures_per_year;
+  cluster.shared_storage_p = in.layout.shared_storage_p;
   cluster.goals.availability = in.layout.goals.availability;
   cluster.goals.application = in.layout.goals.application;
   cluster.quorums = quorums_of(in.stack, in.layout.quorums);

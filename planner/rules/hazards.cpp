@@ -24,9 +24,10 @@ model::Condition condition_of(const Rule& rule, const text::Finding& finding, co
   const std::string clause = has_own ? finding.bearing.clause : std::string(rule.only_if);
   const bool names_things = clause.find("{}") != std::string::npos;
   if (clause.empty() || (names_things && service.empty() && finding.bearing.things.empty()))
-    return {"you fix what `swarmplan lint` reports as {}", {finding.rule}};
-  if (!names_things) return {clause};
-  return {clause, finding.bearing.things.empty() ? std::vector{service} : finding.bearing.things};
+    return {finding.rule, "you fix what `swarmplan lint` reports as {}", {finding.rule}, {service}};
+  model::Condition condition{finding.rule, clause, {}, finding.bearing.subject, finding.bearing.amount};
+  if (names_things) condition.things = finding.bearing.things.empty() ? std::vector{service} : finding.bearing.things;
+  return condition;
 }
 
 /// What harms no service in particular is a condition of the whole verdict.
@@ -48,7 +49,7 @@ model::Hazard refusal_of(const text::Finding& finding) {
   return {.rule = finding.rule,
           .service = "",
           .harm = model::Harm::start,
-          .condition = {"you fix what `docker stack deploy` refuses ({})", {finding.rule}}};
+          .condition = {"deploy-refused", "you fix what `docker stack deploy` refuses ({})", {finding.rule}}};
 }
 
 }  // namespace

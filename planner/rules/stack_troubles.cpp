@@ -110,7 +110,10 @@ std::optional<text::Finding> built_without_registry(std::string_view path, const
                              "reject each task (No such image)",
                              path, text::shortened(*image)),
       .help = "push the image to a registry, and use its full name, such as registry.example/shop/api:1.4",
-      .bearing = {text::Bearing::Kind::condition, "every node has the image {}", {text::shortened(*image)}}};
+      .bearing = {.kind = text::Bearing::Kind::condition,
+                  .clause = "every node has the image {}",
+                  .things = {text::shortened(*image)},
+                  .subject = {image->substr(0, image->find(':'))}}};
 }
 
 }  // namespace planner::rules

@@ -69,8 +69,10 @@ text::Bearing bearing_of_fault(const RouterFault& fault, const RouterNeeds& need
   if (!fault.unless.empty()) return {text::Bearing::Kind::condition, fault.unless};
   if (setup.count > 0 && !fault.partial && needs.is_needed(*fault.router))
     return {text::Bearing::Kind::certain, "its " + router_words(fault)};
-  return {text::Bearing::Kind::condition,
-          fmt::format("no client needs the broken Traefik router {} of {{}}", text::shortened(fault.router->name))};
+  const std::string router = text::shortened(fault.router->name);
+  return {.kind = text::Bearing::Kind::condition,
+          .clause = fmt::format("no client needs the broken Traefik router {} of {{}}", router),
+          .subject = {router}};
 }
 
 }  // namespace

@@ -18,19 +18,27 @@ std::vector<model::Condition> conditions_of(const Part& part) {
     return !group.servers.empty() && group.servers.size() >= part.service.data.storage.size();
   });
   if (!part.service.data.storage.empty() && !judged)
-    conditions.push_back({"the storage behind {} outlives the loss", part.service.data.storage});
-  if (!part.service.data.condition.empty()) conditions.push_back({part.service.data.condition});
+    conditions.push_back({model::kStorageCondition, "the storage behind {} outlives the loss",
+                          part.service.data.storage, part.service.data.systems});
+  if (!part.service.data.condition.empty())
+    conditions.push_back({"major-version", part.service.data.condition, {}, {part.id}});
   if (part.is_member() && !part.service.data.missing_mount.empty())
-    conditions.push_back({"the members can start empty, because no mount covers the data folder of {}", {part.id}});
+    conditions.push_back({"data-folder-not-mounted",
+                          "the members can start empty, because no mount covers the data folder of {}",
+                          {part.id}});
   return conditions;
 }
 
 /// Real nodes can be lost in any number, and the judge does not know which of them have the labels.
 model::Condition condition_on(const model::AskedLabels& asked, bool has_layout) {
   const std::string labels = text::join(asked.labels, " and ");
-  if (asked.nodes == 1) return {"you have labelled nodes with {}", {labels}};
-  return {fmt::format("at least {} nodes have the label{} {}{}", asked.nodes, asked.labels.size() == 1 ? "" : "s",
-                      labels, has_layout && !asked.pins ? ", and the loss spares one of them" : "")};
+  if (asked.nodes == 1) return {"node-labels", "you have labelled nodes with {}", {labels}, asked.labels, 1};
+  return {
+      .kind = "node-labels",
+      .clause = fmt::format("at least {} nodes have the label{} {}{}", asked.nodes, asked.labels.size() == 1 ? "" : "s",
+                            labels, has_layout && !asked.pins ? ", and the loss spares one of them" : ""),
+      .subject = asked.labels,
+      .amount = static_cast<double>(asked.nodes)};
 }
 
 }  // namespace
@@ -77,9 +85,10 @@ std::vector<OnlyIf> conditions_of(const model::Cluster& cluster, const Applicati
   // The address of a store is often in a file or a secret, so its users may not be known.
   for (std::size_t i = 0; i < cluster.roles.size(); ++i)
     if (cluster.roles[i].optional == model::Optional::off && cluster.roles[i].store)
-      add("", {"the application needs nothing from {}, with 0 replicas", {cluster.services[i].name}});
+      add("",
+          {"store-turned-off", "the application needs nothing from {}, with 0 replicas", {cluster.services[i].name}});
   if (cluster.as_written)
-    for (const std::string& clause : cluster.as_written->conditions) add("", {clause});
+    for (const model::Condition& condition : cluster.as_written->conditions) add("", condition);
   std::ranges::stable_sort(all, {}, [](const OnlyIf& each) { return std::tie(each.part, each.condition.clause); });
   if (risk) add("", condition_of(cluster, *risk));
   return all;
@@ -99,7 +108,7 @@ std::vector<std::string> clauses_of(const std::vector<OnlyIf>& conditions) {
   std::map<std::string_view, std::size_t> by_clause;
   for (const auto& [part, condition] : conditions) {
     const auto [found, fresh] = by_clause.try_emplace(condition.clause, merged.size());
-    if (fresh) merged.push_back({condition.clause});
+    if (fresh) merged.push_back({condition.kind, condition.clause});
     std::vector<std::string>& things = merged[found->second].things;
     things.insert(things.end(), condition.things.begin(), condition.things.end());
   }

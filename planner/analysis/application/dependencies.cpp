@@ -207,12 +207,15 @@ void PartLinker::add_entry() {
     if (const Part& only = parts_[members.front()]; members.size() == 1 && only.members.total == 1 &&
                                                     parts_[quorum].members.total > 1 &&
                                                     std::ranges::binary_search(entry.dependencies.includes, quorum))
-      parts_[quorum].basis.conditions.push_back({"no client needs the port that only {} publishes", {only.id}});
+      parts_[quorum].basis.conditions.push_back(
+          {"port-of-one-member", "no client needs the port that only {} publishes", {only.id}});
   if (entry.dependencies.includes.empty() || entry.basis.coverage != Coverage::absent) return;
   for (const std::size_t each : entry.dependencies.includes)
     if (Part& part = parts_[each]; roles_[each] != nullptr && moves_with_host_port(each))
       part.basis.conditions.push_back(
-          {"clients can reach {} at a new address, because a port in host mode moves with its task", {part.id}});
+          {"host-port-moves",
+           "clients can reach {} at a new address, because a port in host mode moves with its task",
+           {part.id}});
   entry.basis.coverage = Coverage::checked;
   entry.basis.not_checked.clear();
   entry.required = true;

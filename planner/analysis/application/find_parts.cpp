@@ -287,10 +287,14 @@ void PartFinder::add_quorum(std::size_t index) {
     part.basis.note = fmt::format("the place of {} is not known", text::counted(part.members.unseen, "member"));
   if (part.members.unseen > 0)
     part.basis.conditions.push_back(
-        {fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
+        {"unseen-members",
+         fmt::format("the {} of {{}} that the input lacks {} up, on other machines",
                      text::counted(part.members.unseen, "member"), part.members.unseen == 1 ? "is" : "are"),
-         {part.id}});
-  if (quorum.rests_on_it) part.basis.conditions.push_back({quorum.assumption + ", in the cluster {}", {part.id}});
+         {part.id},
+         {},
+         static_cast<double>(part.members.unseen)});
+  if (quorum.rests_on_it)
+    part.basis.conditions.push_back({"cluster-settings", quorum.assumption + ", in the cluster {}", {part.id}});
   part.members.needs = quorum.needed_of(part.members.total);
   if (quorum.may_be_spared)
     part.members.needs_at_best = std::min(part.members.needs, quorum.needs.value_or(part.members.total / 2 + 1));
@@ -338,7 +342,8 @@ void PartFinder::add_service(const model::Service& declared) {
   if (!on_hosts()) add_local_image(declared, part);
   if (!part.service.held && !declared.is_global() && has_open_waits(declared))
     part.basis.conditions.push_back(
-        {"the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
+        {"restart-variables",
+         "the variables in the restart delay and the health check interval of {} are at most Docker's defaults",
          {part.id}});
   // A global service for another platform, such as an agent for Windows, waits for such nodes.
   const auto names_platform = [](const model::Text& each) { return each->starts_with("node.platform."); };

@@ -59,6 +59,7 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
   const std::vector<HostIndex> workers = workers_of(cluster.topology, application);
   if (workers.empty()) return std::nullopt;
   HeartbeatRisk worst;
+  bool has_rate = false;                                  // some loss with this risk counts in the availability
   std::map<std::string_view, std::vector<int>> by_level;  // the managers of each domain
   for (const model::DomainIndex domain : cluster.topology.domains.indices()) {
     const HostRuns& inside = application.in_domain[domain];
@@ -66,6 +67,8 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
     by_level[cluster.topology.domains[domain].level].push_back(lost);
     const bool survived =
         swarm->members.up - lost >= swarm->members.needs && !std::ranges::binary_search(swarm->fatal.domains, domain);
+    has_rate = has_rate || (survived && cluster.topology.domains[domain].p &&
+                            docker::is_too_short(docker::heartbeat_of(cluster), lost));
     if (lost > worst.managers && survived && count_in(workers, inside) < std::ssize(workers))
       worst = {lost, docker::heartbeat_for(lost), domain, cluster.topology.domains[domain].where};
   }
@@ -76,6 +79,12 @@ std::optional<HeartbeatRisk> find_heartbeat_risk(const model::Cluster& cluster, 
         worst = {lost, docker::heartbeat_for(lost), std::nullopt, goal.where};
     }
   if (!docker::is_too_short(docker::heartbeat_of(cluster), worst.managers)) return std::nullopt;
+  // The managers keep their quorum, so the goal `survive` does not depend on the heartbeat.
+  const auto covers_risk = [&](const model::SurvivalGoal& goal) {
+    return docker::is_too_short(docker::heartbeat_of(cluster), most_lost_in(goal, by_level, *swarm));
+  };
+  worst.endangers_goal =
+      (cluster.goals.availability && has_rate) || std::ranges::any_of(cluster.goals.application, covers_risk);
   return worst;
 }
 
@@ -98,8 +107,10 @@ std::string heartbeat_harm(const model::Cluster& cluster, const HeartbeatRisk& r
 }
 
 model::Condition condition_of(const model::Cluster& cluster, const HeartbeatRisk& risk) {
-  return {fmt::format("you set the heartbeat to {:g} s: with {:g} s, {}", risk.needed_s, docker::heartbeat_of(cluster),
-                      heartbeat_harm(cluster, risk))};
+  return {.kind = model::kHeartbeatCondition,
+          .clause = fmt::format("you set the heartbeat to {:g} s: with {:g} s, {}", risk.needed_s,
+                                docker::heartbeat_of(cluster), heartbeat_harm(cluster, risk)),
+          .amount = risk.needed_s};
 }
 
 std::string heartbeat_fix(const model::Cluster& cluster, const HeartbeatRisk& risk) {

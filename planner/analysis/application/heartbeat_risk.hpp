@@ -14,6 +14,7 @@ struct HeartbeatRisk {
   double needed_s = 0;                            // a heartbeat that is long enough for that
   std::optional<model::DomainIndex> domain = {};  // that holds them
   text::SourceRange where = {};                   // of that domain, or else of the goal that names the loss
+  bool endangers_goal = false;                    // a goal on the application covers such a loss
 };
 
 /// For the single domain, or the loss that a goal names, with the most managers. Nullopt if the heartbeat is long

@@ -63,7 +63,9 @@ void doubt_empty_primaries(const model::Cluster& cluster, Application& applicati
   for (Part& part : application.parts) {
     if (part.importance == Importance::cache && !part.dependencies.replicas.empty() && may_start_empty(part))
       part.basis.conditions.push_back(
-          {"you can lose all data of {}, which may come back empty and then wipes its replicas", {part.id}});
+          {"empty-primary",
+           "you can lose all data of {}, which may come back empty and then wipes its replicas",
+           {part.id}});
     if (part.kind != Kind::quorum || part.doubts.if_lost) continue;
     const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
     const auto primary =
@@ -75,10 +77,10 @@ void doubt_empty_primaries(const model::Cluster& cluster, Application& applicati
                                          "replica. The replicas then copy the empty server, and all data is gone",
                                          *primary)};
     else
-      part.basis.conditions.push_back(
-          {"down-after-milliseconds of Sentinel is at most 5000, because otherwise {} may "
-           "come back empty and wipe its replicas",
-           {*primary}});
+      part.basis.conditions.push_back({"sentinel-wait",
+                                       "down-after-milliseconds of Sentinel is at most 5000, because otherwise {} may "
+                                       "come back empty and wipe its replicas",
+                                       {*primary}});
   }
 }
 

@@ -56,7 +56,7 @@ HazardsByService hazards_by_service(const model::Cluster& cluster) {
     const bool breaks_public_route = hazard.rule.starts_with("proxy-") && routed.contains(hazard.service);
     if (decides && hazard.harm == model::Harm::reach && inside.contains(hazard.service) && !breaks_public_route) {
       hazard.kind = text::Bearing::Kind::condition;
-      hazard.condition = {"no client outside the Swarm has to reach {}", {hazard.service}};
+      hazard.condition = {hazard.rule, "no client outside the Swarm has to reach {}", {hazard.service}};
     }
     all[hazard.service].push_back(std::move(hazard));
   }
@@ -81,7 +81,7 @@ void apply_hazard(const model::Hazard& hazard, bool seen, Group& group, Part& pa
     // Its other tasks keep it working through one loss.
     if (part.kind == Kind::service && (group.count > 1 || part.is_member()))
       part.basis.conditions.push_back(
-          {"you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
+          {hazard.rule, "you restore the data and the membership of a lost task of {} yourself", {hazard.service}});
   } else if (prevents_tasks(&hazard, seen)) {
     group.count = 0;
   } else {
@@ -100,14 +100,17 @@ void add_conditions(const std::vector<model::Hazard>& hazards, Part& part) {
 void add_local_image(const model::Service& service, Part& part) {
   if (!part.service.held && stackfile::has_local_image(service))
     part.basis.conditions.push_back(
-        {"you build or load {} on every node, because no registry has an image of that name",
-         {text::shortened(*service.image)}});
+        {"local-image",
+         "you build or load {} on every node, because no registry has an image of that name",
+         {text::shortened(*service.image)},
+         {part.id}});
 }
 
 void add_attempts_in_window(const model::Service& service, Part& part) {
   const auto is_limited = [](const Group& group) { return group.restarts_on && group.attempts > 0; };
   if (!part.service.held && std::ranges::any_of(part.members.groups, is_limited) && service.restart->window.is_given())
-    part.basis.conditions.push_back({std::string(kAttemptsAreLeft), {part.id}});
+    part.basis.conditions.push_back(
+        {"replica-not-replaced", std::string(kAttemptsAreLeft), {part.id}, {}, kAmountOfAttempts});
 }
 
 }  // namespace planner::application

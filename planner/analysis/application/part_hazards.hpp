@@ -28,6 +28,8 @@ void add_conditions(const std::vector<model::Hazard>& hazards, Part& part);
 
 /// The condition of every promise that needs a restart of a service with max_attempts.
 inline constexpr std::string_view kAttemptsAreLeft = "earlier failures have not used up the restart attempts of {}";
+/// Its Condition::amount. A limit of attempts demands more than the condition on-failure, and less than none.
+inline constexpr double kAmountOfAttempts = 1;
 
 /// A limit with a window has no finding, and yet that condition: the attempts that were used just before a task started
 /// count when its node is lost, however much later.

@@ -86,7 +86,8 @@ void add_copies_elsewhere(const CopyPlaces& copies, Part& part) {
   part.members.total += static_cast<int>(copies.elsewhere.size());
   part.members.up += static_cast<int>(copies.elsewhere.size());
   part.basis.conditions.push_back(
-      {fmt::format("the loss spares the {} in {{}}, which the spec does not have as a place", part.id),
+      {"place-outside-spec",
+       fmt::format("the loss spares the {} in {{}}, which the spec does not have as a place", part.id),
        copies.elsewhere});
 }
 
@@ -148,7 +149,8 @@ void add_standbys(const model::Cluster& cluster, const CopyPlaces& copies, Appli
     part.basis.note = fmt::format("the standby is in another zone of {}; {}", topology.places[copies.places.front()].id,
                                   part.basis.note);
   if (cluster.database->hosting == model::Hosting::self)
-    part.basis.conditions.push_back({"whatever promotes a standby of the database survives the loss too"});
+    part.basis.conditions.push_back(
+        {"own-failover", "whatever promotes a standby of the database survives the loss too"});
 }
 
 /// It stops when all its places are lost, and works while none is touched.

@@ -13,9 +13,13 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
+#include "planner/analysis/application/conditions.hpp"
+#include "planner/analysis/availability/manager_failures.hpp"
 #include "planner/analysis/availability/several_failures.hpp"
 #include "planner/analysis/availability/single_failures.hpp"
+#include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
 
 namespace planner::availability {
@@ -61,8 +65,9 @@ class DowntimeFinder {
         for (const Part* part : parts) found.by_part.push_back({part->kind, part->id, minutes});
       found.counts_failovers = found.counts_failovers || studied.single.fails_over;
     }
-    std::ranges::stable_sort(found.by_part, std::greater<>(), &PartDowntime::minutes_per_year);
     found.minutes_per_year = minutes_of_all(all, alike);
+    add_shared_storage(found);
+    std::ranges::stable_sort(found.by_part, std::greater<>(), &PartDowntime::minutes_per_year);
     return found;
   }
 
@@ -78,6 +83,27 @@ class DowntimeFinder {
       part.required = is_promised(part);
     }
     return found;
+  }
+
+  /// Each one fails independently of the layout, and stops the application.
+  void add_shared_storage(Availability& found) const {
+    const std::set<std::size_t> quorums = application::required_quorums(application_);
+    const bool on_hosts = cluster_.control == model::Control::decentralized;  // they stand for their services
+    stackfile::StorageServers servers(cluster_.topology);
+    std::set<std::string> systems;
+    for (const Part& part : application_.parts)
+      if (on_hosts || application::counts_for_verdict(part, quorums))
+        systems.insert(part.service.data.systems.begin(), part.service.data.systems.end());
+    double share = 0;
+    for (const std::string& system : systems) {
+      if (servers.node_named(system)) continue;
+      found.shared_storage.push_back(system);
+      share = chance::either_fails(share, cluster_.shared_storage_p.value_or(0));
+    }
+    if (share == 0) return;
+    found.by_part.push_back(
+        {application::Kind::storage, std::string(kSharedStorageId), share * chance::kMinutesPerYear});
+    found.minutes_per_year += share * (chance::kMinutesPerYear - found.minutes_per_year);
   }
 
   /// Those that are alike stand together. A quorum stands alone, because its system matters too.
@@ -112,6 +138,8 @@ class DowntimeFinder {
     studied.searched = can_be_searched(studied);
     if (studied.searched)
       studied.several = search_states(application_, risks_, std::span(&studied.at_risk, 1), questions);
+    else if (const auto counted = count_manager_failures(application_, risks_, studied.at_risk))
+      studied.several.probability = upper_bound_of(*counted);
     else
       studied.several.probability = bound_several_failures(cluster_.topology, application_, risks_, studied.at_risk);
     return studied;
@@ -128,12 +156,22 @@ class DowntimeFinder {
     SingleFailures single;
     for (const Studied& studied : all) merge(single, studied.single);
 
+    // The joint search only finds what the parts have in common, which is not worth the time for one that adds so
+    // little.
+    const double negligible =
+        std::max(kShareLeftOut * share_of(single, risks_, 0), kMinutesLeftOut / chance::kMinutesPerYear) /
+        static_cast<double>(std::ranges::count_if(all, &Studied::searched) + 1);
     std::vector<PartAtRisk> searched;
     double searched_one_by_one = 0, bounded = 0;
     for (std::size_t i = 0; i < all.size(); ++i) {
       PartAtRisk at_risk = all[i].at_risk;
       std::erase_if(at_risk.risks, [&](RiskIndex index) { return single.stops.certain.contains(index); });
       if (at_risk.risks.empty()) continue;
+      const bool is_negligible = at_risk.risks.size() > kFewRisks && upper_bound_of(all[i].several) < negligible;
+      if (all[i].searched && is_negligible) {
+        bounded += upper_bound_of(all[i].several);
+        continue;
+      }
       if (all[i].searched) {
         searched_one_by_one += upper_bound_of(all[i].several);
         searched.push_back(std::move(at_risk));
@@ -172,7 +210,7 @@ double Availability::minutes_of(application::Kind kind, const std::string& id) c
 
 bool has_failure_rates(const model::Cluster& cluster) {
   const auto has_rate = [](const model::FailureDomain& domain) { return domain.p.has_value(); };
-  return cluster.node_p || std::ranges::any_of(cluster.topology.domains, has_rate);
+  return cluster.node_p || cluster.shared_storage_p || std::ranges::any_of(cluster.topology.domains, has_rate);
 }
 
 Availability find_availability(const model::Cluster& cluster, application::Application application) {

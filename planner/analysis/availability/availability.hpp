@@ -9,9 +9,15 @@
 
 namespace planner::availability {
 
-/// What a failover of a database counts. The recipes take up to 31 s, and Amazon RDS typically 60 to 120 s:
+/// What a failover of a database counts if it was not measured. Amazon RDS typically takes 60 to 120 s:
 /// https://docs.aws.amazon.com/AmazonRDS/latest/UserGuide/Concepts.MultiAZ.Failover.html
 inline constexpr double kFailoverSeconds = 120;
+
+/// The measured pauses of a recipe count so many times, because other machines and more data may be slower.
+inline constexpr double kMarginOnMeasured = 1.5;
+
+/// The id in Availability::by_part of all shared storage that is not on a node. Its kind is Kind::storage.
+inline constexpr std::string_view kSharedStorageId = "shared storage";
 
 /// The figure counts states that were not tried as down. Unless the input is very large, they are less than this share
 /// of it, or than these minutes a year.
@@ -32,6 +38,9 @@ struct Availability {
   /// may take several parts down, so the sum may exceed `minutes_per_year`.
   std::vector<PartDowntime> by_part = {};
   bool counts_failovers = false;  // with kFailoverSeconds
+  /// The file servers and storage clusters that required parts use, and that are not nodes; sorted. Each counts with
+  /// Cluster::shared_storage_p, if there is one.
+  std::vector<std::string> shared_storage = {};
 
   /// All of the year if a part is never promised.
   double promised_minutes() const;

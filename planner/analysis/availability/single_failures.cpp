@@ -29,8 +29,28 @@ using application::State;
 
 constexpr double kSecondsPerYear = chance::kMinutesPerYear * 60;
 
-bool has_primary(const model::Cluster& cluster, const Part& part) {
-  return part.quorum && cluster.quorums[*part.quorum].has_primary;
+bool is_measured(const model::Cluster& cluster, const Part& part) {
+  return part.quorum && cluster.quorums[*part.quorum].measured;
+}
+
+/// What the loss of a member costs a store that survives it.
+model::Pauses pauses_of(const model::Cluster& cluster, const Part& part) {
+  if (part.fails_over()) return {kFailoverSeconds, 0};
+  if (!part.quorum) return {};
+  const model::DataQuorum& quorum = cluster.quorums[*part.quorum];
+  if (!quorum.measured) return {quorum.has_primary ? kFailoverSeconds : 0, 0};
+  return {kMarginOnMeasured * quorum.measured->primary_s, kMarginOnMeasured * quorum.measured->other_s};
+}
+
+/// What the restart delay and the health check cost wherever a task starts again, also on the node that has returned.
+double own_waits_of(const Part& part) {
+  double seconds = 0;
+  for (const application::Group& group : part.members.groups) seconds = std::max(seconds, group.waits.after(1, false));
+  return seconds;
+}
+
+double share_of_seconds(const Risk& risk, double seconds) {
+  return std::min(1.0, risk.failures_per_year * seconds / kSecondsPerYear);
 }
 
 /// False if the part may be hit although the loss takes none of its members.
@@ -53,15 +73,15 @@ int fatal_places(const Part& part) {
   return std::max(1, part.members.up / must_be_lost);
 }
 
-/// 0 if the part is not interrupted.
+/// 0 if the part is not interrupted, or only by a failover.
 double seconds_of_pause(const Part& part, const Outcome& outcome) {
-  if (outcome.state == State::recovers) return part.fails_over() ? kFailoverSeconds : outcome.seconds.value_or(0);
+  if (outcome.state == State::recovers) return outcome.seconds.value_or(0);
   return part.kind == application::Kind::entry ? outcome.seconds.value_or(0) : 0;
 }
 
 /// Asks once for all machines, of which there may be thousands.
 bool ignores_machines(const model::Cluster& cluster, const application::Application& application, const Part& part) {
-  if (has_primary(cluster, part)) return false;
+  if (pauses_of(cluster, part).primary_s > 0) return false;
   const application::AnyLoss one_machine{{std::string(model::name_of(model::Level::node)), 1}};
   const Outcome worst = application::outcome_of_any(application, cluster.topology, part, one_machine).worst;
   return worst.state == State::works && seconds_of_pause(part, worst) == 0;
@@ -125,6 +145,9 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
   ChosenCosts stops{{}, fatal_places(part), alike};
   ChosenCosts restarts = stops;
   ChosenCosts failovers{{}, 1, alike};  // only one member is the primary
+  ChosenCosts other_members{{}, part.members.up - 1, alike};
+  const model::Pauses pauses = pauses_of(cluster, part);
+  const double own_waits = own_waits_of(part);
   const bool determined = application::is_determined(application, part);
   const bool skips_machines = ignores_machines(cluster, application, part);
   for (const RiskIndex index : risks_of_part) {
@@ -133,21 +156,26 @@ SingleFailures single_failures_of(const model::Cluster& cluster, const applicati
     const application::HostLoss loss = application::loss_of(application, risk.what);
     const Outcome outcome = application::outcome_of(application, part, loss);
     const bool certain = determined || outcome.state == State::stops || !hits_only_members(application, part, loss);
+    const double outage = std::max(risk.p, share_of_seconds(risk, own_waits));
     if (!outcome.promised()) {
-      (certain ? failures.stops.certain : stops.costs)[index] = risk.p;
+      (certain ? failures.stops.certain : stops.costs)[index] = outage;
       continue;
     }
-    const double share_per_second = risk.failures_per_year / kSecondsPerYear;
-    if (share_per_second == 0) continue;
+    if (risk.failures_per_year == 0) continue;
+    // A pause ends at the latest when what has failed is back.
+    const auto cost_of = [&](double seconds) { return std::min(outage, share_of_seconds(risk, seconds)); };
     if (const double seconds = seconds_of_pause(part, outcome); seconds > 0)
-      (certain ? failures.pauses.certain : restarts.costs)[index] = share_per_second * seconds;
-    const bool may_take_primary = has_primary(cluster, part) && outcome.left < part.members.up;
-    if (may_take_primary) failovers.costs[index] = share_per_second * kFailoverSeconds;
-    if (may_take_primary || (part.fails_over() && outcome.state == State::recovers)) failures.fails_over = true;
+      (certain ? failures.pauses.certain : restarts.costs)[index] = cost_of(seconds);
+    if (outcome.left == part.members.up || pauses.primary_s == 0) continue;
+    failovers.costs[index] = cost_of(pauses.primary_s);
+    if (pauses.other_s > 0)
+      (determined ? failures.pauses.certain : other_members.costs).emplace(index, cost_of(pauses.other_s));
+    failures.fails_over = !is_measured(cluster, part);
   }
   add_chosen(failures.stops, std::move(stops));
   add_chosen(failures.pauses, std::move(restarts));
   add_chosen(failures.pauses, std::move(failovers));
+  add_chosen(failures.pauses, std::move(other_members));
   return failures;
 }
 

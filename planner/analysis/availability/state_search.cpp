@@ -16,6 +16,7 @@
 
 #include "planner/analysis/application/member_hosts.hpp"
 #include "planner/analysis/availability/availability.hpp"
+#include "planner/analysis/availability/manager_failures.hpp"
 #include "planner/analysis/chance/fallible_sets.hpp"
 #include "planner/analysis/chance/quorum_loss.hpp"
 
@@ -26,8 +27,8 @@ using application::HostLoss;
 
 constexpr double kFirstThreshold = 1e-6;
 constexpr double kThresholdFactor = 1e-3;
-constexpr std::size_t kFewRisks = 14;  // so few have so few states that more digits cost little
 constexpr double kShareOfFewRisks = 1e-6;
+constexpr std::size_t kMostSearchedManagers = 7;  // more are a group of their own, which is counted and not searched
 
 struct PartGroup {
   std::vector<const application::Part*> parts;
@@ -45,6 +46,10 @@ std::vector<PartGroup> groups_by_machines(std::span<const PartAtRisk> parts, con
   std::map<RiskIndex, std::size_t> group_of;
   for (const PartAtRisk& each : parts) {
     PartGroup joined{{each.part}, machines_among(each.risks, risks)};
+    if (each.part->kind == application::Kind::swarm && joined.risks.size() > kMostSearchedManagers) {
+      groups.push_back(std::move(joined));
+      continue;
+    }
     std::set<std::size_t> neighbours;
     for (const RiskIndex machine : joined.risks)
       if (const auto found = group_of.find(machine); found != group_of.end()) neighbours.insert(found->second);
@@ -151,10 +156,25 @@ class StateSearch {
     return sums;
   }
 
+  /// True if the group has only the managers, and all that are up reach each other whichever of them fail.
+  bool is_counted(const PartGroup& group, const HostLoss& loss) const {
+    const bool has_relays = application_.links && !application_.links->relays.empty();
+    return group.parts.size() == 1 && group.parts.front()->kind == application::Kind::swarm && !loss.partition &&
+           !has_relays;
+  }
+
+  Sums count_managers(const PartGroup& group, const HostLoss& loss) const {
+    const application::PartMembers& managers = group.parts.front()->members;
+    const int spare = managers.up - application::count_in(managers.groups.front().fixed, loss.down) - managers.needs;
+    const auto is_up = [&](RiskIndex index) { return !application::contains(loss.down, risks_[index].what.host); };
+    const auto at_risk = static_cast<int>(std::ranges::count_if(group.risks, is_up));
+    return {probability_of_at_least(spare + 1, at_risk, risks_[group.risks.front()].p), 0};
+  }
+
   Sums follow_machines(const HostLoss& loss, double mass) {
     Sums all;
     for (const PartGroup& group : machines_) {
-      const Sums own = follow(group, loss, 0, mass);
+      const Sums own = is_counted(group, loss) ? count_managers(group, loss) : follow(group, loss, 0, mass);
       all.left_out = all.left_out * (1 - own.down) + own.left_out * (1 - all.down - all.left_out);
       all.down = chance::either_fails(all.down, own.down);
     }
@@ -173,6 +193,8 @@ class StateSearch {
 
 chance::LossProbability search_states(const application::Application& application, const Risks& risks,
                                       std::span<const PartAtRisk> parts, std::int64_t questions) {
+  if (parts.size() == 1)
+    if (const auto counted = count_manager_failures(application, risks, parts.front())) return *counted;
   return StateSearch(application, risks, parts, questions).run();
 }
 

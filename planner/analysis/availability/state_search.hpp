@@ -17,6 +17,9 @@ struct PartAtRisk {
 /// The most machines of parts that are searched together.
 inline constexpr std::size_t kMostSearchedMachines = 24;
 
+/// So few domains and machines have so few states that more digits cost little.
+inline constexpr std::size_t kFewRisks = 14;
+
 /// Asks the judge about `questions` times at most. Each state counts with the placement that is worst for it.
 chance::LossProbability search_states(const application::Application& application, const Risks& risks,
                                       std::span<const PartAtRisk> parts, std::int64_t questions);

@@ -10,6 +10,7 @@
 #include "planner/analysis/failure/application_after.hpp"
 #include "planner/analysis/quorum/quorum.hpp"
 #include "planner/input/stackfile/placement_constraints.hpp"
+#include "planner/input/systems/recipe_pauses.hpp"
 
 namespace planner::fixes {
 namespace {
@@ -49,6 +50,13 @@ std::vector<HostIndex> nodes_for_members(const model::Topology& topology, const 
     candidates.erase(best);
   }
   return chosen;
+}
+
+model::DataQuorum quorum_in_place_of(const Replacement& replacement) {
+  model::DataQuorum quorum;
+  quorum.has_primary = true;
+  if (replacement.has_own_recipe()) quorum.measured = systems::pauses_of_recipe(replacement.recipe->name);
+  return quorum;
 }
 
 /// Keeps the name and the kind, by which its figure is looked up.
@@ -124,7 +132,7 @@ std::optional<AvailabilityAfter> availability_after(const Judged& judged, const 
     if (fix != fixes.end() && fix->second.replacement && members.size() == kMembersOfRecipe) {
       put_members_on(members, application, part);
       part.quorum = cluster.quorums.size();
-      cluster.quorums.emplace_back().has_primary = true;
+      cluster.quorums.push_back(quorum_in_place_of(*fix->second.replacement));
       after.replicated.insert(fix->first);
     } else if (proxy && part.kind == Kind::service && part.id == cluster.services[proxy->service].name) {
       put_members_on(application::member_hosts(application, swarm), application, part);

@@ -60,6 +60,17 @@ struct AvailabilityGoal {
   text::SourceRange where;
 };
 
+/// A failure rate as the spec states it.
+struct StatedRate {
+  std::string of;                // the level, place or domain, or kSharedStorage; empty for a link
+  double p = 0;                  // the share of the time that it is down
+  std::optional<double> mtbf_s;  // nullopt: the spec gives p
+  text::SourceRange where;
+};
+
+/// The key of [availability] for each file server or storage cluster that is not a node.
+inline constexpr std::string_view kSharedStorage = "shared_storage";
+
 struct Goals {
   std::vector<SurvivalGoal> survive;
   bool levels_stated = false;  // `survive` is written
@@ -149,7 +160,7 @@ struct AsWritten {
   std::string stack;                      // in the Swarm; kUnknownStack if not shown; empty with --stack
   bool alone = false;                     // there is no layout: the nodes are made up, and the managers are not checked
   std::vector<std::string> assumed = {};  // sentences on what the input cannot show
-  std::vector<std::string> conditions = {};  // clauses on those of it that may well be otherwise
+  std::vector<Condition> conditions = {};    // those of it that may well be otherwise
   std::vector<std::string> stacks = {};      // by file: GivenStack::stack. The services of one are called NAME_service
   std::vector<std::string> hosts = {};       // of the nodes that are made up, those whose names the constraints give
   std::vector<AskedLabels> labels = {};
@@ -189,6 +200,8 @@ struct Cluster {
   std::vector<ServiceRole> roles = {};      // by service; empty: all are required, and none uses another
   std::optional<AsWritten> as_written = {};
   std::vector<Hazard> hazards = {};  // only for the commands that judge the application
+  std::optional<double> shared_storage_p = {};  // nullopt: not stated
+  std::vector<StatedRate> rates = {};           // for messages; the analysis reads those of nodes, domains and links
 
   bool has_layout() const { return !as_written || !as_written->alone; }
 };

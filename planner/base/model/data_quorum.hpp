@@ -25,6 +25,12 @@ enum class Replication {
   majority,      // more than half; with DataQuorum::copies, enough for each loss after which it still works
 };
 
+/// For how many seconds a store takes no writes after the loss of one member.
+struct Pauses {
+  double primary_s = 0;  // of the member that has the clients
+  double other_s = 0;
+};
+
 struct DataQuorum {
   std::string id;
   std::vector<std::string> services;   // names as in Cluster::services; every task of these is a member
@@ -61,7 +67,8 @@ struct DataQuorum {
   int copies = 0;                          // of the piece of its data that has the fewest; 0: each member has all data
   /// These services start as the primary, and may be back before a replica is promoted. The replicas then copy them.
   std::vector<std::string> first_primaries = {};
-  bool failover_wait_shown = true;  // false: a file says how soon a replica is promoted, which may be soon enough
+  bool failover_wait_shown = true;      // false: a file says how soon a replica is promoted, which may be soon enough
+  std::optional<Pauses> measured = {};  // the longest, if it is a recipe whose timeouts are unchanged
 
   /// How many of so many members are enough, whichever they are.
   int needed_of(int count) const {

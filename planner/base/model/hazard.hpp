@@ -16,10 +16,17 @@ enum class Harm {
 };
 
 /// A promise holds only if this is so. Conditions with the same clause are told as one.
+/// `report --against` compares the kind, the subject and the amount, so these must not change between releases.
 struct Condition {
-  std::string clause;                    // "every node has {}"
-  std::vector<std::string> things = {};  // for its last {}
+  std::string kind = {};                  // the name of the rule that finds it, or a name of the same form
+  std::string clause = {};                // "every node has {}"
+  std::vector<std::string> things = {};   // for its last {}
+  std::vector<std::string> subject = {};  // of what it is demanded, if that is not `things`
+  double amount = 0;                      // a larger one demands more, such as more nodes with a label
 };
+
+inline constexpr const char* kHeartbeatCondition = "heartbeat";
+inline constexpr const char* kStorageCondition = "shared-storage";
 
 struct Hazard {
   std::string rule = {};  // empty if the judge finds it by itself

@@ -35,6 +35,8 @@ struct Bearing {
   std::string clause = {};  // of a condition, in place of the rule's; else the reason, in place of the message
   std::vector<std::string> things = {};    // for the {} in the clause of a condition; empty: the services
   std::vector<std::string> services = {};  // those that it harms; empty: the one in Finding::place
+  std::vector<std::string> subject = {};   // as in model::Condition
+  double amount = 0;                       // the same
 };
 
 struct Finding {

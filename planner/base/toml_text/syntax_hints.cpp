@@ -14,6 +14,7 @@
 #include "planner/base/toml_text/character.hpp"
 #include "planner/base/toml_text/token_scan.hpp"
 #include "planner/base/toml_text/toml_parser.hpp"
+#include "planner/base/toml_text/typed_number.hpp"
 #include "planner/base/toml_text/zone_header.hpp"
 
 namespace planner::toml_text {
@@ -213,6 +214,23 @@ std::optional<text::Mistake> word_mistake(const Notation& notation, const TokenS
   return hinted(notation, scan, kWord, scan.token.begin);
 }
 
+// A goal or a rate with a decimal comma or a percent sign. In an inline table, the error shows only after the digits
+// that follow the comma, so the number is found from the last = of the line.
+std::optional<text::Mistake> mistyped_number(std::string_view toml, std::size_t at) {
+  const std::size_t equals = toml.substr(0, at).find_last_of("=\n");
+  if (equals == std::string_view::npos || toml[equals] != '=') return std::nullopt;
+  std::string_view key = toml.substr(0, toml.substr(0, equals).find_last_not_of(" \t") + 1);
+  key.remove_prefix(key.find_last_of(" \t\n{,.") + 1);
+  const std::size_t begin = past_blanks(toml, equals + 1);
+  std::string_view typed = toml.substr(begin, toml.find_first_not_of("0123456789.,% ", begin) - begin);
+  typed = typed.substr(0, typed.find_last_not_of(", ") + 1);
+  const std::string number = number_to_write(key, typed);
+  if (number.empty() || typed.find_first_of(",%") == std::string_view::npos) return std::nullopt;
+  return text::Mistake{begin, typed.size(),
+                       fmt::format("{} is not a number in TOML, which has a decimal point and no percent sign", typed),
+                       "write " + number};
+}
+
 // Returns whether the line begins with `name =` or with a header.
 bool begins_statement(std::string_view toml, std::size_t line) {
   const std::size_t first = past_blanks(toml, line);
@@ -247,6 +265,7 @@ text::Mistake explain_syntax_error(const Notation& notation, std::size_t at, std
   if (std::optional<text::Mistake> it = string_mistake(notation, scan, at, description)) return *it;
   if (std::optional<text::Mistake> it = open_list(scan, at)) return *it;
   if (std::optional<text::Mistake> it = odd_character(toml, at)) return *it;
+  if (std::optional<text::Mistake> it = mistyped_number(toml, at)) return *it;
   if ((context_after(scan) & (kAfterEquals | kBeforeItem)) != 0 && end_of_bare_value(toml, at) > at) scan_next(scan);
   if (std::optional<text::Mistake> it = word_mistake(notation, scan, description)) return *it;
   return hinted(notation, scan, context_after(scan), past_blanks(toml, std::max(at, scan.token.end)));

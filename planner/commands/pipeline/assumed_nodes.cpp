@@ -183,8 +183,8 @@ void NodeMaker::add_labelled(const Wish& wish, int count) {
   const std::string clause = fmt::format("{} nodes have {}", names.size(), text::join(labels, " and "));
   const bool has_platform = std::ranges::any_of(wish.values, [](const auto& each) { return !is_label(each.first); });
   if (has_platform && written_.conditions.size() < kMostSetsNamed &&
-      std::ranges::count(written_.conditions, clause) == 0)
-    written_.conditions.push_back(clause);
+      std::ranges::count(written_.conditions, clause, &model::Condition::clause) == 0)
+    written_.conditions.push_back({"node-platform", clause, {}, labels});
   if (asked != nullptr && !asked->pins) return;
   labelled_.push_back(fmt::format("Only {} {} {}.",
                                   names.size() == 1 ? "one node" : fmt::format("{} nodes", names.size()),

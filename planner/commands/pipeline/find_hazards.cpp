@@ -113,9 +113,10 @@ void add_unset_variables(const stackfile::Stack& stack, model::Cluster& cluster)
       services != nullptr && cluster.as_written)
     add_required_variables(*services, names);
   if (!names.empty())
-    cluster.hazards.push_back({.service = "",
-                               .harm = model::Harm::start,
-                               .condition = {"you set {} in the shell that deploys", std::move(names)}});
+    cluster.hazards.push_back(
+        {.service = "",
+         .harm = model::Harm::start,
+         .condition = {"required-variables", "you set {} in the shell that deploys", std::move(names)}});
 }
 
 }  // namespace

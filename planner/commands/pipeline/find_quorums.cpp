@@ -87,9 +87,12 @@ std::vector<text::Finding> add_quorums_and_roles(model::Cluster& cluster, std::s
   if (const std::vector<std::string> hosts =
           cluster.as_written ? systems::outside_stores(services, cluster.roles) : std::vector<std::string>();
       !hosts.empty())
-    cluster.as_written->conditions.push_back(fmt::format(
-        "{}, which these files name and do not define, {} the loss too (--stack NAME=FILE adds another stack)",
-        text::enumerate(hosts), hosts.size() == 1 ? "survives" : "survive"));
+    cluster.as_written->conditions.push_back(
+        {"store-in-another-stack",
+         fmt::format(
+             "{{}}, which these files name and do not define, {} the loss too (--stack NAME=FILE adds another stack)",
+             hosts.size() == 1 ? "survives" : "survive"),
+         hosts});
   for (text::Finding& error : roles.in_spec) {
     error.rule = "unknown-reference";
     error.file = file;

@@ -218,8 +218,8 @@ Opened open_stacks(std::optional<Opened> layout, std::string_view file, const mo
     follow_spec(std::move(own), opened);
   if (!opened.left_out.empty())
     cluster.as_written->conditions.push_back(
-        fmt::format("the application does not need the services that are not in the stack files: {}",
-                    text::enumerate(opened.left_out)));
+        {"services-not-in-files", "the application does not need the services that are not in the stack files: {}",
+         opened.left_out});
   if (std::optional<text::Finding> refused = refuse_large_cluster(cluster, file))
     return {std::nullopt, {std::move(*refused)}, {}};
   tell_unseen_labels(cluster);

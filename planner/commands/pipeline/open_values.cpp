@@ -39,13 +39,14 @@ std::set<std::string> images_in_front(const model::Cluster& cluster) {
 /// What is behind the front of the application may well be a database, so there it is a condition of the verdict.
 void tell_hidden_images(model::Cluster& cluster) {
   const std::set<std::string> in_front = images_in_front(cluster);
-  std::vector<std::string> hidden, doubtful;
+  std::vector<std::string> hidden, doubtful, doubtful_services;
   for (std::size_t i = 0; i < cluster.roles.size(); ++i) {
     const model::Service& service = cluster.services[i];
     if (!is_hidden_image(service.image)) continue;
     const bool settled = in_front.contains(*service.image) || cluster.roles[i].optional != model::Optional::no ||
                          !service.label(model::kDataLabel).empty() || !service.label(model::kQuorumLabel).empty();
     (settled ? hidden : doubtful).push_back(fmt::format("{} ({})", service.name, text::shortened(*service.image)));
+    if (!settled) doubtful_services.push_back(service.name);
   }
   const auto clause = [](const std::vector<std::string>& images) {
     return images.size() == 1
@@ -53,7 +54,7 @@ void tell_hidden_images(model::Cluster& cluster) {
                : fmt::format("the unknown images of {} are not databases or clusters", text::enumerate(images));
   };
   model::AsWritten& written = *cluster.as_written;
-  if (!doubtful.empty()) written.conditions.push_back(clause(doubtful));
+  if (!doubtful.empty()) written.conditions.push_back({"unknown-image", clause(doubtful), {}, doubtful_services});
   if (!hidden.empty()) written.assumed.push_back("T" + clause(hidden).substr(1) + ".");
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "planner/base/text/nearest.hpp"
+#include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/decode.hpp"
 #include "planner/input/layout/units.hpp"
 
@@ -18,9 +19,15 @@ struct Reader {
 
   std::string name() const { return path.text(); }
 
+  /// The fix for a goal or a rate in another form; empty if there is none.
+  std::string number_help(std::string_view typed) const {
+    const std::string number = field.shape == Shape::number ? toml_text::number_to_write(field.name, typed) : "";
+    return number.empty() ? "" : "write " + number;
+  }
   bool wrong_type(const toml::node& node, std::string_view expected) const {
     decoder.error("wrong-type", range_of(node),
-                  fmt::format("{}: expected {}, found {}", name(), expected, type_of(node)));
+                  fmt::format("{}: expected {}, found {}", name(), expected, type_of(node)),
+                  node.is_string() ? number_help(node.as_string()->get()) : "");
     return false;
   }
   bool out_of_range(text::SourceRange where, std::string_view written) const {
@@ -33,7 +40,8 @@ struct Reader {
     else
       range = fmt::format("at most {}", extra.max);
     const std::string unit = extra.unit.empty() ? "" : fmt::format(" {}", extra.unit);
-    decoder.error("out-of-range", where, fmt::format("{}: {} is outside {}{}", name(), written, range, unit));
+    decoder.error("out-of-range", where, fmt::format("{}: {} is outside {}{}", name(), written, range, unit),
+                  number_help(written));
     return false;
   }
   bool in_range(double value) const { return value >= field.extra.min && value <= field.extra.max; }
@@ -132,8 +140,10 @@ bool read_quantity(const Reader& reader, const toml::node& node, bool duration, 
   const std::optional<double> seconds = duration ? parse_spec_duration(text->get()) : std::nullopt;
   const std::optional<std::int64_t> bytes = duration ? std::nullopt : parse_spec_size(text->get());
   if (!seconds && !bytes) {
+    const std::string meant = duration ? duration_to_write(text->get()) : "";
     reader.decoder.error("invalid-value", range_of(node),
-                         fmt::format("{}: \"{}\" is not {}", reader.name(), text->get(), example));
+                         fmt::format("{}: \"{}\" is not {}", reader.name(), text->get(), example),
+                         meant.empty() ? "" : fmt::format("write \"{}\"", meant));
     return false;
   }
   if (seconds) to.number = *seconds;

@@ -105,7 +105,9 @@ const Field kFailureFields[] = {
 };
 
 const Field kFailureOfLevel = field<&AvailabilitySpec::levels>(
-    "LEVEL", Shape::record, "Applies to every domain of this level or kind.", {.record = &kFailureRecord});
+    "LEVEL", Shape::record,
+    "Applies to every domain of this level or kind. `shared_storage` applies to each file server that is not a node.",
+    {.record = &kFailureRecord});
 const Field kAvailabilityFields[] = {
     field<&AvailabilitySpec::domains>("domains", Shape::record_map,
                                       "Applies to one declared domain, by its id in quotes.",

@@ -28,6 +28,15 @@ void set_rate(model::FailureDomain& domain, const FailureRate& rate) {
   domain.failures_per_year = rate.failures_per_year;
 }
 
+/// The rate of a place's own attribute has the key "availability", and `what` begins with the id of that place.
+FailureRate accept_rate(Resolver& resolver, const FailureSpec& figures, const std::string& what) {
+  const FailureRate rate = rate_of(figures);
+  resolver.cluster.rates.push_back({what.starts_with("availability.") ? figures.key : what.substr(0, what.rfind('.')),
+                                    rate.p, figures.p ? std::nullopt : std::optional(figures.mtbf->value),
+                                    figures.where});
+  return rate;
+}
+
 /// Reports an invalid figure and returns nullopt.
 std::optional<FailureRate> unavailability(Resolver& resolver, const FailureSpec& figures, const std::string& what) {
   if (resolver.decoder.damaged.contains(figures.where)) return std::nullopt;
@@ -44,7 +53,7 @@ std::optional<FailureRate> unavailability(Resolver& resolver, const FailureSpec&
   else if (both && figures.mtbf->value + figures.mttr->value <= 0)
     resolver.decoder.error("out-of-range", figures.where, fmt::format("{}: mtbf and mttr are both 0", what));
   else
-    return rate_of(figures);
+    return accept_rate(resolver, figures, what);
   return std::nullopt;
 }
 
@@ -78,9 +87,13 @@ void read_places(Resolver& resolver, const std::vector<FailureSpec>& specs, Own&
 void read_levels(Resolver& resolver, const std::vector<FailureSpec>& specs) {
   model::Cluster& cluster = resolver.cluster;
   for (const FailureSpec& figures : specs) {
-    const bool known = known_level(resolver, {figures.key, figures.where}, "availability");
+    // A kind of declared domains may have the same name.
+    const bool of_storage =
+        figures.key == model::kSharedStorage && std::ranges::count(cluster.topology.levels, figures.key) == 0;
+    const bool known = of_storage || known_level(resolver, {figures.key, figures.where}, "availability");
     const std::optional<FailureRate> p = unavailability(resolver, figures, "availability." + figures.key);
     if (!known || !p) continue;
+    if (of_storage) cluster.shared_storage_p = p->p;
     if (figures.key == model::name_of(model::Level::node)) {
       cluster.node_p = p->p;
       cluster.node_failures_per_year = p->failures_per_year;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "planner/base/text/nearest.hpp"
+#include "planner/base/toml_text/typed_number.hpp"
 #include "planner/input/layout/resolve.hpp"
 
 namespace planner::layout {
@@ -15,19 +16,21 @@ bool known_level(Resolver& resolver, const Located<std::string>& level, std::str
   resolver.decoder.error("unknown-reference", level.where,
                          fmt::format("{}: this layout has no level {}{}", what, level.value,
                                      near.empty() ? "" : fmt::format("; did you mean {}?", near)),
-                         fmt::format("levels of this layout: {}", fmt::join(levels, ", ")));
+                         fmt::format("levels of this layout: {}{}", fmt::join(levels, ", "),
+                                     what == "availability" ? "; for a file server, write shared_storage" : ""));
   return false;
 }
 
 namespace {
 
-/// 0.999 would be met by an application that is down nearly all year.
+/// 0.999, or 5 for five nines, would be met by an application that is down nearly all year.
 void resolve_availability_goal(Resolver& resolver, const Located<double>& percent) {
-  if (percent.value > 0 && percent.value <= 1)
+  if (percent.value > 0 && percent.value < toml_text::kLeastAvailability)
     resolver.decoder.error("out-of-range", percent.where,
                            fmt::format("goals.availability is a percentage, so {} allows the application to be down "
-                                       "for nearly all of the year; did you mean {:.10g}?",
-                                       percent.value, 100 * percent.value));
+                                       "for most of the year; did you mean {}?",
+                                       percent.value,
+                                       toml_text::number_to_write("availability", fmt::format("{}", percent.value))));
   resolver.cluster.goals.availability = model::AvailabilityGoal{percent.value, percent.where};
 }
 

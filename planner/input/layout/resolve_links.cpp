@@ -138,6 +138,9 @@ bool is_mesh(const LinkSpec& spec) { return spec.between.size() > 2; }
 
 void add_link(Resolver& resolver, Pairs& pairs, const LinkSpec& spec) {
   model::Link model = model_of(spec);
+  if (model.p)
+    resolver.cluster.rates.push_back(
+        {"", *model.p, spec.mtbf ? std::optional(spec.mtbf->value) : std::nullopt, spec.where});
   if (!spec.between.empty()) {
     const std::vector<End> ends = ends_of(resolver, spec.between);
     for (std::size_t i = 0; i < ends.size(); ++i)

@@ -30,13 +30,26 @@ std::string option_text(const StackObject& volume, std::string_view name) {
 
 constexpr const char* kServerOptions[] = {"device", "share", "sshcmd", "servers"};
 
+/// The export or share that the volume mounts, without the name and the password of a user.
+std::string remote_device(const StackObject& volume) {
+  std::string device;
+  for (const char* name : kServerOptions) device = device.empty() ? option_text(volume, name) : device;
+  return device.substr(device.rfind('@') + 1);
+}
+
+/// The shortest part of the path that has the name of network storage: "/mnt/nfs" of "/mnt/nfs/shop".
+std::string mount_point_of(const std::string& path) {
+  std::size_t end = path.find('/', 1);
+  while (end != std::string::npos && !catalogue::names_network_storage(path.substr(0, end)))
+    end = path.find('/', end + 1);
+  return path.substr(0, end);
+}
+
 /// The host in "addr=HOST", "HOST:/export", "//HOST/share" or "USER@HOST:/path". Of several, any one may be enough.
 std::string storage_server(const StackObject& volume) {
   for (const std::string& option : docker::split_options(option_text(volume, "o")))
     if (option.starts_with("addr=")) return option.substr(option.find('=') + 1);
-  std::string device;
-  for (const char* name : kServerOptions) device = device.empty() ? option_text(volume, name) : device;
-  device.erase(0, device.find('@') + 1);
+  const std::string device = remote_device(volume);
   if (device.find(',') != std::string::npos) return "";
   if (device.starts_with("//")) return device.substr(2, device.find('/', 2) - 2);
   return device.substr(0, device.find_first_of(":/"));
@@ -50,7 +63,11 @@ MountData on_network(const StackObject& volume, const std::string& name, std::st
   std::string server = storage_server(volume);
   if (server.empty() && std::ranges::any_of(kServerOptions, is_left_out))
     return {Reach::unknown, name, "", fmt::format("the input does not show the server of {}", name)};
-  return {Reach::all, name, "", std::move(basis), std::move(server)};
+  MountData data{Reach::all, name, "", std::move(basis), std::move(server)};
+  const std::string type = option_text(volume, "type");
+  data.system = data.server;
+  if (data.system.empty()) data.system = type.empty() ? *volume.driver : type;
+  return data;
 }
 
 /// The narrowest level among the keys of the segments that a cluster volume requires.
@@ -153,9 +170,11 @@ MountData DataPlaces::of_path(const std::string& path) const {
   if (const auto root = std::ranges::find_if(shared_, holds_path); root != shared_.end()) {
     data.reach = Reach::all;
     data.shared_root = text::shortened(*root);
+    data.system = data.shared_root;
   } else if (catalogue::names_network_storage(path)) {
     data.reach = Reach::all;
     data.basis = "its name";
+    data.system = mount_point_of(path);
   }
   return data;
 }
@@ -213,6 +232,22 @@ MountData DataPlaces::source_of(const model::Service& service, const model::Moun
   return data;
 }
 
+MountSource DataPlaces::identity_of(const model::Mount& mount) const {
+  if (is_bind(mount)) return {.location = *mount.source};
+  const auto found = volumes_.find(*mount.source);
+  const StackObject volume = found == volumes_.end() ? StackObject() : read_object(*found->second);
+  MountSource source{.volume = volume.name.is_given() ? *volume.name : *mount.source,
+                     .of_stack = !volume.external && !volume.name.is_given(),
+                     .location = remote_device(volume),
+                     .driver = *volume.driver == "local" ? "" : *volume.driver};
+  const MountData data = of_volume(mount);
+  if (!data.path.empty()) source.location = data.path;
+  if (source.location.starts_with(':')) source.location.insert(0, data.server);
+  // A list of servers alone does not say which of their volumes is meant.
+  if (source.location == option_text(volume, "servers")) source.location.clear();
+  return source;
+}
+
 MountData DataPlaces::of(const model::Service& service, const model::Mount& mount) const {
   if (mount.type == "tmpfs" || mount.type == "npipe" || is_replaced_by_bucket(service, mount)) return {};
   MountData data = source_of(service, mount);
@@ -239,6 +274,7 @@ KeptData DataPlaces::shown_by(const model::Service& service) const {
     kept.certificates = kept.certificates || data.certificates;
     if (data.reach > Reach::all) kept.staying.push_back(data);
     if (data.reach == Reach::all) kept.storage.push_back(data.shared_root.empty() ? data.name : data.shared_root);
+    if (!data.system.empty()) kept.systems.push_back(std::move(data.system));
     if (!data.server.empty()) kept.servers.push_back(std::move(data.server));
     if (data.reach == Reach::unknown && kept.doubt.empty()) kept.doubt = data.basis;
     if (data.reach == Reach::all && !data.basis.empty())
@@ -272,6 +308,8 @@ KeptData DataPlaces::of(const model::Service& service) const {
   KeptData kept{
       *stated, shown.what.empty() ? "it is declared to keep data" : shown.what, "", {}, std::move(shown.servers)};
   kept.held = std::move(shown.held);
+  kept.systems = std::move(shown.systems);
+  if (*stated == Reach::all && kept.systems.empty()) kept.systems = {std::string(model::kDataLabel) + "=all"};
   if (*stated == Reach::all) kept.storage = {"the data of " + service.declared_name()};
   if (kept.may_stay_behind()) kept.staying = std::move(shown.staying);
   return kept;

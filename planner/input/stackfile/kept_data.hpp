@@ -24,6 +24,7 @@ struct MountData {
   std::string server = {};       // of network storage, if the volume names it; also of a read-only mount
   std::string shared_root = {};  // the directory that the user has named as shared, if `path` is in one
   bool certificates = false;     // it holds only those that a proxy can request again
+  std::string system = {};       // what serves shared storage: its server, else its mount point or its driver
 };
 
 /// A cluster volume (CSI) that Swarm gives to no other node while a task has it. A task on a dead node has it for a
@@ -48,6 +49,7 @@ struct KeptData {
   std::optional<HeldVolume> held = {};
   std::string missing_mount = {};  // where a store needs a volume, if it has mounts and none covers its data folder
   std::string condition = {};      // what it depends on whether a mount covers that folder, a clause; may be empty
+  std::vector<std::string> systems = {};  // MountData::system of its mounts, also of those that it only reads
 
   /// True if a task that moves to another node may find its data missing.
   bool may_stay_behind() const { return reach > Reach::all; }
@@ -55,6 +57,15 @@ struct KeptData {
 
 /// "it has the volume db, and its data stays on the node where it ran". The data must be able to stay behind.
 std::string left_behind_words(const KeptData& data);
+
+/// What tells the source of a mount from all others. Two mounts with the same name or the same location have the same
+/// data.
+struct MountSource {
+  std::string volume = {};    // its name; empty for a bind mount and for an anonymous volume
+  bool of_stack = false;      // `docker stack deploy` puts the name of the stack before that name
+  std::string location = {};  // a path of the node, or "server:/export"; empty if the driver chooses it
+  std::string driver = {};    // empty for the local one
+};
 
 class DataPlaces {
  public:
@@ -64,6 +75,8 @@ class DataPlaces {
 
   /// Which nodes reach the source of a mount, whether or not the service writes data to it.
   MountData source_of(const model::Service& service, const model::Mount& mount) const;
+
+  MountSource identity_of(const model::Mount& mount) const;
 
   /// By the mount alone, whatever the service's label swarmplan.data says.
   MountData of(const model::Service& service, const model::Mount& mount) const;

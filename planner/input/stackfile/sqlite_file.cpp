@@ -183,7 +183,8 @@ std::optional<SqliteFile> find_sqlite_on_network(const model::Service& service, 
 }
 
 model::Condition sqlite_condition(const model::Service& service, const SqliteFile& file) {
-  return {file.certain ? "the network storage does not corrupt the SQLite database of {}, which needs a local disk"
+  return {"sqlite-on-network-storage",
+          file.certain ? "the network storage does not corrupt the SQLite database of {}, which needs a local disk"
                        : "there is no SQLite database, which needs a local disk, in the network storage of {}",
           {service.declared_name()}};
 }

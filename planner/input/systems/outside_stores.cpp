@@ -28,20 +28,37 @@ bool is_name_in_swarm(const std::string& host) {
   return !host.empty() && host != "localhost" && !text::is_digit(host.front()) && std::ranges::all_of(host, is_plain);
 }
 
-}  // namespace
+bool is_remote_host(const std::string& host) {
+  const auto is_plain = [](char letter) { return text::is_ascii_alnum(letter) || letter == '-' || letter == '.'; };
+  const bool is_own = host.starts_with("127.") || host == "0.0.0.0";
+  return is_name_in_swarm(host) ||
+         (host.find('.') != std::string::npos && !is_own && std::ranges::all_of(host, is_plain));
+}
 
-std::vector<std::string> outside_stores(std::span<const NamedService> services,
-                                        std::span<const model::ServiceRole> roles) {
+std::vector<std::string> undefined_stores(std::span<const NamedService> services,
+                                          std::span<const model::ServiceRole> roles,
+                                          bool (*counts)(const std::string&)) {
   const ServiceNames names(services);
   std::set<std::string> hosts;
   for (std::size_t i = 0; i < services.size(); ++i) {
     if (roles[i].optional != model::Optional::no || roles[i].store) continue;
     for (const Setting& setting : settings_of(*services[i].service).settings)
-      if (const std::string host = store_in(setting);
-          is_name_in_swarm(host) && names.resolve(host, services[i].stack).empty())
+      if (const std::string host = store_in(setting); counts(host) && names.resolve(host, services[i].stack).empty())
         hosts.insert(host);
   }
   return {hosts.begin(), hosts.end()};
+}
+
+}  // namespace
+
+std::vector<std::string> outside_stores(std::span<const NamedService> services,
+                                        std::span<const model::ServiceRole> roles) {
+  return undefined_stores(services, roles, is_name_in_swarm);
+}
+
+std::vector<std::string> all_outside_stores(std::span<const NamedService> services,
+                                            std::span<const model::ServiceRole> roles) {
+  return undefined_stores(services, roles, is_remote_host);
 }
 
 }  // namespace planner::systems

@@ -1,5 +1,5 @@
 #pragma once
-// Finds the databases, caches and queues that services name by a name in the Swarm, and that the input lacks.
+// Finds the databases, caches and queues that services name, and that the input lacks.
 #include <span>
 #include <string>
 #include <vector>
@@ -13,5 +13,9 @@ namespace planner::systems {
 /// the services; tools and jobs are not asked.
 std::vector<std::string> outside_stores(std::span<const NamedService> services,
                                         std::span<const model::ServiceRole> roles);
+
+/// The same, and also the hosts outside the Swarm.
+std::vector<std::string> all_outside_stores(std::span<const NamedService> services,
+                                            std::span<const model::ServiceRole> roles);
 
 }  // namespace planner::systems

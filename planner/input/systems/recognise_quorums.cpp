@@ -15,6 +15,7 @@
 #include "planner/input/systems/count_members.hpp"
 #include "planner/input/systems/first_primaries.hpp"
 #include "planner/input/systems/named_hosts.hpp"
+#include "planner/input/systems/recipe_pauses.hpp"
 #include "planner/input/systems/traps.hpp"
 #include "planner/input/systems/unjoined_servers.hpp"
 #include "planner/input/systems/unread_settings.hpp"
@@ -294,6 +295,7 @@ std::vector<model::DataQuorum> recognise_quorums(std::span<const NamedService> s
   for (auto& [first, quorum] : recogniser.take()) declared.push_back(std::move(quorum));
   mark_unjoined(services, declared);
   mark_first_primaries(services, declared);
+  mark_recipes(services, declared);
   return declared;
 }
 

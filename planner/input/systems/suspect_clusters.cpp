@@ -217,8 +217,11 @@ void suspect_clusters(std::span<const NamedService> services, const stackfile::D
       numbered[fmt::format("{} {} {}", named.stack, image_word(*named.service), stem_of(short_name(named)))].push_back(
           &named);
   const bool may_fail_over = std::ranges::any_of(services, promotes_standbys);
-  for (const auto& [key, siblings] : numbered)
+  for (auto& [key, siblings] : numbered) {
+    // The first one may give the cluster its id, which must not depend on the order in the file.
+    std::ranges::sort(siblings, {}, [](const NamedService* each) { return std::string_view(each->service->name); });
     if (siblings.size() > 1 && (may_fail_over || !is_primary_with_standbys(siblings))) suspects.look_at(siblings);
+  }
   for (const NamedService& named : services) {
     const model::Service& service = *named.service;
     const bool several = on_each_host || service.is_global() || service.per_zone || service.count() > 1;

@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "planner/analysis/application/part_words.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/report/availability_gaps.hpp"
 #include "planner/rules/availability_words.hpp"
 
 namespace planner::report {
@@ -38,22 +40,55 @@ bool has_unknown_state(const application::Verdict& verdict) {
                              [](const auto& each) { return each.second == application::State::unknown; });
 }
 
-/// True if a part rests on storage whose server is not a node of the layout.
-bool has_outside_storage(const application::Part& part) {
-  const auto has_server = [](const application::Group& group) { return !group.servers.empty(); };
-  return part.required && !part.service.data.storage.empty() && std::ranges::none_of(part.members.groups, has_server);
+/// The end of the sentence that gives the figure.
+std::string left_out_words(const rules::Facts& facts) {
+  std::vector<std::string> failures;
+  for (AvailabilityGap& gap : availability_gaps(facts)) failures.push_back(std::move(gap.words));
+  return fmt::format(", which leaves out failures of {}, as well as {}bad deploys, bugs and overload.",
+                     text::join(failures, " and "),
+                     has_frequencies(facts.cluster) ? "" : "the time of restarts, which needs `mtbf`, and ");
 }
 
-std::string left_out_words(const rules::Facts& facts) {
-  const model::Cluster& cluster = facts.cluster;
-  std::vector<std::string> topics{"bad deploys", "bugs", "overload"};
-  if (!cluster.node_p) topics.emplace_back("failures of single nodes");
-  if (std::ranges::any_of(cluster.links, [](const model::Link& link) { return link.p.has_value(); }))
-    topics.emplace_back("failures of links");
-  if (std::ranges::any_of(facts.application.parts, has_outside_storage))
-    topics.emplace_back("failures of the network storage");
-  if (!has_frequencies(cluster)) topics.emplace_back("the time of restarts, which needs `mtbf`");
-  return fmt::format("The figure leaves out {}.", text::join(topics, " and "));
+std::string given_rates_words(const model::Cluster& cluster) {
+  std::vector<std::string> rates;
+  for (const model::StatedRate& rate : cluster.rates)
+    if (!rate.of.empty())
+      rates.push_back(fmt::format("{} for {}", text::downtime(rate.p * chance::kMinutesPerYear), rate.of));
+  return fmt::format(" Your failure rates mean a yearly downtime of {}.", text::enumerate(rates));
+}
+
+std::string failover_words(const rules::Facts& facts) {
+  std::vector<std::string> measured;
+  for (const model::DataQuorum& quorum : facts.cluster.quorums)
+    if (quorum.measured && has_frequencies(facts.cluster))
+      measured.push_back(fmt::format(
+          "{:g} s for {}", std::ceil(availability::kMarginOnMeasured * quorum.measured->primary_s), quorum.id));
+  std::string words;
+  if (!measured.empty())
+    words = fmt::format(" A failover of a recipe counts {:g} times as long as was measured: {}.",
+                        availability::kMarginOnMeasured, text::enumerate(measured));
+  if (facts.availability->counts_failovers)
+    words += fmt::format(
+        " Each {}failover of a database counts as up to {}, and its primary is taken to be in the place that fails "
+        "most often.",
+        measured.empty() ? "" : "other ", text::downtime(availability::kFailoverSeconds / 60));
+  return words;
+}
+
+/// The lines for the failure rates that a spec with some still lacks.
+Section more_rates_section(const rules::Facts& facts) {
+  Listing rates{"toml", {}};
+  for (const AvailabilityGap& gap : availability_gaps(facts)) {
+    const bool is_machine = gap.kind == "node" || gap.kind == model::kSharedStorage;
+    if (gap.takes_rate)
+      rates.lines.push_back(gap.kind +
+                            (is_machine ? R"( = { mtbf = "1y", mttr = "2h" })" : R"( = { mtbf = "5y", mttr = "4h" })"));
+  }
+  if (rates.lines.empty()) return {};
+  return {"",
+          {plain("To count more in the availability, add this under [availability], with your own times between "
+                 "failures and until the repair:"),
+           std::move(rates)}};
 }
 
 }  // namespace
@@ -61,7 +96,7 @@ std::string left_out_words(const rules::Facts& facts) {
 std::vector<Block> availability_blocks(const rules::Facts& facts, Length length) {
   if (!facts.availability) return {};
   const availability::Availability& found = *facts.availability;
-  std::string words = figure_words(found) + ".";
+  std::string words = figure_words(found) + left_out_words(facts);
   if (!found.never_promised.empty())
     words = fmt::format("nothing is promised for {}, even without a failure. Apart from that, it is {}",
                         rules::never_promised_words(found), words);
@@ -69,17 +104,15 @@ std::vector<Block> availability_blocks(const rules::Facts& facts, Length length)
     words += fmt::format(" The spec has no services, so this is about {}.",
                          application::parts_in_short(facts.verdict.parts));
   if (!found.by_part.empty()) words += fmt::format(" Most of it comes from {}.", rules::main_causes(found));
-  if (length == Length::screen) return {Paragraph{words + " " + left_out_words(facts), "Availability:", "", 0}};
+  if (length == Length::screen) return {Paragraph{words, "Availability:", "", 0}};
   if (causes_overlap(found)) words += " One failure can take several of these down.";
   if (has_unknown_state(facts.verdict)) words += " A part counts as down while it is not known to work.";
-  if (found.counts_failovers)
-    words +=
-        fmt::format(" Each failover of a database counts as {}.", text::downtime(availability::kFailoverSeconds / 60));
-  return {Paragraph{words + " " + left_out_words(facts), "Availability:", "", 0}};
+  return {Paragraph{words + given_rates_words(facts.cluster) + failover_words(facts), "Availability:", "", 0}};
 }
 
 Section missing_rates_section(const rules::Facts& facts, bool details) {
   const model::Cluster& cluster = facts.cluster;
+  if (facts.availability && details) return more_rates_section(facts);
   if (availability::has_failure_rates(cluster) || cluster.live || !cluster.has_layout()) return {};
   if (!details && !has_services(cluster) && !cluster.database && !cluster.goals.availability) return {};
   Listing rates{"toml", {"[availability]", R"(node = { mtbf = "1y", mttr = "2h" })"}};
@@ -104,6 +137,11 @@ std::string downtime_gain_words(const rules::Facts& facts, application::Kind kin
   const std::string now = text::downtime(minutes_now), then = text::downtime(minutes_then);
   if (minutes_now == 0) return "";  // it does not run yet, or no failure that has a rate stops it
   if (now == then) return fmt::format(" With your failure rates, the downtime of {} stays at {} a year.", name, now);
+  if (minutes_then > minutes_now)
+    return fmt::format(
+        " With your failure rates, that raises the downtime of {} from {} to as much as {} a year, because it may then "
+        "run where failures are more frequent.",
+        name, now, then);
   const fixes::PartId first{kind, ids.front()};
   const std::string_view lead = after.replicated.contains(first)   ? "With three members in different places, the"
                                 : after.on_storage.contains(first) ? "While that storage is up, the"
@@ -116,7 +154,10 @@ std::string availability_after_words(const rules::Facts& facts) {
   const availability::Availability& after = facts.after_fixes->availability;
   if (after.minutes_per_year > facts.availability->promised_minutes()) return "";  // a part is then not known to work
   if (text::downtime(after.minutes_per_year) == text::downtime(facts.availability->promised_minutes())) return "";
-  return fmt::format("After all changes, the availability is {}.", figure_words(after));
+  const bool adds_storage =
+      !facts.cluster.shared_storage_p && after.shared_storage != facts.availability->shared_storage;
+  return fmt::format("After all changes, the availability is {}, which leaves out the same{}.", figure_words(after),
+                     adds_storage ? ", and also failures of the new shared storage" : "");
 }
 
 }  // namespace planner::report

@@ -9,8 +9,8 @@ namespace planner::report {
 /// The figure, its main causes, and what it leaves out. Empty without failure rates.
 std::vector<Block> availability_blocks(const rules::Facts& facts, Length length);
 
-/// The lines that give a spec failure rates. Empty if it has some, or if the input is not a spec. A spec without an
-/// application gets them only with `details`.
+/// The lines that give a spec the failure rates that it lacks. Empty if the input is not a spec. A spec that has some
+/// rates, or no application, gets them only with `details`.
 Section missing_rates_section(const rules::Facts& facts, bool details);
 
 /// A sentence on what the advice for these parts does to their downtime, after a space. Empty without a figure.

@@ -1,5 +1,7 @@
 #pragma once
 // The parts of the JSON report. They are defined in report_json*.cpp.
+#include <map>
+
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/output/languages/json_text.hpp"
 #include "planner/output/report/report.hpp"
@@ -27,6 +29,15 @@ Json json_service_losses(const std::vector<failure::ServiceLoss>& losses);
 
 /// The parts that are checked with the losses that stop them, and the others with the reason.
 Json json_application(const rules::Facts& facts);
+
+/// For each part that has any: why a loss of each level interrupts or stops it, and how long its restart takes.
+std::map<const application::Part*, Json> json_reasons(const rules::Facts& facts);
+
+/// Why a loss can take data of the part, as a clause.
+std::string why_data_is_lost(const model::Cluster& cluster, const application::Part& part);
+
+/// For each service with data, the volumes and folders that have it, and the nodes that may run the service.
+Json json_stored_data(const rules::Facts& facts);
 
 Json json_conditions(const std::vector<application::OnlyIf>& conditions);
 

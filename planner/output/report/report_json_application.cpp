@@ -7,6 +7,7 @@
 #include "planner/analysis/application/conditions.hpp"
 #include "planner/analysis/failure/promise.hpp"
 #include "planner/base/docker/heartbeat.hpp"
+#include "planner/output/report/availability_gaps.hpp"
 #include "planner/output/report/fix_lines.hpp"
 #include "planner/output/report/report_json.hpp"
 #include "planner/output/report/story.hpp"
@@ -53,8 +54,10 @@ void add_states(const rules::Facts& facts, const application::Part& part, Json& 
     json["states"][facts.verdict.states[level].first] = name_of(facts.verdict.states_of_parts[level][number]);
 }
 
-void add_lost_data(const application::DataLostByLevel& lost, Json& json) {
+void add_lost_data(const model::Cluster& cluster, const application::DataLostByLevel& lost, Json& json) {
   for (const auto& [level, what] : lost.levels) json["data_lost"][level] = name_of(what);
+  const auto loses_some = [](const auto& level) { return level.second != application::DataLost::none; };
+  if (std::ranges::any_of(lost.levels, loses_some)) json["data_lost_because"] = why_data_is_lost(cluster, *lost.part);
 }
 
 Json json_availability(const rules::Facts& facts) {
@@ -68,6 +71,10 @@ Json json_availability(const rules::Facts& facts) {
   Json json = {{"percent", availability::percent_without(found.promised_minutes())},
                {"minutes_per_year", found.promised_minutes()},
                {"by_part", std::move(by_part)}};
+  for (const AvailabilityGap& gap : availability_gaps(facts))
+    json["leaves_out"].push_back({{"kind", gap.kind}, {"subject", gap.subject}});
+  for (const model::StatedRate& rate : facts.cluster.rates)
+    if (!rate.of.empty()) json["rates"].push_back({{"of", rate.of}, {"p", rate.p}});
   if (facts.after_fixes) json["minutes_per_year_after_fixes"] = facts.after_fixes->availability.promised_minutes();
   return json;
 }
@@ -115,6 +122,7 @@ Json json_fixes(const rules::Facts& facts) {
 Json json_application(const rules::Facts& facts) {
   const application::Application& all = facts.application;
   Json parts = Json::array(), not_checked = Json::array(), missed = Json::array();
+  std::map<const application::Part*, Json> reasons = json_reasons(facts);
   auto lost = facts.lost_data.begin();
   for (const application::Part& part : all.parts) {
     if (part.kind == application::Kind::swarm && !facts.cluster.has_layout()) {
@@ -132,7 +140,8 @@ Json json_application(const rules::Facts& facts) {
     parts.push_back(json_part(facts.cluster.topology, all, part));
     if (part.is_member()) parts.back()["member_of"] = facts.cluster.quorums[*part.quorum].id;
     add_states(facts, part, parts.back());
-    if (lost != facts.lost_data.end() && lost->part == &part) add_lost_data(*lost++, parts.back());
+    if (lost != facts.lost_data.end() && lost->part == &part) add_lost_data(facts.cluster, *lost++, parts.back());
+    if (auto own = reasons.extract(&part)) parts.back()["reasons"] = std::move(own.mapped());
   }
   for (const application::MissedGoal& goal : facts.verdict.missed_survival)
     missed.push_back({{"goal", failure::name_of(facts.cluster.goals.survive[goal.goal])},
@@ -167,7 +176,8 @@ Json json_application(const rules::Facts& facts) {
                {"heartbeat", json_heartbeat(facts.cluster)},
                {"unless_shared", facts.unless_shared.paths},
                {"fixes", json_fixes(facts)},
-               {"backups", json_backups(facts.cluster)}};
+               {"backups", json_backups(facts.cluster)},
+               {"stored_data", json_stored_data(facts)}};
   if (std::vector<std::string> jobs = scaled_to_zero(facts.cluster, model::Optional::job); !jobs.empty())
     json["jobs_without_replicas"] = jobs;
   if (std::vector<std::string> off = scaled_to_zero(facts.cluster, model::Optional::off); !off.empty())
@@ -178,8 +188,16 @@ Json json_application(const rules::Facts& facts) {
 
 Json json_conditions(const std::vector<application::OnlyIf>& conditions) {
   Json all = Json::array();
-  for (const auto& [part, condition] : conditions)
-    all.push_back({{"part", part.empty() ? Json() : Json(part)}, {"text", application::clause_of(condition)}});
+  for (const auto& [part, condition] : conditions) {
+    const std::vector<std::string>& named = condition.subject.empty() ? condition.things : condition.subject;
+    std::set<std::string> subject(named.begin(), named.end());
+    subject.erase("");
+    all.push_back({{"part", part.empty() ? Json() : Json(part)},
+                   {"text", application::clause_of(condition)},
+                   {"kind", condition.kind},
+                   {"subject", subject}});
+    if (condition.amount > 0) all.back()["amount"] = condition.amount;
+  }
   return all;
 }
 

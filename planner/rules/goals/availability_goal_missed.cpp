@@ -11,14 +11,18 @@
 namespace planner::rules::availability_goal_missed {
 namespace {
 
+/// For the shared storage it returns the first service that uses some.
 const application::Part& part_of(const Facts& facts, const availability::PartDowntime& downtime) {
   return *std::ranges::find_if(facts.application.parts, [&](const application::Part& part) {
+    if (downtime.id == availability::kSharedStorageId) return !part.service.data.systems.empty();
     return part.kind == downtime.kind && part.id == downtime.id;
   });
 }
 
 std::string help(const Facts& facts) {
   const availability::PartDowntime* cause = facts.availability->main_cause();
+  if (cause != nullptr && cause->id == availability::kSharedStorageId)
+    return "use shared storage that fails less often, such as a replicated one; or lower the goal";
   const std::string own = cause == nullptr ? "" : part_fix_words(facts, part_of(facts, *cause));
   return own.empty() ? "`swarmplan report` says what to change; or lower the goal" : own;
 }

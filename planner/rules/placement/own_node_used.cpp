@@ -103,7 +103,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
          .place = service.name,
          .help = "name the server by an address that all nodes reach, or pin the service to the node of that server",
          .bearing = {.kind = text::Bearing::Kind::condition,
-                     .clause = fmt::format("the server at {} runs on every node that may run {{}}", host)}});
+                     .clause = fmt::format("the server at {} runs on every node that may run {{}}", host),
+                     .subject = {std::string(host)}}});
   }
   return findings;
 }

@@ -21,7 +21,9 @@ std::optional<text::Finding> never_replaced(const model::Service& service) {
                                               service.name, *service.replicas),
                        .where = service.restart_condition().where,
                        .help = kRestartAlways,
-                       .bearing = {text::Bearing::Kind::condition, "you replace the lost tasks of {} yourself"}};
+                       .bearing = {.kind = text::Bearing::Kind::condition,
+                                   .clause = "you replace the lost tasks of {} yourself",
+                                   .amount = application::kAmountOfAttempts + 1}};
 }
 
 /// "db-init", "migrations": on-failure is how such a service runs once on engines without jobs.
@@ -59,7 +61,9 @@ std::optional<text::Finding> given_up(const model::Service& service) {
                                                           : fmt::format("{} times", *service.restart->max_attempts)),
       .where = service.restart->max_attempts.where,
       .help = "remove max_attempts, or set it to 0 for no limit",
-      .bearing = {text::Bearing::Kind::condition, std::string(application::kAttemptsAreLeft)}};
+      .bearing = {.kind = text::Bearing::Kind::condition,
+                  .clause = std::string(application::kAttemptsAreLeft),
+                  .amount = application::kAmountOfAttempts}};
 }
 
 std::vector<text::Finding> check(const ServiceInFile& in) {

@@ -17,7 +17,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   if (!risk) return {};
   const std::string domain = risk->domain ? cluster.topology.domains[*risk->domain].id : "";
   const std::optional<model::StatedTime>& stated = cluster.network.dispatcher_heartbeat;
-  return {{.severity = text::Severity::warning,
+  return {{.severity = risk->endangers_goal ? text::Severity::warning : text::Severity::info,
            .message = fmt::format("{} takes {} managers at once: with {} heartbeat of {:g} s, healthy nodes may "
                                   "find no other manager in time, and Swarm marks them Down and restarts their tasks",
                                   domain.empty() ? "a loss that a goal names" : "losing " + domain, risk->managers,

@@ -9,12 +9,17 @@
 
 #include "planner/base/text/terminal_text.hpp"
 #include "planner/base/text/wording.hpp"
+#include "planner/output/comparison/report_changes.hpp"
 #include "planner/output/languages/json_text.hpp"
-#include "planner/output/report/report_changes.hpp"
 #include "planner/output/report/report_formats.hpp"
 
-namespace planner::report {
+namespace planner::comparison {
 namespace {
+
+using report::Paragraph;
+using report::plain;
+using report::Section;
+using report::Story;
 
 /// What a value of the JSON report means, in the present and in the past.
 struct Tenses {
@@ -42,19 +47,19 @@ const Tenses& tenses_of(std::span<const Tenses> table, const ChangedValue& value
   return *std::ranges::find(table, std::get<std::string>(value), &Tenses::value);
 }
 
-std::string subject_of(const ReportChange& change) {
-  if (change.kind == "swarm") return "the Swarm";
-  return change.kind == "service" || change.kind == "quorum" ? change.part : "the " + change.part;
-}
+std::string subject_of(const ReportChange& change) { return part_words(change.kind, change.part); }
+
+std::string because(const ReportChange& change) { return change.why.empty() ? "" : ", because " + change.why; }
 
 std::string state_words(const ReportChange& change, const std::string& losses) {
   const std::string_view now = tenses_of(kStateTenses, change.after).now;
   if (!is_given(change.before))
-    return fmt::format("The application now needs {}, which {} after the loss of {}.", subject_of(change), now, losses);
+    return fmt::format("The application now needs {}, which {} after the loss of {}{}.", subject_of(change), now,
+                       losses, because(change));
   const bool was_stopped = change.before == ChangedValue("may_stop");
   const std::string_view bound = was_stopped ? "could stop" : "did not stop";
-  return fmt::format("After the loss of {}, {} now {}. Before, it {}.", losses, subject_of(change), now,
-                     change.exact ? tenses_of(kStateTenses, change.before).earlier : bound);
+  return fmt::format("After the loss of {}, {} now {}{}. Before, it {}.", losses, subject_of(change), now,
+                     because(change), change.exact ? tenses_of(kStateTenses, change.before).earlier : bound);
 }
 
 std::string availability_words(const ReportChange& change) {
@@ -66,10 +71,8 @@ std::string availability_words(const ReportChange& change) {
   if (!is_given(change.before)) return fmt::format("The availability is now known: {}.", figure(change.after));
   if (!is_given(change.after))
     return fmt::format("The spec no longer has failure rates. The availability was {}.", figure(change.before));
-  if (figure(change.before) == figure(change.after))
-    return fmt::format("The downtime {} by {} a year.", change.worse ? "grows" : "shrinks",
-                       text::downtime(std::abs(std::get<double>(change.after) - std::get<double>(change.before))));
-  return fmt::format("The availability goes from {} to {}.", figure(change.before), figure(change.after));
+  return fmt::format("The availability goes from {} to {}{}.", figure(change.before), figure(change.after),
+                     because(change));
 }
 
 std::string data_change_words(const ReportChange& change, const std::string& losses) {
@@ -78,8 +81,8 @@ std::string data_change_words(const ReportChange& change, const std::string& los
                        subject_of(change));
   const std::string_view now = tenses_of(kDataTenses, change.after).now;
   if (!is_given(change.before)) return fmt::format("If {} never returns, {} {}.", losses, subject_of(change), now);
-  return fmt::format("If {} never returns, {} now {}. Before, it {}.", losses, subject_of(change), now,
-                     tenses_of(kDataTenses, change.before).earlier);
+  return fmt::format("If {} never returns, {} now {}{}. Before, it {}.", losses, subject_of(change), now,
+                     because(change), tenses_of(kDataTenses, change.before).earlier);
 }
 
 std::string volume_words(const ReportChange& change) {
@@ -87,8 +90,20 @@ std::string volume_words(const ReportChange& change) {
     return fmt::format("Without a volume for the data of {}, each new task starts empty.", subject_of(change));
   if (change.before == ChangedValue("task"))
     return fmt::format("The data of {} is now in a volume.", subject_of(change));
-  return fmt::format("After the loss of its node, {} {} comes back empty.", subject_of(change),
-                     change.after == ChangedValue("volume") ? "no longer" : "now");
+  if (change.after == ChangedValue("volume"))
+    return fmt::format("After the loss of its node, {} no longer comes back empty.", subject_of(change));
+  return fmt::format(
+      "After the loss of its node, {} now comes back empty, because Swarm may start it on a node that lacks its data.",
+      subject_of(change));
+}
+
+std::string condition_words(const ReportChange& change) {
+  if (!is_given(change.after))
+    return fmt::format("It no longer matters whether {}.", std::get<std::string>(change.before));
+  const std::string words = fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after));
+  if (!change.worse) return words;
+  return fmt::format("{} That is new for {}{}.", words, change.part.empty() ? "the application" : change.part,
+                     because(change));
 }
 
 std::string part_change_words(const ReportChange& change) {
@@ -106,6 +121,13 @@ std::string part_change_words(const ReportChange& change) {
 /// `losses`: "one node or one zone".
 std::string change_words(const ReportChange& change, const std::string& losses) {
   switch (change.aspect) {
+    case Aspect::data_left: return change.why;
+    case Aspect::name:
+      return fmt::format("{} takes the place of {}.", change.part, std::get<std::string>(change.before));
+    case Aspect::restart:
+      return fmt::format("After a loss, {} may now be down for up to {:.0f} s{}. Before, that was {:.0f} s.",
+                         subject_of(change), std::ceil(std::get<double>(change.after)), because(change),
+                         std::ceil(std::get<double>(change.before)));
     case Aspect::runs:
       if (change.after == ChangedValue("works"))
         return fmt::format("Now {} runs. Before, it did not.", subject_of(change));
@@ -117,14 +139,11 @@ std::string change_words(const ReportChange& change, const std::string& losses) 
     case Aspect::data_lost: return data_change_words(change, losses);
     case Aspect::volume: return volume_words(change);
     case Aspect::managers:
-      return fmt::format("The managers now survive the loss of {}. Before, they survived {}.",
-                         text::counted(static_cast<int>(std::get<double>(change.after)), change.loss),
+      return fmt::format("The managers now survive the loss of {}{}. Before, they survived {}.",
+                         text::counted(static_cast<int>(std::get<double>(change.after)), change.loss), because(change),
                          std::get<double>(change.before));
     case Aspect::availability: return availability_words(change);
-    case Aspect::condition:
-      return is_given(change.after)
-                 ? fmt::format("The verdict now holds only if {}.", std::get<std::string>(change.after))
-                 : fmt::format("It no longer matters whether {}.", std::get<std::string>(change.before));
+    case Aspect::condition: return condition_words(change);
     case Aspect::part: return part_change_words(change);
   }
   return "";
@@ -164,18 +183,24 @@ Story changes_story(const ReportChanges& found, const std::string& file, int col
     story.sections.push_back({"",
                               {plain("The earlier report is from release 0.4.0. It lacks the lost data and the "
                                      "availability, and may not show that a part is now interrupted.")}});
+  if (!found.data_compared)
+    story.sections.push_back({"",
+                              {plain("An earlier version wrote that report, so volumes, folders and the times of "
+                                     "restarts were not compared.")}});
   std::erase_if(story.sections, [](const Section& section) { return section.blocks.empty(); });
   return story;
 }
 
 Json json_changes(const ReportChanges& found) {
-  constexpr std::array<const char*, 9> kAspects{"runs",     "one_domain",   "state",     "data_lost", "volume",
-                                                "managers", "availability", "condition", "part"};
+  constexpr std::array<const char*, 12> kAspects{"data_left",    "runs",      "one_domain", "state",
+                                                 "data_lost",    "volume",    "restart",    "managers",
+                                                 "availability", "condition", "part",       "name"};
   const auto or_null = [](const std::string& text) { return text.empty() ? Json() : Json(text); };
   const auto json_of = [](const ReportChange& change, const ChangedValue& value) {
     if (const auto* text = std::get_if<std::string>(&value)) return Json(*text);
     if (!is_given(value)) return Json();
     const double number = std::get<double>(value);
+    if (change.aspect == Aspect::restart) return Json(number);
     return change.aspect == Aspect::managers ? Json(static_cast<int>(number))
                                              : Json(availability::percent_without(number));
   };
@@ -190,17 +215,26 @@ Json json_changes(const ReportChanges& found) {
                        {"text", change_words(change, "one " + change.loss)}});
   return {{"changes", std::move(changes)},
           {"worse", found.worse()},
-          {"complete", found.complete && found.services_compared}};
+          {"complete", found.complete && found.services_compared},
+          {"data_compared", found.data_compared && found.services_compared}};
 }
 
 }  // namespace
 
+std::string part_words(const std::string& kind, const std::string& id) {
+  if (kind == "swarm") return "the Swarm";
+  return kind == "service" || kind == "quorum" ? id : "the " + id;
+}
+
 std::string print_changes(const ReportChanges& changes, const std::string& file, std::string_view format, int columns) {
   if (format == "json") return (json_text(json_changes(changes)) + "\n").text();
-  if (changes.changes.empty() && changes.services_compared)
-    return changes.complete ? "Nothing changed.\n" : "Nothing changed, as far as a report of release 0.4.0 shows.\n";
+  if (changes.changes.empty() && changes.services_compared) {
+    if (changes.data_compared) return "Nothing changed.\n";
+    return fmt::format("Nothing changed, as far as a report of release {} shows.\n",
+                       changes.complete ? "0.5.0" : "0.4.0");
+  }
   const Story story = changes_story(changes, file, columns);
   return format == "markdown" ? story_markdown(story).text() : terminal_lines(story_text(story)).text();
 }
 
-}  // namespace planner::report
+}  // namespace planner::comparison

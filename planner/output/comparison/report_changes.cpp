@@ -1,24 +1,20 @@
-// Parts are matched by kind and name, and compared on each level that both reports have.
-#include "planner/output/report/report_changes.hpp"
+// Compares the parts on each level that both reports have.
+#include "planner/output/comparison/report_changes.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
-#include <cmath>
 #include <tuple>
 
-#include "planner/analysis/availability/availability.hpp"
-#include "planner/output/report/earlier_wordings.hpp"
+#include "planner/base/text/wording.hpp"
+#include "planner/output/comparison/aspects.hpp"
 
-namespace planner::report {
+namespace planner::comparison {
 namespace {
 
 using application::DataLost;
 using application::State;
-
-/// The difference may come from the states that were not tried.
-bool is_same_downtime(double earlier, double now) {
-  return std::abs(now - earlier) <= std::max(availability::kShareLeftOut * earlier, availability::kMinutesLeftOut);
-}
 
 template <class Enum>
 ChangedValue named(Enum value) {
@@ -27,42 +23,47 @@ ChangedValue named(Enum value) {
 
 std::string role_of(const PartSummary& part) { return part.required ? "required" : "optional"; }
 
-/// The loss of the node with its data stopped it before too, and now that node is known. The report advises this.
-bool is_now_held(const PartSummary& before, const PartSummary& after) {
-  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
+/// A part that does not work even now has its reason under "node".
+std::string reason_of(const PartSummary& part, const std::string& level) {
+  for (const std::string& each : {level, std::string("node")})
+    if (const auto found = part.reasons.find(each); found != part.reasons.end()) return found->second;
+  return part.why_not.empty() && part.required ? fmt::format("one {} has all nodes", level) : part.why_not;
 }
 
-using PartCondition = std::pair<std::string, std::string>;
-
-/// Either may be from the earlier report.
-bool has_condition(const std::set<PartCondition>& all, const PartCondition& wanted) {
-  if (all.contains(wanted)) return true;
-  for (auto each = all.lower_bound({wanted.first, ""}); each != all.end() && each->first == wanted.first; ++each)
-    if (is_same_condition(each->second, wanted.second) || is_same_condition(wanted.second, each->second)) return true;
-  return false;
+std::string why_managers_stop(const ManagersSummary& managers, const std::string& level) {
+  if (managers.count == 1) return "there is only one manager";
+  const auto fatal = managers.fatal_losses.find(level);
+  if (fatal == managers.fatal_losses.end()) return fmt::format("the layout has fewer {}", text::plural(level));
+  return fmt::format("without {}, fewer than {} of the {} managers reach each other", text::enumerate(fatal->second),
+                     managers.majority, managers.count);
 }
 
 class ReportComparer {
  public:
-  ReportComparer(const ReportSummary& before, const ReportSummary& after) : before_(before), after_(after) {}
+  ReportComparer(const ReportSummary& before, const ReportSummary& after)
+      : before_(before), after_(after), reports_(before, after) {}
 
   std::vector<ReportChange> compare() {
-    std::map<std::pair<std::string_view, std::string_view>, const PartSummary*> earlier;
-    for (const PartSummary& part : before_.parts) earlier[{part.kind, part.id}] = &part;
-    for (const PartSummary& part : after_.parts)
-      if (const auto found = earlier.extract({part.kind, part.id}))
-        compare_part(*found.mapped(), part);
+    std::set<const PartSummary*> continued;
+    for (const PartSummary& part : after_.parts) {
+      const PartSummary* earlier = reports_.earlier_part(part);
+      continued.insert(earlier);
+      if (earlier != nullptr)
+        compare_part(*earlier, part);
       else
         add_new_part(part);
-    for (const auto& [key, part] : earlier) add_removed_part(*part);
+    }
+    for (const PartSummary& part : before_.parts)
+      if (!continued.contains(&part)) add_removed_part(part);
     drop_those_through_the_entry();
     compare_levels();
     compare_managers();
-    compare_availability();
-    compare_conditions();
+    for (const auto changes_of : {node_changes, mount_changes, condition_changes, downtime_changes})
+      std::ranges::move(changes_of(reports_), std::back_inserter(changes_));
     if (before_.services_unread) drop_changes_of_services();
     std::ranges::stable_sort(changes_, {}, [](const ReportChange& change) {
-      return std::tuple(!change.worse, -change.gravity, change.aspect);
+      return std::tuple(!change.worse, change.aspect != Aspect::data_left, -change.gravity, change.aspect,
+                        std::string_view(change.part));
     });
     return std::move(changes_);
   }
@@ -88,14 +89,18 @@ class ReportComparer {
                  bool exact = true) {
     const State state = part.states.at(level).worst;
     changes_.push_back({Aspect::state, part.id, part.kind, level, std::move(before), named(state),
-                        worse && part.required, exact, gravity_of(state)});
+                        worse && part.required, exact, gravity_of(state), worse ? reason_of(part, level) : ""});
   }
 
   /// Returns whether there was a level on which it is not promised.
   bool add_weak_levels(const PartSummary& part) {
     const std::size_t known = changes_.size();
-    for (const std::string& level : after_.levels)
-      if (part.states.at(level).worst > State::recovers) add_state(part, level, {}, true);
+    const PartSummary* replaced = reports_.replaced_by(part);
+    for (const std::string& level : after_.levels) {
+      const bool was_weak = replaced != nullptr && replaced->states.contains(level) &&
+                            replaced->states.at(level).worst >= std::min(State::may_stop, part.states.at(level).worst);
+      if (part.states.at(level).worst > State::recovers) add_state(part, level, {}, !was_weak);
+    }
     return changes_.size() > known;
   }
 
@@ -122,6 +127,7 @@ class ReportComparer {
   }
 
   void compare_part(const PartSummary& before, const PartSummary& after) {
+    if (before.id != after.id) changes_.push_back({Aspect::name, after.id, after.kind, "", before.id, after.id});
     if (before.runs.has_value() && before.runs != after.runs)
       return add_runs(after, named(*before.runs ? State::works : State::stops));
     // A report of 0.4.0 does not show that the hosts of a decentralized plan stand for their services.
@@ -136,7 +142,7 @@ class ReportComparer {
       if (earlier == before.states.end()) continue;
       const auto [best, worst] = earlier->second;
       const State state = after.states.at(level).worst;
-      const bool only_held = worst == State::may_stop && is_now_held(before, after);
+      const bool only_held = worst == State::may_stop && is_now_pinned(before, after);
       if (state > worst) add_state(after, level, named(worst), !only_held, best == worst);
       if (state < best) add_state(after, level, named(best), false, best == worst);
       if (before_.complete) compare_data(before, after, level);
@@ -160,7 +166,8 @@ class ReportComparer {
     const DataLost earlier = lost_of(before), now = lost_of(after);
     if (earlier == now || !before.why_not.empty() || !after.why_not.empty()) return;
     changes_.push_back({Aspect::data_lost, after.id, after.kind, level, named(earlier),
-                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, true, gravity_of(now)});
+                        after.data_lost.empty() ? ChangedValue() : named(now), now > earlier, true, gravity_of(now),
+                        now > earlier ? after.data_lost_because : ""});
   }
 
   /// The entry has the state of its proxy, whose change is told already.
@@ -168,8 +175,9 @@ class ReportComparer {
     const auto entry = std::ranges::find(after_.parts, "entry", &PartSummary::kind);
     if (entry == after_.parts.end()) return;
     std::set<std::pair<std::string, bool>> explained;  // the level or "" for all, and whether it is worse
+    const std::set<std::string_view> used(entry->uses.begin(), entry->uses.end());
     for (const ReportChange& change : changes_) {
-      if (change.aspect > Aspect::state || std::ranges::count(entry->uses, change.part) == 0) continue;
+      if (change.aspect > Aspect::state || !used.contains(change.part)) continue;
       explained.emplace(change.loss, change.worse);
       const bool is_pinned_now = !change.worse && change.after == named(State::stops);
       if (is_pinned_now) explained.emplace(change.loss, true);
@@ -192,24 +200,14 @@ class ReportComparer {
   }
 
   void compare_managers() {
-    for (const auto& [level, count] : after_.managers_survive) {
-      const auto earlier = before_.managers_survive.find(level);
-      if (earlier == before_.managers_survive.end() || earlier->second == count) continue;
+    for (const auto& [level, count] : after_.managers.survive) {
+      const auto earlier = before_.managers.survive.find(level);
+      if (earlier == before_.managers.survive.end() || earlier->second == count) continue;
       changes_.push_back({Aspect::managers, "swarm", "swarm", level, static_cast<double>(earlier->second),
                           static_cast<double>(count), count < earlier->second, true,
-                          gravity_of(count == 0 ? State::stops : State::recovers)});
+                          gravity_of(count == 0 ? State::stops : State::recovers),
+                          count < earlier->second ? why_managers_stop(after_.managers, level) : ""});
     }
-  }
-
-  void compare_availability() {
-    const std::optional<double>&earlier = before_.minutes_per_year, &now = after_.minutes_per_year;
-    if (!before_.complete || (!earlier && !now)) return;
-    if (earlier && now && is_same_downtime(*earlier, *now)) return;
-    const auto value = [](const std::optional<double>& minutes) {
-      return minutes ? ChangedValue(*minutes) : ChangedValue();
-    };
-    changes_.push_back(
-        {Aspect::availability, "", "", "", value(earlier), value(now), earlier && now && *now > *earlier});
   }
 
   /// If the earlier report could not read the services, each would seem to be new. One that does not run is still
@@ -220,28 +218,17 @@ class ReportComparer {
     });
   }
 
-  void compare_conditions() {
-    if (!before_.conditions) return;
-    for (const auto& condition : *after_.conditions)
-      if (!has_condition(*before_.conditions, condition))
-        changes_.push_back({Aspect::condition, condition.first, "", "", {}, condition.second, true});
-    std::set<std::string> stopped;  // their conditions are gone, and still matter
-    for (const PartSummary& part : after_.parts)
-      if (part.runs == false) stopped.insert(part.id);
-    for (const auto& condition : *before_.conditions)
-      if (!has_condition(*after_.conditions, condition) && !stopped.contains(condition.first))
-        changes_.push_back({Aspect::condition, condition.first, "", "", condition.second, {}});
-  }
-
   const ReportSummary& before_;
   const ReportSummary& after_;
+  ReportPair reports_;
   std::vector<ReportChange> changes_;
 };
 
 }  // namespace
 
 ReportChanges compare_reports(const ReportSummary& before, const ReportSummary& after) {
-  return {after.name, before.complete, !before.services_unread, ReportComparer(before, after).compare()};
+  return {after.name, before.complete, !before.services_unread, before.shows_data,
+          ReportComparer(before, after).compare()};
 }
 
-}  // namespace planner::report
+}  // namespace planner::comparison

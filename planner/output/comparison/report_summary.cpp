@@ -1,4 +1,4 @@
-#include "planner/output/report/report_summary.hpp"
+#include "planner/output/comparison/report_summary.hpp"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
@@ -6,7 +6,7 @@
 
 #include "planner/output/languages/json_text.hpp"
 
-namespace planner::report {
+namespace planner::comparison {
 namespace {
 
 using application::State;
@@ -25,6 +25,70 @@ const Json& optional_at(const Json& object, const char* key) {
   return object.is_object() && object.contains(key) ? object.at(key) : kNull;
 }
 
+/// A report has about 8 levels, and copying a value needs the stack for each. The parser has a callback that could
+/// count them, but with it the time grows with the square of the length of a list.
+bool is_too_deep(std::string_view json) {
+  constexpr int kDeepest = 64;
+  int depth = 0;
+  bool in_string = false;
+  for (std::size_t i = 0; i < json.size() && depth <= kDeepest; ++i) {
+    const char sign = json[i];
+    if (sign == '\\') ++i;
+    if (sign == '"') in_string = !in_string;
+    if (in_string) continue;
+    if (sign == '[' || sign == '{') ++depth;
+    if (sign == ']' || sign == '}') --depth;
+  }
+  return depth > kDeepest;
+}
+
+ManagersSummary read_managers(const Json& quorum) {
+  ManagersSummary managers{quorum.value("managers", 0), quorum.value("majority", 0), {}, {}};
+  for (const auto& [level, count] : optional_at(quorum, "survives").items()) managers.survive[level] = count.get<int>();
+  for (const auto& [level, cuts] : optional_at(quorum, "cut_sets").items())
+    if (const Json& sets = optional_at(cuts, "sets"); !sets.empty())
+      managers.fatal_losses[level] = sets.at(0).get<std::vector<std::string>>();
+  return managers;
+}
+
+DowntimeSummary read_downtime(const Json& availability) {
+  DowntimeSummary downtime{availability.at("minutes_per_year").get<double>(), {}, {}};
+  for (const Json& part : optional_at(availability, "by_part"))
+    downtime.by_part[{part.value("kind", "service"), part.at("id").get<std::string>()}] =
+        part.at("minutes_per_year").get<double>();
+  for (const Json& rate : optional_at(availability, "rates"))
+    downtime.rates[rate.at("of").get<std::string>()] = rate.at("p").get<double>();
+  return downtime;
+}
+
+StoredData read_stored_data(const Json& json) {
+  StoredData data{.mounts = {},
+                  .constraints = json.at("constraints").get<std::vector<std::string>>(),
+                  .data_folder = json.value("data_folder", ""),
+                  .nodes = json.value("nodes", std::set<std::string>()),
+                  .places = json.value("places", std::set<std::string>()),
+                  .on_each_node = json.value("on_each_node", false),
+                  .disposable = json.value("disposable", false)};
+  for (const Json& mount : json.at("mounts"))
+    data.mounts.push_back({mount.at("target").get<std::string>(),
+                           mount.at("reach").get<std::string>(),
+                           {mount.value("volume", ""), mount.value("of_stack", false), mount.value("location", ""),
+                            mount.value("driver", "")}});
+  return data;
+}
+
+void read_reasons(const Json& json, PartSummary& part) {
+  part.data_lost_because = json.value("data_lost_because", "");
+  if (const Json& nodes = optional_at(json, "fatal_nodes"); nodes.size() == 1)
+    part.only_fatal_node = nodes.at(0).get<std::string>();
+  for (const auto& [level, reason] : optional_at(json, "reasons").items()) {
+    part.reasons[level] = reason.at("text").get<std::string>();
+    if (const Json& restart = optional_at(reason, "restart"); !restart.is_null())
+      part.restarts[level] = {restart.at("seconds").get<double>(), restart.at("delay_s").get<double>(),
+                              restart.at("health_check_s").get<double>()};
+  }
+}
+
 class SummaryReader {
  public:
   explicit SummaryReader(const Json& report) : report_(report), application_(report.at("application")) {}
@@ -37,10 +101,16 @@ class SummaryReader {
     read_levels();
     for (const Json& part : application_.at("parts")) add_part(part, true);
     for (const Json& part : optional_at(application_, "not_checked")) add_part(part, false);
-    for (const auto& [level, count] : optional_at(optional_at(report_, "quorum"), "survives").items())
-      summary_.managers_survive[level] = count.get<int>();
-    if (application_.contains("availability"))
-      summary_.minutes_per_year = application_.at("availability").at("minutes_per_year").get<double>();
+    for (PartSummary& part : summary_.parts)
+      if (part.kind == "quorum" && without_volume_.contains(part.id)) part.data_place = DataPlace::task;
+    if (optional_at(report_, "quorum").is_object()) summary_.managers = read_managers(report_.at("quorum"));
+    if (application_.contains("availability")) summary_.downtime = read_downtime(application_.at("availability"));
+    if (application_.contains("heartbeat")) summary_.heartbeat_s = application_.at("heartbeat").value("seconds", 0.0);
+    const Json& stored = optional_at(application_, "stored_data");
+    summary_.shows_data = !stored.is_null();
+    summary_.names_stack = !optional_at(stored, "stack").is_null();
+    for (const Json& each : optional_at(stored, "services"))
+      summary_.stored_data.emplace(each.at("service").get<std::string>(), read_stored_data(each));
     for (const char* key : {"jobs_without_replicas", "turned_off"})
       summary_.without_replicas.merge(application_.value(key, std::set<std::string>()));
     if (application_.contains("only_if")) read_conditions();
@@ -65,7 +135,9 @@ class SummaryReader {
     summary_.conditions.emplace();
     for (const Json& each : application_.at("only_if")) {
       const Json& part = each.at("part");
-      summary_.conditions->emplace(part.is_null() ? "" : part.get<std::string>(), each.at("text").get<std::string>());
+      summary_.conditions->push_back({part.is_null() ? "" : part.get<std::string>(), each.at("text").get<std::string>(),
+                                      each.value("kind", ""), each.value("subject", std::vector<std::string>()),
+                                      each.value("amount", 0.0)});
     }
   }
 
@@ -93,14 +165,6 @@ class SummaryReader {
     return std::ranges::all_of(summary_.verdict, [](const auto& each) { return each.second > State::recovers; });
   }
 
-  /// A quorum stands before its members.
-  void mark_quorum(const std::string& id) {
-    for (PartSummary& part : summary_.parts) {
-      if (part.kind == "service") return;
-      if (part.kind == "quorum" && part.id == id) part.data_place = DataPlace::task;
-    }
-  }
-
   void add_part(const Json& json, bool checked) {
     PartSummary part;
     part.id = json.at("id").get<std::string>();
@@ -109,7 +173,8 @@ class SummaryReader {
     if (json.value("restarts_empty", false)) part.data_place = DataPlace::left_behind;
     if (json.value("data_without_volume", false)) part.data_place = DataPlace::task;
     if (part.data_place == DataPlace::task && json.contains("member_of"))
-      mark_quorum(json.at("member_of").get<std::string>());
+      without_volume_.insert(json.at("member_of").get<std::string>());
+    if (part.kind == "service") summary_.services[part.id] = json.value("member_of", "");
     if (json.value("unread", false)) {
       summary_.services_unread = true;
       return;
@@ -128,6 +193,7 @@ class SummaryReader {
     }
     for (const auto& [level, lost] : optional_at(json, "data_lost").items())
       part.data_lost[level] = value_named(lost, application::DataLost::all);
+    read_reasons(json, part);
     summary_.parts.push_back(std::move(part));
   }
 
@@ -135,20 +201,15 @@ class SummaryReader {
   const Json& application_;
   ReportSummary summary_;
   std::map<std::string, std::string> level_of_;  // by the id of a domain
+  std::set<std::string> without_volume_;         // quorums with a member that has none
 };
 
 }  // namespace
 
 SummaryReading read_report(std::string_view json) {
-  constexpr int kDeepest = 64;  // a report has about 8 levels, and copying a value needs the stack for each
-  bool too_deep = false;
-  const auto keeps = [&](int depth, Json::parse_event_t /*event*/, const Json& /*value*/) {
-    too_deep = too_deep || depth > kDeepest;
-    return !too_deep;
-  };
   if (json.find_first_not_of(" \t\r\n") == std::string_view::npos) return {std::nullopt, "it is empty"};
-  const Json report = Json::parse(json, keeps, false);
-  if (report.is_discarded() || too_deep) return {std::nullopt, "it is not JSON, or it is cut off"};
+  const Json report = Json::parse(is_too_deep(json) ? std::string_view() : json, nullptr, false);
+  if (report.is_discarded()) return {std::nullopt, "it is not JSON, or it is cut off"};
   if (optional_at(report, "application").contains("state")) return {std::nullopt, "it is the output of simulate"};
   if (!optional_at(report, "application").contains("verdict"))
     return {std::nullopt, "it has no verdict on the application, as reports have since release 0.4.0"};
@@ -159,4 +220,4 @@ SummaryReading read_report(std::string_view json) {
   }
 }
 
-}  // namespace planner::report
+}  // namespace planner::comparison

@@ -1,10 +1,13 @@
-#include "planner/output/report/earlier_wordings.hpp"
+#include "planner/output/comparison/earlier_wordings.hpp"
 
 #include <algorithm>
 #include <optional>
+#include <set>
 #include <vector>
 
-namespace planner::report {
+#include "planner/input/systems/program_settings.hpp"
+
+namespace planner::comparison {
 namespace {
 
 /// A # stands for a text that both must have, and a * for any text.
@@ -13,6 +16,8 @@ struct Rewording {
 };
 
 constexpr Rewording kRewordings[] = {
+    // The names of the volumes do not show whether their server is another one.
+    {"the storage behind * outlives the loss", "the storage behind * outlives the loss"},
     {"clients follow # to its new node: it publishes a port in host mode",
      "clients can reach # at a new address, because a port in host mode moves with its task"},
     {"Swarm marks no healthy node Down when it loses the * managers of # at once, which a heartbeat of # s does not "
@@ -80,13 +85,19 @@ std::optional<std::vector<std::string_view>> subjects_of(std::string_view text, 
   return subjects;
 }
 
+std::set<std::string> words_in(std::string_view text) {
+  const std::vector<std::string> words = systems::split_at(text, " ,");
+  return {words.begin(), words.end()};
+}
+
 }  // namespace
 
-bool is_same_condition(std::string_view earlier, std::string_view present) {
-  return earlier == present || std::ranges::any_of(kRewordings, [&](const Rewording& each) {
+bool asks_no_more(std::string_view earlier, std::string_view present) {
+  return std::ranges::includes(words_in(earlier), words_in(present)) ||
+         std::ranges::any_of(kRewordings, [&](const Rewording& each) {
            const auto subjects = subjects_of(earlier, each.earlier);
            return subjects && subjects == subjects_of(present, each.present);
          });
 }
 
-}  // namespace planner::report
+}  // namespace planner::comparison

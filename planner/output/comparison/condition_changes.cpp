@@ -1,0 +1,117 @@
+// A condition demands something of each of its subjects. It asks more if no earlier condition, of whichever part, made
+// that demand: a second service on the same file server asks nothing new.
+#include <algorithm>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/output/comparison/aspects.hpp"
+#include "planner/output/comparison/earlier_wordings.hpp"
+
+namespace planner::comparison {
+namespace {
+
+/// The conditions of one report. Its parts have their names of the earlier report.
+class KnownConditions {
+ public:
+  /// Keeps the references.
+  KnownConditions(const ReportPair& reports, const std::vector<ConditionSummary>& conditions) : reports_(reports) {
+    for (const ConditionSummary& condition : conditions) {
+      by_part_[reports.earlier_name(condition.part)].push_back(&condition);
+      texts_.insert(condition.text);
+      for (const Demand& demand : demands_of(condition))
+        amounts_[demand] = std::max(amounts_[demand], condition.amount);
+    }
+  }
+
+  /// True if they demand all that a condition of the other report does.
+  bool imply(const ConditionSummary& condition) const {
+    if (!reports_.before.shows_data) return imply_by_text(condition);
+    return std::ranges::all_of(demands_of(condition), [&](const Demand& demand) {
+      const auto found = amounts_.find(demand);
+      return found != amounts_.end() && found->second >= condition.amount;
+    });
+  }
+
+  /// True if they demand anything of one of its subjects.
+  bool overlap(const ConditionSummary& condition) const {
+    if (!reports_.before.shows_data) return imply_by_text(condition);
+    return std::ranges::any_of(demands_of(condition), [&](const Demand& demand) { return amounts_.contains(demand); });
+  }
+
+  bool has_text(const std::string& text) const { return texts_.contains(text); }
+
+ private:
+  using Demand = std::pair<std::string, std::string>;  // the kind, and one subject
+
+  std::vector<Demand> demands_of(const ConditionSummary& condition) const {
+    std::vector<Demand> demands;
+    demands.reserve(condition.subject.size());
+    for (const std::string& subject : condition.subject)
+      demands.emplace_back(condition.kind, reports_.earlier_name(subject));
+    if (demands.empty()) demands.emplace_back(condition.kind, "");
+    return demands;
+  }
+
+  bool imply_by_text(const ConditionSummary& condition) const {
+    if (texts_.contains(condition.text)) return true;
+    const auto own = by_part_.find(reports_.earlier_name(condition.part));
+    if (own == by_part_.end()) return false;
+    return std::ranges::any_of(own->second, [&](const ConditionSummary* known) {
+      return condition.kind.empty() ? asks_no_more(condition.text, known->text)
+                                    : asks_no_more(known->text, condition.text);
+    });
+  }
+
+  const ReportPair& reports_;
+  std::map<Demand, double> amounts_;
+  std::set<std::string_view> texts_;
+  std::map<std::string, std::vector<const ConditionSummary*>> by_part_;
+};
+
+bool managers_survive_more(const ReportPair& reports) {
+  return std::ranges::any_of(reports.after.managers.survive, [&](const auto& now) {
+    const auto earlier = reports.before.managers.survive.find(now.first);
+    return earlier != reports.before.managers.survive.end() && now.second > earlier->second;
+  });
+}
+
+/// A condition is the price of a better state. That includes the other parts that make the same demand.
+std::vector<ConditionSummary> conditions_of_better_parts(const ReportPair& reports) {
+  std::vector<ConditionSummary> found;
+  for (const ConditionSummary& condition : *reports.after.conditions)
+    if (reports.is_better(condition.part) ||
+        (condition.kind == model::kHeartbeatCondition && managers_survive_more(reports)))
+      found.push_back(condition);
+  return found;
+}
+
+}  // namespace
+
+std::vector<ReportChange> condition_changes(const ReportPair& reports) {
+  if (!reports.before.conditions || !reports.after.conditions) return {};
+  std::vector<ConditionSummary> accepted = conditions_of_better_parts(reports);
+  std::ranges::copy(*reports.before.conditions, std::back_inserter(accepted));
+  const KnownConditions earlier(reports, *reports.before.conditions);
+  const KnownConditions present(reports, *reports.after.conditions);
+  const KnownConditions harmless(reports, accepted);
+
+  std::vector<ReportChange> changes;
+  for (const ConditionSummary& condition : *reports.after.conditions) {
+    if (earlier.imply(condition)) continue;
+    // The text names volumes, and the subject their servers.
+    const bool hides_subject = condition.kind == model::kStorageCondition;
+    changes.push_back({.aspect = Aspect::condition,
+                       .part = condition.part,
+                       .after = condition.text,
+                       .worse = !harmless.imply(condition),
+                       .why = hides_subject ? "it uses " + text::enumerate(condition.subject) : ""});
+  }
+  std::set<std::string> stopped;  // their conditions are gone, and still matter
+  for (const PartSummary& part : reports.after.parts)
+    if (part.runs == false) stopped.insert(part.id);
+  for (const ConditionSummary& condition : *reports.before.conditions)
+    if (!present.overlap(condition) && !present.has_text(condition.text) && !stopped.contains(condition.part))
+      changes.push_back({.aspect = Aspect::condition, .part = condition.part, .before = condition.text});
+  return changes;
+}
+
+}  // namespace planner::comparison

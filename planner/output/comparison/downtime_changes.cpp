@@ -1,0 +1,123 @@
+// Small differences follow from the worst placement, and a longer heartbeat that the earlier report demanded slows
+// every restart. Neither is worse.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+#include <optional>
+
+#include "planner/base/text/wording.hpp"
+#include "planner/output/comparison/aspects.hpp"
+
+namespace planner::comparison {
+namespace {
+
+constexpr double kWorseRestart = 1.5;  // times the earlier bound
+constexpr double kWorseShare = 0.01;   // of the earlier downtime
+constexpr double kWorseMinutes = 1;    // a year
+
+std::string why_restart_is_slower(const ReportPair& reports, const RestartBound& earlier, const RestartBound& now) {
+  std::vector<std::string> causes;
+  const auto add = [&](std::string_view what, double before_s, double after_s) {
+    if (after_s > before_s) causes.push_back(fmt::format("{} went from {:g} s to {:g} s", what, before_s, after_s));
+  };
+  add("its restart delay", earlier.delay_s, now.delay_s);
+  add("the wait for its first health check", earlier.health_check_s, now.health_check_s);
+  add("the heartbeat", reports.before.heartbeat_s, reports.after.heartbeat_s);
+  return causes.empty() ? "one loss can now take the leader of the managers with it, or several of its nodes"
+                        : text::join(causes, " and ");
+}
+
+/// The report gives one bound for a part, which is the longest of all levels.
+std::optional<ReportChange> restart_change(const ReportPair& reports, const PartSummary& before,
+                                           const PartSummary& after) {
+  RestartBound earlier;
+  RestartBound now;
+  for (const auto& [level, bound] : before.restarts) {
+    if (bound.seconds > earlier.seconds) earlier = bound;
+    const auto found = after.restarts.find(level);
+    if (found != after.restarts.end() && found->second.seconds > now.seconds) now = found->second;
+  }
+  const bool slower = now.seconds > kWorseRestart * earlier.seconds;
+  if (now.seconds == 0 || (!slower && earlier.seconds <= kWorseRestart * now.seconds)) return std::nullopt;
+  return ReportChange{.aspect = Aspect::restart,
+                      .part = after.id,
+                      .kind = after.kind,
+                      .before = earlier.seconds,
+                      .after = now.seconds,
+                      .worse = now.seconds > kWorseRestart * earlier.seconds * reports.demanded_slowdown(),
+                      .why = slower ? why_restart_is_slower(reports, earlier, now) : ""};
+}
+
+double minutes_in(const DowntimeSummary& downtime, const PartKey& part) {
+  const auto found = downtime.by_part.find(part);
+  return found == downtime.by_part.end() ? 0 : found->second;
+}
+
+/// The minutes that a repair adds. A part that no longer stops may count in a place that fails more often.
+double minutes_of_repairs(const ReportPair& reports, const DowntimeSummary& before, const DowntimeSummary& after) {
+  double minutes = 0;
+  for (const PartSummary& part : reports.after.parts) {
+    const double earlier = minutes_in(before, {part.kind, reports.earlier_name(part.id)});
+    const double growth = std::max(0.0, minutes_in(after, {part.kind, part.id}) - earlier);
+    if (reports.is_better(part.id))
+      minutes += growth;
+    else if (!part.restarts.empty())
+      minutes += std::min(growth, earlier * (reports.demanded_slowdown() - 1));
+  }
+  return minutes;
+}
+
+std::vector<std::string> raised_rates(const DowntimeSummary& before, const DowntimeSummary& after) {
+  std::vector<std::string> raised;
+  if (before.rates.empty()) return raised;
+  for (const auto& [of, p] : after.rates)
+    if (const auto earlier = before.rates.find(of); earlier == before.rates.end() || p > earlier->second)
+      raised.push_back(of);
+  return raised;
+}
+
+std::string why_downtime_grows(const ReportPair& reports, const DowntimeSummary& before, const DowntimeSummary& after) {
+  if (const std::vector<std::string> raised = raised_rates(before, after); !raised.empty())
+    return "the spec has a new or higher failure rate for " + text::enumerate(raised);
+  std::string why = "the parts may now be in more places, each of which can fail";
+  double largest = kWorseShare * (after.minutes_per_year - before.minutes_per_year);
+  for (const auto& [part, minutes] : after.by_part) {
+    const auto& [kind, id] = part;
+    const double growth = minutes - minutes_in(before, {kind, reports.earlier_name(id)});
+    if (growth <= largest) continue;
+    largest = growth;
+    why = fmt::format("{} may be down for {} more", part_words(kind, id), text::downtime(growth));
+  }
+  return why;
+}
+
+std::optional<ReportChange> availability_change(const ReportPair& reports) {
+  const std::optional<DowntimeSummary>&before = reports.before.downtime, &after = reports.after.downtime;
+  if (!reports.before.complete || (!before && !after)) return std::nullopt;
+  ReportChange change{.aspect = Aspect::availability};
+  if (before) change.before = before->minutes_per_year;
+  if (after) change.after = after->minutes_per_year;
+  if (!before || !after) return change;
+
+  const double growth = after->minutes_per_year - before->minutes_per_year;
+  const double noticeable = std::max(kWorseShare * before->minutes_per_year, kWorseMinutes);
+  if (std::abs(growth) <= noticeable) return std::nullopt;
+  change.worse = growth - minutes_of_repairs(reports, *before, *after) > noticeable;
+  if (growth > 0) change.why = why_downtime_grows(reports, *before, *after);
+  return change;
+}
+
+}  // namespace
+
+std::vector<ReportChange> downtime_changes(const ReportPair& reports) {
+  std::vector<ReportChange> changes;
+  for (const PartSummary& part : reports.after.parts)
+    if (const PartSummary* earlier = reports.earlier_part(part))
+      if (std::optional<ReportChange> change = restart_change(reports, *earlier, part))
+        changes.push_back(std::move(*change));
+  if (std::optional<ReportChange> change = availability_change(reports)) changes.push_back(std::move(*change));
+  return changes;
+}
+
+}  // namespace planner::comparison

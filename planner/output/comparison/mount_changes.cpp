@@ -1,0 +1,138 @@
+// A deploy copies no data. So a service that gets another volume or folder starts without what it had.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <optional>
+
+#include "planner/output/comparison/aspects.hpp"
+#include "planner/output/comparison/mount_identity.hpp"
+
+namespace planner::comparison {
+namespace {
+
+/// The part of a path of the container that lies inside the mount. Returns nullopt if the mount does not cover it.
+std::optional<std::string> path_inside(const StoredMount& mount, const std::string& path) {
+  if (!catalogue::lies_under(path, mount.target) || path.size() < mount.target.size()) return std::nullopt;
+  return path.substr(mount.target.size());
+}
+
+/// True if `outer` mounts a folder above that of `inner`, and so shows the same files at the same path.
+bool includes_mount(const StoredMount& outer, const StoredMount& inner) {
+  const std::optional<std::string> inside = path_inside(outer, inner.target);
+  return inside && !outer.source.location.empty() && outer.source.location + *inside == inner.source.location;
+}
+
+/// The mount that provides a path of the container; null if there is none.
+const StoredMount* mount_with(const StoredData& data, const std::string& path) {
+  const StoredMount* innermost = nullptr;
+  for (const StoredMount& mount : data.mounts)
+    if (path_inside(mount, path) && (innermost == nullptr || mount.target.size() > innermost->target.size()))
+      innermost = &mount;
+  return innermost;
+}
+
+class MountComparer {
+ public:
+  explicit MountComparer(const ReportPair& reports) : reports_(reports), identity_(reports.before, reports.after) {
+    for (const auto& [name, data] : reports.after.stored_data)
+      for (const StoredMount& mount : data.mounts)
+        if (mount.reach != "none") still_written_.insert(key_of(mount.source));
+  }
+
+  std::vector<ReportChange> compare() {
+    const StoredData none;
+    for (const auto& [name, quorum] : reports_.after.services) {
+      const auto earlier = reports_.before.stored_data.find(reports_.earlier_name(name));
+      const auto found = reports_.after.stored_data.find(name);
+      const StoredData& now = found == reports_.after.stored_data.end() ? none : found->second;
+      if (earlier == reports_.before.stored_data.end() || now.disposable) continue;
+      for (const StoredMount& mount : earlier->second.mounts)
+        if (mount.reach != "none") compare_mount(name, mount, earlier->second, now);
+    }
+    return std::move(changes_);
+  }
+
+ private:
+  /// The mount that has taken the place of an earlier one; null if there is none.
+  const StoredMount* successor_of(const StoredMount& earlier, const StoredData& before, const StoredData& now) const {
+    if (mount_with(before, before.data_folder) == &earlier)
+      if (const StoredMount* of_folder = mount_with(now, now.data_folder)) return of_folder;
+    const StoredMount* at_target = mount_with(now, earlier.target);
+    if (at_target != nullptr && at_target->target == earlier.target) return at_target;
+    for (const StoredMount& mount : now.mounts)
+      if (identity_.has_same_data(earlier.source, mount.source) || includes_mount(earlier, mount)) return &mount;
+    return at_target;
+  }
+
+  void compare_mount(const std::string& name, const StoredMount& earlier, const StoredData& before,
+                     const StoredData& now) {
+    const StoredMount* mount = successor_of(earlier, before, now);
+    if (mount == nullptr) return add_removed(name, earlier, path_inside(earlier, before.data_folder).has_value());
+    const bool same_source = identity_.has_same_data(earlier.source, mount->source);
+    if (!same_source && !includes_mount(earlier, *mount) && !includes_mount(*mount, earlier))
+      return add_replaced(name, earlier, *mount);
+
+    const std::optional<std::string> old_folder = path_inside(earlier, before.data_folder);
+    const std::optional<std::string> new_folder = path_inside(*mount, now.data_folder);
+    if (!old_folder || !new_folder || earlier.source.location + *old_folder == mount->source.location + *new_folder)
+      return;
+    const auto inside = [](const std::string& folder, const std::string& source) {
+      return folder.empty() ? "the top of " + source : fmt::format("the subfolder {} of {}", folder.substr(1), source);
+    };
+    const std::string from = inside(*old_folder, identity_.words_of(earlier.source, reports_.before));
+    const std::string to = inside(*new_folder, identity_.words_of(mount->source, reports_.after));
+    add(name, from, to, true,
+        fmt::format("The deploy leaves the data of {} behind at {}, because its data folder is now {}. Move or convert "
+                    "the data before you deploy.",
+                    name, from, to));
+  }
+
+  /// Files on shared storage stay within reach, and so do those that another service still writes.
+  void add_removed(const std::string& name, const StoredMount& earlier, bool of_store) {
+    const std::string from = identity_.words_of(earlier.source, reports_.before);
+    if (!of_store && (earlier.reach == "all" || still_written_.contains(key_of(earlier.source))))
+      return add(name, from, {}, false, fmt::format("{} no longer mounts {}.", name, from));
+    add(name, from, {}, true,
+        fmt::format("The deploy leaves the data of {0} behind in {1}, because {0} no longer mounts it. If you need "
+                    "that data, move it as part of the deploy.",
+                    name, from));
+  }
+
+  /// New options for the same volume are a repair if the service survives more with them.
+  void add_replaced(const std::string& name, const StoredMount& earlier, const StoredMount& now) {
+    const std::string from = identity_.words_of(earlier.source, reports_.before);
+    const std::string to = identity_.words_of(now.source, reports_.after);
+    if (identity_.is_same_volume(earlier.source, now.source))
+      return add(
+          name, from, to, !reports_.is_better(name) || now.reach == "node",
+          fmt::format(
+              "The data of {} must move from {} to {}, because the volume has other options. Copy the data before you "
+              "deploy, and give the volume a new name: a node that has the old one ignores the new options.",
+              name, from, to));
+    add(name, from, to, true,
+        fmt::format("The deploy leaves the data of {0} behind in {1}, because {0} now mounts {2} at {3}. Copy the data "
+                    "before you deploy.",
+                    name, from, to, now.target));
+  }
+
+  void add(const std::string& name, const std::string& from, ChangedValue to, bool worse, std::string words) {
+    changes_.push_back({.aspect = Aspect::data_left,
+                        .part = name,
+                        .kind = "service",
+                        .before = from,
+                        .after = std::move(to),
+                        .worse = worse,
+                        .why = std::move(words)});
+  }
+
+  const ReportPair& reports_;
+  MountIdentity identity_;
+  std::set<std::string> still_written_;
+  std::vector<ReportChange> changes_;
+};
+
+}  // namespace
+
+std::vector<ReportChange> mount_changes(const ReportPair& reports) { return MountComparer(reports).compare(); }
+
+}  // namespace planner::comparison

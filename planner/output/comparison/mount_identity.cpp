@@ -1,0 +1,42 @@
+#include "planner/output/comparison/mount_identity.hpp"
+
+#include <fmt/format.h>
+
+#include "planner/base/text/wording.hpp"
+
+namespace planner::comparison {
+namespace {
+
+std::string name_in_docker(const stackfile::MountSource& source, const ReportSummary& report) {
+  return source.of_stack ? stackfile::deployed_name(report.name, source.volume) : source.volume;
+}
+
+}  // namespace
+
+bool MountIdentity::is_same_volume(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const {
+  if (earlier.volume.empty() || now.volume.empty()) return false;
+  if (knows_stacks()) return name_in_docker(earlier, before_) == name_in_docker(now, after_);
+  if (earlier.of_stack == now.of_stack) return earlier.volume == now.volume;
+  // Whoever writes `name: shop_db` for the volume db has a stack called shop.
+  return earlier.of_stack ? now.volume.ends_with("_" + earlier.volume) : earlier.volume.ends_with("_" + now.volume);
+}
+
+bool MountIdentity::has_same_data(const stackfile::MountSource& earlier, const stackfile::MountSource& now) const {
+  if (earlier.location != now.location) return false;
+  return !earlier.location.empty() || (earlier.driver == now.driver && is_same_volume(earlier, now));
+}
+
+std::string MountIdentity::words_of(const stackfile::MountSource& source, const ReportSummary& report) const {
+  if (source.volume.empty()) return "the folder " + text::shortened(source.location);
+  const std::string name = text::shortened(knows_stacks() ? name_in_docker(source, report) : source.volume);
+  if (!source.location.empty()) return fmt::format("the volume {} at {}", name, text::shortened(source.location));
+  if (!source.driver.empty())
+    return fmt::format("the volume {} of the driver {}", name, text::shortened(source.driver));
+  return source.of_stack && !knows_stacks() ? "the stack's volume " + name : "the volume " + name;
+}
+
+std::string key_of(const stackfile::MountSource& source) {
+  return source.location.empty() ? "volume " + source.volume : "location " + source.location;
+}
+
+}  // namespace planner::comparison

@@ -1,0 +1,151 @@
+// Parts are matched by kind and name. Of the others, a service is matched by its data, and a quorum by its members.
+#include "planner/output/comparison/report_pair.hpp"
+
+#include <algorithm>
+
+#include "planner/output/comparison/mount_identity.hpp"
+
+namespace planner::comparison {
+namespace {
+
+bool is_promised(const PartSummary& part) {
+  return std::ranges::all_of(part.states,
+                             [](const auto& each) { return each.second.worst <= application::State::recovers; });
+}
+
+bool has_better_state(const PartSummary& before, const PartSummary& after) {
+  return std::ranges::any_of(after.states, [&](const auto& now) {
+    const auto earlier = before.states.find(now.first);
+    return earlier != before.states.end() && now.second.worst < earlier->second.best;
+  });
+}
+
+/// The services without data that survive each loss, and that the other report lacks.
+std::vector<const PartSummary*> plain_services_only_in(const ReportSummary& report, const ReportSummary& other) {
+  std::vector<const PartSummary*> found;
+  for (const PartSummary& part : report.parts)
+    if (part.kind == "service" && !other.services.contains(part.id) && !other.without_replicas.contains(part.id) &&
+        part.data_lost.empty() && is_promised(part))
+      found.push_back(&part);
+  return found;
+}
+
+double slowdown_demanded_by(const ReportSummary& before, const ReportSummary& after) {
+  if (!before.conditions || before.heartbeat_s <= 0) return 1;
+  double demanded_s = before.heartbeat_s;
+  for (const ConditionSummary& condition : *before.conditions) {
+    if (condition.kind == model::kHeartbeatCondition) demanded_s = condition.amount;
+    if (condition.kind.empty() && condition.part.empty() && condition.text.find(" heartbeat ") != std::string::npos)
+      demanded_s = after.heartbeat_s;
+  }
+  return std::max(1.0, std::min(demanded_s, after.heartbeat_s) / before.heartbeat_s);
+}
+
+}  // namespace
+
+bool is_now_pinned(const PartSummary& before, const PartSummary& after) {
+  return before.data_place != DataPlace::volume && after.data_place == DataPlace::volume;
+}
+
+ReportPair::ReportPair(const ReportSummary& earlier, const ReportSummary& present)
+    : before(earlier), after(present), demanded_slowdown_(slowdown_demanded_by(earlier, present)) {
+  for (const PartSummary& part : before.parts) earlier_parts_[{part.kind, part.id}] = &part;
+  for (const PartSummary& part : after.parts) present_parts_[{part.kind, part.id}] = &part;
+  match_services_by_data();
+  match_quorums_by_members();
+  match_last_service();
+  find_replacements();
+  find_better_parts();
+}
+
+/// Members of a quorum often have one volume name on different nodes, so those with the same constraints come first.
+void ReportPair::match_services_by_data() {
+  std::set<std::string> taken;
+  for (const bool same_constraints : {true, false}) {
+    const auto key = [&](const StoredData& data, const StoredMount& mount) {
+      return std::pair(key_of(mount.source), same_constraints ? data.constraints : std::vector<std::string>());
+    };
+    std::multimap<std::pair<std::string, std::vector<std::string>>, std::string> gone;
+    for (const auto& [name, data] : before.stored_data) {
+      if (after.services.contains(name) || after.without_replicas.contains(name)) continue;
+      for (const StoredMount& mount : data.mounts)
+        if (mount.reach != "none" && !taken.contains(name)) gone.emplace(key(data, mount), name);
+    }
+    for (const auto& [name, data] : after.stored_data)
+      for (const StoredMount& mount : data.mounts) {
+        if (before.services.contains(name) || earlier_names_.contains(name) || mount.reach == "none") continue;
+        const auto found = gone.extract(key(data, mount));
+        if (found && taken.insert(found.mapped()).second) earlier_names_[name] = found.mapped();
+      }
+  }
+}
+
+void ReportPair::match_quorums_by_members() {
+  std::set<std::string> taken;
+  for (const auto& [member, quorum] : after.services) {
+    if (quorum.empty() || earlier_parts_.contains({"quorum", earlier_name(quorum)})) continue;
+    const auto earlier = before.services.find(earlier_name(member));
+    if (earlier == before.services.end() || earlier->second.empty()) continue;
+    if (!present_parts_.contains({"quorum", earlier->second}) && taken.insert(earlier->second).second)
+      earlier_names_[quorum] = earlier->second;
+  }
+}
+
+/// Nothing identifies a service without data. If one goes and one comes that survives the same losses, it is renamed.
+void ReportPair::match_last_service() {
+  const std::vector<const PartSummary*> gone = plain_services_only_in(before, after);
+  const std::vector<const PartSummary*> added = plain_services_only_in(after, before);
+  if (gone.size() != 1 || added.size() != 1 || gone.front()->required != added.front()->required) return;
+  if (gone.front()->states == added.front()->states && gone.front()->uses == added.front()->uses)
+    earlier_names_[added.front()->id] = gone.front()->id;
+}
+
+/// A recipe leaves a proxy without data under the name of the store. Its quorums are those that the proxy uses.
+void ReportPair::find_replacements() {
+  for (const PartSummary& proxy : after.parts) {
+    const PartSummary* store = earlier_part(proxy);
+    if (store == nullptr || is_promised(*store) || !proxy.data_lost.empty()) continue;
+    if (before.complete && store->data_lost.empty()) continue;
+    std::vector<std::string> used = proxy.uses;
+    while (!used.empty()) {
+      const auto found = present_parts_.find({"quorum", used.back()});
+      used.pop_back();
+      if (found == present_parts_.end() || earlier_part(*found->second) != nullptr) continue;
+      if (replaced_.emplace(found->second, store).second)
+        std::ranges::copy(found->second->uses, std::back_inserter(used));
+    }
+  }
+}
+
+void ReportPair::find_better_parts() {
+  for (const PartSummary& part : after.parts) {
+    const PartSummary* earlier = replaced_.contains(&part) ? replaced_by(part) : earlier_part(part);
+    if (earlier != nullptr && (has_better_state(*earlier, part) || is_now_pinned(*earlier, part)))
+      better_.insert(part.id);
+  }
+  for (const auto& [member, quorum] : after.services)
+    if (better_.contains(quorum)) better_.insert(member);
+  for (const auto& [level, state] : after.verdict)
+    if (const auto earlier = before.verdict.find(level); earlier != before.verdict.end() && state < earlier->second)
+      better_.insert("");
+}
+
+const std::string& ReportPair::earlier_name(const std::string& id) const {
+  const auto found = earlier_names_.find(id);
+  return found == earlier_names_.end() ? id : found->second;
+}
+
+const PartSummary* ReportPair::earlier_part(const PartSummary& part) const {
+  auto found = earlier_parts_.find({part.kind, part.id});
+  if (found == earlier_parts_.end()) found = earlier_parts_.find({part.kind, earlier_name(part.id)});
+  return found == earlier_parts_.end() ? nullptr : found->second;
+}
+
+const PartSummary* ReportPair::replaced_by(const PartSummary& part) const {
+  const auto found = replaced_.find(&part);
+  return found == replaced_.end() ? nullptr : found->second;
+}
+
+bool ReportPair::is_better(const std::string& id) const { return better_.contains(id); }
+
+}  // namespace planner::comparison
