@@ -7,6 +7,7 @@ ADD swarmplan-linux-${TARGETARCH:-amd64}.tar.gz /
 FROM busybox AS shell
 ARG TARGETARCH
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/swarmplan /usr/bin/swarmplan
+COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/compare_with_base /usr/bin/swarmplan-compare-with-base
 COPY --from=unpacked /swarmplan-linux-${TARGETARCH:-amd64}/licences /usr/share/doc/swarmplan/copyright
 WORKDIR /repo
 FROM scratch AS program
