@@ -14,8 +14,8 @@ inputs:
     description: Arguments of `swarmplan report`, such as `cluster.toml stack.yml`; the job fails if that report gets worse
     default: ''
   base:
-    description: The commit to compare with
-    default: ${{ github.event.pull_request.base.sha }}
+    description: The commit, branch or tag to compare with; `auto` finds the base of a pull request
+    default: ${{ github.event.merge_group.base_sha || 'auto' }}
 runs:
   using: composite
   steps:
@@ -26,8 +26,11 @@ runs:
       shell: bash
       env:
         COMPARE: ${{ inputs.compare }}
-        BASE: ${{ inputs.base }}
-      run: '"$GITHUB_ACTION_PATH/release/compare_with_base"'
+        CHOSEN_BASE: ${{ inputs.base }}
+        BASE: ${{ github.event.pull_request.base.sha }}
+        REQUEST_HEAD: ${{ github.event.pull_request.head.sha }}
+        FETCH_TOKEN: ${{ github.token }}
+      run: '"$GITHUB_ACTION_PATH/release/compare_with_base" markdown "$GITHUB_STEP_SUMMARY"'
     - name: Lint
       if: ${{ !cancelled() }}
       shell: bash

@@ -14,13 +14,19 @@ swarmplan:
       junit: swarmplan.xml
 
 # With SWARMPLAN_COMPARE, the arguments of `swarmplan report`, a merge request is compared with its base. That needs git, which
-# the image lacks, so the first job hands the program to the second. release/compare_with_base does the same for GitHub.
+# the image lacks, so the first job hands the program and release/compare_with_base to the second.
 swarmplan-program:
   image: $SWARMPLAN_IMAGE
   rules: &to-compare
     - if: $SWARMPLAN_COMPARE && $CI_MERGE_REQUEST_DIFF_BASE_SHA
   script:
     - mkdir -p .swarmplan-program && cp "$(command -v swarmplan)" .swarmplan-program/
+    - |
+      if ! script=$(command -v swarmplan-compare-with-base); then
+        echo "$SWARMPLAN_IMAGE lacks swarmplan-compare-with-base. Set SWARMPLAN_IMAGE to the image with a shell of the release that you include." >&2
+        exit 2
+      fi
+    - cp "$script" .swarmplan-program/
   artifacts:
     paths: [.swarmplan-program]
     expire_in: 1 day
@@ -33,32 +39,9 @@ swarmplan-compare:
   needs: [swarmplan-program]
   script:
     - export PATH="$PWD/.swarmplan-program:$PATH"
-    - work=$(mktemp -d)
     # A pipeline for merged results has the newest commit of the target branch in its checkout.
     - base=${CI_MERGE_REQUEST_TARGET_BRANCH_SHA:-$CI_MERGE_REQUEST_DIFF_BASE_SHA}
-    - git cat-file -e "$base^{commit}" 2>/dev/null || git fetch --quiet --no-tags --depth 1 origin "$base"
-    - GIT_INDEX_FILE=$work/index git read-tree "$base"
-    - GIT_INDEX_FILE=$work/index git checkout-index --all --prefix "$work/base/"
-    # A stack file that the merge request renames had the same services, and one that it adds had none.
-    - |
-      git diff --name-status --find-renames --diff-filter=AR "$base" HEAD -- '*.yml' '*.yaml' |
-        while IFS=$(printf '\t') read -r how file renamed; do
-          mkdir -p "$(dirname "$work/base/${renamed:-$file}")"
-          case $how in
-            R*) cp -P "$work/base/$file" "$work/base/$renamed" ;;
-            A) echo 'services: {}' >"$work/base/$file" ;;
-          esac
-        done
-    - |
-      code=0
-      if (cd "$work/base" && swarmplan report $SWARMPLAN_COMPARE --format json) >"$work/base.json" || [ $? = 1 ]; then
-        swarmplan report $SWARMPLAN_COMPARE --against "$work/base.json" >swarmplan-changes.txt || code=$?
-      else
-        echo 'The base could not be judged, so nothing was compared. This is the whole report.' >swarmplan-changes.txt
-        swarmplan report $SWARMPLAN_COMPARE >>swarmplan-changes.txt || code=$?
-      fi
-    - cat swarmplan-changes.txt
-    - exit "$code"
+    - COMPARE=$SWARMPLAN_COMPARE CHOSEN_BASE=$base swarmplan-compare-with-base text swarmplan-changes.txt
   artifacts:
     when: always
     expose_as: What changes for the application
