@@ -80,8 +80,10 @@ def serve(folder):
 
 
 def github(work, sample, packages, environment):
-    workflow = yaml.safe_load(dict(blocks("GitHub Actions"))["yaml"])
+    workflow, with_upload = (yaml.safe_load(text) for _, text in blocks("GitHub Actions"))
     steps = workflow["jobs"]["lint"]["steps"]
+    must(workflow["permissions"] == {"contents": "read"} and not any("upload-sarif" in step["uses"] for step in steps),
+         "GitHub: the first workflow needs more than every private repository has")
     action_step = next(step for step in steps if "swarmplan@" in step["uses"])
     repository, _, ref = action_step["uses"].partition("@")
     web = os.path.join(work, "web")
@@ -109,7 +111,7 @@ def github(work, sample, packages, environment):
                 added = file.read().split()
             environment["PATH"] = ":".join([*reversed(added), environment["PATH"]])
         must(("::error file=stack.yml,line=4" in printed) == mistake, f"GitHub: annotations are wrong:\n{printed}")
-        upload = next(step for step in steps if "upload-sarif" in step["uses"])
+        upload = next(step for step in with_upload["jobs"]["lint"]["steps"] if "upload-sarif" in step["uses"])
         with open(sample.path(upload["with"]["sarif_file"]), encoding="utf-8") as file:
             must(bool(json.load(file)["runs"][0]["results"]) == mistake, "GitHub: SARIF is wrong")
 
