@@ -120,6 +120,8 @@ add_oracle_test(NAME conversion_on_newer_engine NEWER COMMAND ${CONVERSION_ON_EN
 set(RESTART_ATTEMPTS ${SWARM}/restart_attempts_on_engine $<TARGET_FILE:swarmplan>)
 add_oracle_test(NAME restart_attempts_on_engine ENGINE SLOW deploy COMMAND ${RESTART_ATTEMPTS})
 add_oracle_test(NAME restart_attempts_on_newer_engine NEWER COMMAND ${RESTART_ATTEMPTS} ${NEWER_ENGINE})
+add_oracle_test(NAME updates_on_engine ENGINE SLOW deploy COMMAND ${SWARM}/updates_on_engine)
+add_oracle_test(NAME updates_on_newer_engine NEWER COMMAND ${SWARM}/updates_on_engine ${NEWER_ENGINE})
 add_oracle_test(NAME folders_and_names_on_engine ENGINE
   COMMAND ${SWARM}/folders_and_names_on_engine $<TARGET_FILE:swarmplan>)
 set(CUT_OFF ${SWARM}/cut_off_on_engines $<TARGET_FILE:swarmplan>)
