@@ -13,6 +13,7 @@ x-settings: &settings
   MARIADB_DATABASE: ${MARIADB_DATABASE:-}
 
 x-member: &member
+  # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
   image: mariadb:11.8.8
   command:
     - --wsrep-cluster-address=gcomm://db-member1,db-member2,db-member3

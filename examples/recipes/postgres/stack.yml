@@ -177,6 +177,7 @@ x-member-environment: &member-environment
 
 # The image only supplies Patroni and PostgreSQL. None of its own scripts runs.
 x-member: &member
+  # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
   image: ghcr.io/zalando/spilo-18:4.1-p2
   entrypoint: [bash, -c, *start-member]
   networks: [db-cluster]
@@ -186,6 +187,7 @@ x-member: &member
 x-shared-memory: &shared-memory {type: tmpfs, target: /dev/shm, tmpfs: {size: 1073741824}}
 
 x-etcd: &etcd
+  # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
   image: gcr.io/etcd-development/etcd:v3.5.33
   networks: [db-cluster]
 

@@ -215,6 +215,7 @@ x-member: &member
     options: {max-file: "5", max-size: 10m}
 
 x-server: &server
+  # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
   image: redis:7.4.11-alpine
   user: redis
   entrypoint: [sh, -c, *member-script]

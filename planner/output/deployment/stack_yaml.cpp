@@ -1,9 +1,12 @@
 // stack.yml: the tree that was judged, below a comment that says how to deploy it.
 #include <fmt/format.h>
 
+#include <map>
+
 #include "planner/base/docker/variables.hpp"
 #include "planner/base/text/wording.hpp"
 #include "planner/base/yaml/print_yaml.hpp"
+#include "planner/base/yaml/yaml_edit.hpp"
 #include "planner/output/deployment/service_files.hpp"
 #include "planner/output/report/yaml_head.hpp"
 
@@ -47,11 +50,44 @@ std::vector<std::string> head(const rules::Facts& facts, const std::string& docu
   return lines;
 }
 
+/// The comments that say how the members of a quorum are updated, by the file and the line to which they apply.
+using UpdateNotes = std::map<std::pair<int, int>, std::string>;
+
+UpdateNotes update_notes(const model::Cluster& cluster) {
+  UpdateNotes notes;
+  const auto add = [&](std::size_t file, const std::vector<text::Allowance>& comments) {
+    for (const text::Allowance& each : comments) {
+      if (each.rule != "update-restarts-all-members" || each.reason.empty()) continue;
+      for (const int line : {each.where.line, each.where.line + 1})
+        notes[{static_cast<int>(file), line}] = fmt::format("swarmplan: allow {} because {}", each.rule, each.reason);
+    }
+  };
+  add(0, cluster.allowances);
+  for (std::size_t file = 1; file < cluster.compose_source.allowances.size(); ++file)
+    add(file, cluster.compose_source.allowances[file]);
+  return notes;
+}
+
+/// Whoever deploys this file needs them as much as whoever edits its sources.
+yaml::YamlValue with_update_notes(yaml::YamlValue tree, const UpdateNotes& notes) {
+  yaml::YamlValue* services = yaml::value_in(tree, "services");
+  if (services == nullptr) return tree;
+  for (yaml::YamlField& service : services->entries)
+    for (yaml::YamlField& entry : service.value.entries) {
+      const auto note = notes.find({entry.where.file, entry.where.line});
+      if (entry.key == "image" && note != notes.end()) entry.comment.push_back(note->second);
+    }
+  return tree;
+}
+
 }  // namespace
 
 Yaml emit_stack_yaml(const report::Report& report) {
   const Yaml text = yaml_document(report.facts.stack.tree);
-  return comment_block(head(report.facts, text)) + text;
+  const Yaml top = comment_block(head(report.facts, text));
+  const UpdateNotes notes = update_notes(report.facts.cluster);
+  if (notes.empty()) return top + text;
+  return top + yaml_document(with_update_notes(report.facts.stack.tree, notes));
 }
 
 }  // namespace planner::deployment
