@@ -273,6 +273,8 @@ set(words ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/fixes/random_fixes.py $<TARGET_FIL
 add_oracle_test(NAME random_fixes COMMAND ${words} 150)
 add_oracle_test(NAME random_fixes_against_client CLIENT COMMAND ${words} 100 1000 --client)
 add_oracle_test(NAME many_random_fixes SLOW tools COMMAND ${words} 2000)
+add_oracle_test(NAME random_comparisons
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/fixes/random_comparisons.py $<TARGET_FILE:swarmplan> 200)
 foreach(name known_fixes known_moves)
   add_oracle_test(NAME ${name} COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/fixes/${name}.py $<TARGET_FILE:swarmplan>)
 endforeach()
@@ -393,6 +395,8 @@ endif()
 
 # The program as it is shipped: goldens, and a smoke run of the benchmarks.
 add_test(NAME golden COMMAND ${CMAKE_SOURCE_DIR}/tests/golden/compare $<TARGET_FILE:swarmplan>)
+add_oracle_test(NAME released_examples
+  COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compatibility/released_examples.py $<TARGET_FILE:swarmplan>)
 add_test(NAME compatibility COMMAND ${PYTHON} ${CMAKE_SOURCE_DIR}/tests/compatibility/check.py $<TARGET_FILE:swarmplan>)
 foreach(part capacity cuts dns edges loss partitions placement)
   add_planner_program(bench_${part} EXCLUDE_FROM_ALL tests/bench/bench_${part}.cpp)

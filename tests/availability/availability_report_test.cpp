@@ -37,9 +37,10 @@ TEST_CASE("one database counts one node and one zone, and its fix says what the 
   CHECK(availability()["percent"].get<double>() == doctest::Approx(99.9543).epsilon(1e-6));
   CHECK(availability()["by_part"][0]["id"] == "db");
   CHECK(availability()["by_part"][0]["minutes_per_year"].get<double>() == doctest::Approx(239.9).epsilon(0.001));
-  CHECK(has(report(), "Availability: 99.954 %, or 240 min of downtime a year. Most of it comes from db (240 min)."));
-  CHECK(has(report(), "The figure leaves out bad deploys, bugs and overload."));
-  CHECK(has(report(), "the downtime of db goes from 240 min to 3.3 min a year."));
+  CHECK(
+      has(report(), "Availability: 99.954 %, or 240 min of downtime a year, which leaves out failures of the region"));
+  CHECK(has(report(), "bad deploys, bugs and overload. Most of it comes from db (240 min)."));
+  CHECK(has(report(), "the downtime of db goes from 240 min to 2.3 min a year."));
 }
 
 TEST_CASE("the figure after the advice is that of the recipe, once it is in place") {
@@ -70,7 +71,7 @@ TEST_CASE("the figure does not grow with the nodes that might hold the data") {
 TEST_CASE("a restart counts if the spec says how often nodes fail") {
   const std::string one_task =
       "  web: {image: shop/web:1, deploy: {placement: {constraints: [node.role == worker]}}}\n";
-  const GivenStack given(one_task, "[availability]\nnode = { mtbf = \"30d\", mttr = \"1s\" }\n");
+  const GivenStack given(one_task, "[availability]\nnode = { mtbf = \"30d\", mttr = \"1m\" }\n");
   const nlohmann::json lost = GivenStack::json_of({"simulate", "cluster.toml", "--fail", "a1"});
   const double seconds = lost["application"]["seconds"];
   CHECK(minutes() == doctest::Approx(365.0 / 30 * seconds / 60).epsilon(0.05));

@@ -11,10 +11,9 @@ import sys
 import tempfile
 
 from growth import run_once
-from shapes import BY_HOST, applications, pinned_databases, quorums, spec
+from shapes import BY_HOST, RATES, applications, pinned_databases, quorums, spec
 
 EXAMPLES = pathlib.Path(__file__).resolve().parents[2] / "examples"
-RATES = '\n[availability]\nnode = { mtbf = "1y", mttr = "2h" }\nzone = { mtbf = "2y", mttr = "4h" }\n'
 
 
 def report_seconds(binary: str, folder: pathlib.Path, names: list[str]) -> float | None:
@@ -33,6 +32,19 @@ def bench_examples(binary: str, work: pathlib.Path) -> None:
         rated = report_seconds(binary, path.parent, [path.name])
         if plain and rated:
             print(f"  {str(path.relative_to(work / 'examples')):44} {rated / plain:5.2f}")
+
+
+def bench_managers(binary: str, work: pathlib.Path) -> None:
+    """15 managers in five regions, with the failure rates of scram_ratio.py."""
+    rates = "[availability]\nregion = { p = 0.0005 }\nzone = { p = 0.001 }\nnode = { p = 0.01 }\n"
+    zones = "".join(f"[r{region}.z{zone}]\nmanagers = 1\n" for region in range(5) for zone in range(3))
+    (work / "stack.yml").write_text(applications(10, "node.hostname == r{}-z0-manager-1"), encoding="utf-8")
+    for title, stacks in (("15 managers", []), ("15 managers that run 10 services", ["stack.yml"])):
+        seconds = []
+        for text in (zones, rates + zones):
+            (work / "cluster.toml").write_text(text, encoding="utf-8")
+            seconds.append(report_seconds(binary, work, ["cluster.toml", *stacks]) or sys.exit("report refuses it"))
+        print(f"  {title:44} {seconds[1] / seconds[0]:5.2f}")
 
 
 def inputs_of(nodes: int) -> dict[str, dict[str, str]]:
@@ -63,6 +75,7 @@ def main() -> None:
         sys.exit(__doc__)
     with tempfile.TemporaryDirectory() as work:
         bench_examples(os.path.abspath(sys.argv[1]), pathlib.Path(work))
+        bench_managers(os.path.abspath(sys.argv[1]), pathlib.Path(work))
         bench_nodes(os.path.abspath(sys.argv[1]), pathlib.Path(work))
 
 

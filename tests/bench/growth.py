@@ -26,6 +26,7 @@ COMMANDS = {
 
 def arguments_of(command: str, files: Files) -> list[str]:
     inputs = [name for name in files if name not in ("places.csv", "compose.yml")]
+    inputs = [f"--stack={name.removesuffix('.yml')}={name}" if name.startswith("stack-") else name for name in inputs]
     if command == "migrate":
         inputs.append(inputs[0])
     return [*COMMANDS[command], *inputs, *(["--places", "places.csv"] if "places.csv" in files else [])]

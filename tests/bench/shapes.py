@@ -4,7 +4,7 @@ import random
 from collections.abc import Callable, Sequence
 from typing import Any
 
-Files = dict[str, str]  # by name: the layout first; a file called places.csv is for --places
+Files = dict[str, str]  # by name: the layout first; places.csv is for --places, and stack-N.yml for --stack
 Service = dict[str, Any]
 DATA = "/var/lib/postgresql/data"
 
@@ -39,6 +39,12 @@ def applications(count: int, pin: str = "node.labels.db{} == true", reserve: boo
         uses["DATABASE_URL"] = f"postgres://u@db{i % databases}:5432/x"
         services[f"app{i}"] = service(f"registry.example/app{i}:1", 1 + i % 3, environment=uses, deploy=resources())
     return stack_file(services)
+
+
+def different_sizes(count: int) -> str:
+    """No two services reserve the same."""
+    return stack_file({f"app{i}": service(f"registry.example/app{i}:1", 2, deploy={
+        "resources": {"reservations": {"cpus": "0.25", "memory": f"{500_000 + 100 * i}k"}}}) for i in range(count)})
 
 
 def held_by_labels(count: int) -> str:
@@ -162,6 +168,25 @@ def with_compose(workers: int, stack: str, **options: bool) -> Files:
     return {"cluster.toml": spec(workers, more='[stack]\ncompose = "compose.yml"', **options), "compose.yml": stack}
 
 
+def many_managers(count: int) -> Files:
+    """Each has a zone of its own."""
+    zones = "".join(f"z{i} = {{ managers = 1, nodes = [{{ hostname = 'w{i}', role = 'worker' }}] }}\n"
+                    for i in range(count))
+    return {"cluster.toml": RATES + "[fra]\n" + zones, "stack.yml": applications(10, BY_HOST)}
+
+
+def separate_stacks(count: int) -> Files:
+    """Each has a database on a worker of its own."""
+    database = {f"stack-{i}.yml": service("postgres:17", 1, [f"node.hostname == fra-z{i % 3}-worker-{i // 3 + 1}"],
+                                          volumes=[f"db:{DATA}"], environment=["POSTGRES_PASSWORD=x"])
+                for i in range(count)}
+    clients = {f"app{i}": service(f"registry.example/app{i}:1", 2, environment=["DB_HOST=db"]) for i in range(3)}
+    zones = "".join(f"z{i} = {{ managers = 1, workers = {count // 3} }}\n" for i in range(3))
+    return {"cluster.toml": RATES + "[fra]\n" + zones} | {
+        name: stack_file(clients | {"db": keys}) for name, keys in database.items()}
+
+
+RATES = '\n[availability]\nnode = { mtbf = "1y", mttr = "2h" }\nzone = { mtbf = "2y", mttr = "4h" }\n'
 BY_HOST = "node.hostname == w{}"
 SHAPES: dict[str, Callable[[int], Files]] = {
     "dump with reservations": lambda n: {"swarm.json": dump(20 * n)},
@@ -179,4 +204,7 @@ SHAPES: dict[str, Callable[[int], Files]] = {
     "pinned databases": lambda n: {"cluster.toml": spec(30 * n, more=pinned_databases(30 * n))},
     "pinned by labels": lambda n: with_compose(60 * n, held_by_labels(60 * n), labelled=True),
     "pinned by labels, no layout": lambda n: {"stack.yml": held_by_labels(18 * n)},
+    "different reservations": lambda n: {"cluster.toml": spec(10 * n), "stack.yml": different_sizes(30 * n)},
+    "many managers": lambda n: many_managers(5 * n | 1),
+    "separate stacks": lambda n: separate_stacks(6 * n),
 }

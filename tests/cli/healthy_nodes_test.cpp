@@ -46,6 +46,20 @@ TEST_CASE("the finding and the condition go together, and the heartbeat grows wi
   }
 }
 
+TEST_CASE("the finding is a hint unless a goal on the application covers such a loss") {
+  const GivenStack given("");
+  const auto fails_with = [&](const std::string& goal) {
+    given.folder.write("cluster.toml", zones(2, 2, 1) + "[goals]\n" + goal + "\n");
+    return run({"lint", "cluster.toml", "--fail-on", "warning"}).code;
+  };
+  CHECK(fails_with("") == 0);
+  CHECK(fails_with("survive = { zone = 1 }") == 0);
+  CHECK(fails_with("application = { node = 1 }") == 0);
+  CHECK(fails_with("application = { zone = 1 }") == 1);
+  CHECK(fails_with("availability = 99\n[availability]\nnode = { p = 0.001 }") == 0);
+  CHECK(fails_with("availability = 99\n[availability]\nzone = { p = 0.001 }") == 1);
+}
+
 TEST_CASE("the losses that a goal names count together") {
   const GivenStack given("");
   const std::string five = zones(1, 1, 1) + "d = { managers = 1 }\ne = { managers = 1 }\n";

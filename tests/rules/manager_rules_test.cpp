@@ -19,7 +19,7 @@ TEST_CASE("clean layouts have no findings") {
   CHECK(judge(layout({{"eu.fra.a", 1}, {"eu.fra.b", 1}, {"eu.fra.c", 1}})).empty());
 }
 
-TEST_CASE("the documents' layouts: five warnings and a hint; nothing without managers") {
+TEST_CASE("the documents' layouts: four warnings and two hints; nothing without managers") {
   std::vector<std::string> rules = rules_of(judge(documents_layout()));
   CHECK(std::erase(rules, "healthy-nodes-marked-down") == 1);
   CHECK(rules == std::vector<std::string>{"manager-count-even", "manager-count-high", "two-sites-only",

@@ -23,7 +23,7 @@ using Lines = std::vector<std::string>;
 TEST_CASE("the documents' two layouts") {
   CHECK(reported("examples/documents/centralized.toml") ==
         Lines{"1 warning manager-count-even", "1 warning manager-count-high", "1 info two-sites-only",
-              "1 warning quorum-lost-with-domain us", "1 warning healthy-nodes-marked-down us.west",
+              "1 warning quorum-lost-with-domain us", "1 info healthy-nodes-marked-down us.west",
               "9 warning quorum-lost-with-domain eu"});
   CHECK(reported("examples/documents/decentralized.toml").empty());
 }
@@ -39,7 +39,7 @@ TEST_CASE("six realistic specs") {
   // Hetzner has 3 of 5 managers.
   CHECK(reported(corpus + "3-hetzner-ovh.toml") ==
         Lines{"5 error impossible-goal", "5 error survival-goal-missed provider.hetzner",
-              "7 warning healthy-nodes-marked-down eu.fsn1", "11 info region-single-zone eu.nbg1",
+              "7 info healthy-nodes-marked-down eu.fsn1", "11 info region-single-zone eu.nbg1",
               "14 info region-single-zone eu.gra"});
   // hall-a has 2 of 3; `survive` omits zones, so it is a warning.
   CHECK(reported(corpus + "4-onprem.toml") == Lines{"1 info two-sites-only",
@@ -48,12 +48,12 @@ TEST_CASE("six realistic specs") {
                                                     "35 warning spread-nested-on-old-engine api"});
   CHECK(reported(corpus + "5-appwrite.toml") ==
         Lines{"1 warning manager-count-even", "1 warning manager-count-high", "1 info two-sites-only",
-              "4 warning quorum-lost-with-domain us", "4 warning healthy-nodes-marked-down us.west",
+              "4 warning quorum-lost-with-domain us", "4 info healthy-nodes-marked-down us.west",
               "4 warning region-without-location us.west", "12 warning quorum-lost-with-domain eu",
               "21 error missing-file"});  // not in the corpus
   // Twenty edges change nothing: they are neither sites nor regions with managers.
   CHECK(reported(corpus + "6-edge.toml") ==
-        Lines{"32 warning healthy-nodes-marked-down eu", "40 info region-single-zone ap.sin"});
+        Lines{"32 info healthy-nodes-marked-down eu", "40 info region-single-zone ap.sin"});
 }
 
 }  // namespace

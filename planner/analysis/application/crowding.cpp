@@ -7,7 +7,8 @@
 // Example: nodes of 4 CPUs, and a task of 3. Another task of 3 fills a node, and one of 1 does half of that. Two of the
 // first and three of the second fill at most three nodes, so a fourth always has room.
 //
-// Cost: for each different service, the different services on each kind of its nodes. Source: own.
+// Cost: for each different service, the different services on each kind of its nodes. Hundreds of sizes on the same
+// nodes are rounded up to a few, which can only find less room. Source: own.
 #include "planner/analysis/application/crowding.hpp"
 
 #include <algorithm>
@@ -24,7 +25,9 @@ using capacity::kUnbounded;
 using capacity::saturated_product;
 using capacity::saturated_sum;
 
-constexpr double kRounding = 1e-9;  // a sum of shares such as 3 × 1/3 must not fall below 1
+constexpr double kRounding = 1e-9;              // a sum of shares such as 3 × 1/3 must not fall below 1
+constexpr std::size_t kMostExactDemands = 256;  // on one set of hosts
+constexpr std::int64_t kSizesOfNode = 64;       // with more demands, a need is rounded up to this fraction of a node
 
 /// A generic resource that a pool does not state is absent. CPUs and memory that it does not state are unlimited.
 std::int64_t amount_in(const model::Pool& pool, std::string_view name) {
@@ -111,6 +114,8 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
   std::map<SetIndex, std::vector<Taker>> by_set;
   for (std::size_t number = 0; const auto& [demand, services] : demands_)
     by_set[demand.hosts].push_back({&demand, services, number++});
+  for (const auto& [set, own] : by_set)
+    if (own.size() > kMostExactDemands) rounded_.insert(set);
   IndexedVector<HostIndex, std::vector<SetIndex>> sets_of(by_set.empty() ? 0 : application.hosts.size());
   for (const auto& [set, own] : by_set)
     for (const HostIndex host : application.sets[set]) sets_of[host].push_back(set);
@@ -136,7 +141,7 @@ Crowding::Crowding(const model::Topology& topology, Application& application, co
   }
 }
 
-/// `own` is a key of `demands_`.
+/// The tasks of `own` count among the others unless it is a key of `demands_`.
 Crowding::Pressure Crowding::pressure_on(const Alike& alike, const Demand& own, Shares& shares) {
   Pressure pressure;
   const auto others = [&](const Taker& each) { return each.services - (each.demand == &own ? 1 : 0); };
@@ -174,19 +179,36 @@ SetIndex Crowding::set_of(const std::vector<std::size_t>& kinds) {
   return application_.sets.push_back(std::move(hosts));
 }
 
+Demand Crowding::rounded_up(const Demand& demand) {
+  Demand rounded{demand.hosts, demand.needs};
+  for (auto& [name, amount] : rounded.needs) {
+    const auto [smallest, fresh] = smallest_.try_emplace({demand.hosts, name}, kUnbounded);
+    if (fresh)
+      for (const std::size_t kind : alike_in_[demand.hosts])
+        smallest->second = std::min(smallest->second, amount_in(*alike_[kind].pool, name));
+    const std::int64_t step = std::max<std::int64_t>(1, smallest->second / kSizesOfNode);
+    amount = std::min(smallest->second, saturated_product((amount - 1) / step + 1, step));
+  }
+  return rounded;
+}
+
 std::optional<Room> Crowding::room_of(const Demand& demand) {
+  const bool exact = !rounded_.contains(demand.hosts) || demand.global || !host_port_of(demand.needs).empty();
+  return exact ? find_room(demands_.find(demand)->first) : find_room(rounded_up(demand));
+}
+
+std::optional<Room> Crowding::find_room(const Demand& demand) {
   const auto [found, fresh] = known_.try_emplace(demand);
   const std::vector<std::size_t>& kinds = alike_in_[demand.hosts];
   if (!fresh || std::ranges::all_of(kinds, [&](std::size_t kind) { return alike_[kind].fits_all; }))
     return found->second;
-  const Demand& own = demands_.find(demand)->first;
   std::vector<std::size_t> open, safe;  // kinds
   Shares here, anywhere;                // the second has each on the node where it does most
   double kind_by_kind = 0;
   for (const std::size_t kind : kinds) {
     const Alike& alike = alike_[kind];
     here.clear();
-    const Pressure pressure = pressure_on(alike, own, here);
+    const Pressure pressure = pressure_on(alike, demand, here);
     if (pressure.full) continue;
     open.push_back(kind);
     if (pressure.safe) safe.push_back(kind);

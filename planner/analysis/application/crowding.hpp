@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -64,12 +65,16 @@ class Crowding {
 
   static bool fits(const Alike& alike, int Demand::*tasks);
   static Pressure pressure_on(const Alike& alike, const Demand& own, Shares& shares);
+  Demand rounded_up(const Demand& demand);
+  std::optional<Room> find_room(const Demand& demand);
   SetIndex set_of(const std::vector<std::size_t>& kinds);
 
   Application& application_;
   std::map<Demand, int> demands_;  // with the number of services that have it
   std::vector<Alike> alike_;
   std::map<SetIndex, std::vector<std::size_t>> alike_in_;
+  std::set<SetIndex> rounded_;  // hosts with so many different demands that these are rounded
+  std::map<std::pair<SetIndex, std::string>, std::int64_t> smallest_;  // of those hosts, by resource
   std::map<Demand, std::optional<Room>> known_;
   std::map<std::vector<std::size_t>, SetIndex> sets_;  // by their kinds
   bool all_even_ = true;                               // no task is ever turned away at a deploy

@@ -16,15 +16,18 @@ AddressCount count_addresses(const CapacityModel& model, const TightNetwork& tig
   AddressCount count{.virtual_ips = tight.virtual_ips};
   std::int64_t apart = 0, usable = 0;  // nodes, if no two services shared one, and those that any of them may use
   std::vector<bool> counted(left.size(), false);
+  std::map<std::size_t, std::pair<std::int64_t, std::int64_t>> nodes_of;  // by the first service with its constraints
   for (const int task : tight.tasks) {
     const TaskKind& tasks = model.question.tasks[at(task)];
-    std::int64_t nodes = 0, nodes_left = 0;
-    for (const int kind : model.kinds_of[at(task)]) {
-      nodes += model.question.nodes[at(kind)].count;
-      nodes_left += left[at(kind)];
-      usable += counted[at(kind)] ? 0 : model.question.nodes[at(kind)].count;
-      counted[at(kind)] = true;
-    }
+    const auto [found, fresh] = nodes_of.try_emplace(model.first_alike[at(task)]);
+    auto& [nodes, nodes_left] = found->second;
+    if (fresh)
+      for (const int kind : model.kinds_of[at(task)]) {
+        nodes += model.question.nodes[at(kind)].count;
+        nodes_left += left[at(kind)];
+        usable += counted[at(kind)] ? 0 : model.question.nodes[at(kind)].count;
+        counted[at(kind)] = true;
+      }
     const std::int64_t before = tasks.global ? nodes : tasks.count;
     count.tasks += tasks.global ? nodes_left : model.owed[at(task)] || nodes_left > 0 ? tasks.count : 0;
     if (nodes_left < nodes) count.kept += before * (nodes - nodes_left) / nodes;

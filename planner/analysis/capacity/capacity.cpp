@@ -53,8 +53,9 @@ Fit Judge::ask(const Counts& left, int one_more) {
 }
 
 const Fit& Judge::fit(const Counts& left) {
-  const auto found = known.find(left);
-  return found != known.end() ? found->second : known.emplace(left, ask(left)).first->second;
+  static const Fit kNotAsked;
+  if (const auto found = known.find(left); found != known.end()) return found->second;
+  return questions_left <= 0 ? kNotAsked : known.emplace(left, ask(left)).first->second;
 }
 
 Bottleneck Judge::name(const Shortage& shortage, const std::vector<int>& runs) const {
@@ -77,12 +78,12 @@ Bottleneck Judge::name(const Shortage& shortage, const std::vector<int>& runs) c
     bottleneck.most_per_node = task.most_per_node;
   }
   std::vector<model::PlaceIndex> places;
-  for (std::size_t i = 0; i < runs.size(); ++i) {
-    const NodeRun& run = model.runs[i];
-    const std::vector<bool>& may = model.question.nodes[at(run.kind)].may;
-    if (std::ranges::any_of(shortage.tasks, [&](int task) { return may[at(task)]; })) bottleneck.may_use += runs[i];
-    if (runs[i] > 0 && shortage.held_by[at(run.kind)] > 0) places.push_back(topology().pools[run.pool].place);
-  }
+  for (const int kind : kinds_for(model, shortage.tasks))
+    for (const std::size_t run : model.runs_of[at(kind)]) {
+      bottleneck.may_use += runs[run];
+      if (runs[run] > 0 && shortage.held_by[at(kind)] > 0)
+        places.push_back(topology().pools[model.runs[run].pool].place);
+    }
   std::ranges::sort(places);
   places.erase(std::unique(places.begin(), places.end()), places.end());
   for (const model::PlaceIndex place : places) {
@@ -138,9 +139,8 @@ CapacityAfter Judge::describe(const Fit& fit, const Lost& lost) {
   for (const LossDomain* domain : lost) after.lost.push_back(domain->id);
   if (fit.fits != Fits::no) return after;
   const std::vector<int> runs = runs_left(topology(), model, lost);
-  const std::vector<Shortage> shortages = fit.shortages;  // a copy, because further questions may move `fit`
-  for (const Shortage& shortage : shortages) after.bottlenecks.push_back(name(shortage, runs));
-  if (!lacks_addresses(after)) after.cure = more_nodes(shortages.front(), runs);
+  for (const Shortage& shortage : fit.shortages) after.bottlenecks.push_back(name(shortage, runs));
+  if (!lacks_addresses(after)) after.cure = more_nodes(fit.shortages.front(), runs);
   return after;
 }
 

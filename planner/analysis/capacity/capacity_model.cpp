@@ -96,14 +96,17 @@ Amounts ModelMaker::sizes_of(const model::Pool& pool) const {
 
 void ModelMaker::add_kind(const Amounts& has, const Users& users) {
   std::vector<std::size_t>& tasks = tasks_of.emplace_back();
-  for (const std::vector<std::size_t>* some : users) tasks.insert(tasks.end(), some->begin(), some->end());
-  if (!std::ranges::is_sorted(tasks)) std::ranges::sort(tasks);
-  std::vector<bool> may(model.services.size(), false);
-  for (const std::size_t task : tasks) {
-    may[task] = true;
-    for (std::size_t resource = 0; resource < has.size(); ++resource)
-      if (has[resource] == kUnbounded && model.question.tasks[task].needs[resource] > 0) unsized[resource] = true;
+  for (const std::vector<std::size_t>* some : users) {
+    const auto added = tasks.insert(tasks.end(), some->begin(), some->end());
+    std::inplace_merge(std::lower_bound(tasks.begin(), added, *added), added, tasks.end());
   }
+  std::vector<bool> may(model.services.size(), false);
+  for (const std::size_t task : tasks) may[task] = true;
+  for (std::size_t resource = 0; resource < has.size() && model.reserves; ++resource) {
+    const auto needs_it = [&](std::size_t task) { return model.question.tasks[task].needs[resource] > 0; };
+    if (has[resource] == kUnbounded && std::ranges::any_of(tasks, needs_it)) unsized[resource] = true;
+  }
+  model.runs_of.emplace_back();
   model.question.nodes.push_back({0, has, std::move(may)});
 }
 
@@ -114,13 +117,17 @@ void ModelMaker::add_run(model::PoolIndex pool, model::NodeIndex first, int coun
                                                 static_cast<int>(model.question.nodes.size()));
   if (fresh) add_kind(found->first.first, found->first.second);
   model.question.nodes[at(found->second)].count += count;
+  model.runs_of[at(found->second)].push_back(model.runs.size());
   model.runs.push_back({pool, first, count, found->second});
 }
 
 bool ModelMaker::add_nodes(stackfile::EligibleNodes& nodes) {
   std::map<const stackfile::Eligible*, std::vector<std::size_t>> tasks;  // of services with the same constraints
-  for (std::size_t task = 0; task < model.services.size(); ++task)
-    tasks[&nodes.of(*model.services[task])].push_back(task);
+  for (std::size_t task = 0; task < model.services.size(); ++task) {
+    std::vector<std::size_t>& alike = tasks[&nodes.of(*model.services[task])];
+    alike.push_back(task);
+    model.first_alike.push_back(alike.front());
+  }
   IndexedVector<model::PoolIndex, Users> of_pool(topology.pools.size());
   std::map<model::NodeIndex, Users> of_node;  // where constraints tell the nodes of a pool apart
   std::size_t looks = 0;
@@ -139,12 +146,14 @@ bool ModelMaker::add_nodes(stackfile::EligibleNodes& nodes) {
     const model::Pool& pool = topology.pools[run.pool];
     if (pool.down || pool.availability != model::Availability::active) continue;
     const Users& everywhere = of_pool[run.pool];
-    const auto apart = of_node.lower_bound(run.first);
-    if (pool.scaling || apart == of_node.end() || apart->first >= run.first + run.count)
-      add_run(run.pool, run.first, run.count, everywhere);
-    else
-      for (const model::NodeIndex node : model::nodes_of(pool))
-        add_run(run.pool, node, 1, both(everywhere, of_node[node]));
+    const model::NodeIndex end = run.first + (pool.scaling ? 0 : run.count);
+    model::NodeIndex next = run.first;
+    for (auto apart = of_node.lower_bound(next); apart != of_node.end() && apart->first < end; ++apart) {
+      if (apart->first > next) add_run(run.pool, next, apart->first - next, everywhere);
+      add_run(run.pool, apart->first, 1, both(everywhere, apart->second));
+      next = apart->first + 1;
+    }
+    if (pool.scaling || next < end) add_run(run.pool, next, run.count - (next - run.first), everywhere);
     if (model.question.nodes.size() > kKindsAtMost) return false;
   }
   return true;
@@ -156,7 +165,7 @@ void ModelMaker::index_tasks(const std::vector<model::DataQuorum>& quorums) {
     const NodeKind& nodes = model.question.nodes[kind];
     NodeRoom rest{nodes.has, {}};
     for (const std::size_t task : tasks_of[kind]) {
-      model.kinds_of[task].push_back(static_cast<int>(kind));
+      if (model.first_alike[task] == task) model.kinds_of[task].push_back(static_cast<int>(kind));
       if (!model.limited || model.competing) continue;
       TaskKind tasks = model.question.tasks[task];
       if (tasks.global) tasks.count = 1;
@@ -169,10 +178,18 @@ void ModelMaker::index_tasks(const std::vector<model::DataQuorum>& quorums) {
   for (const model::DataQuorum& quorum : quorums)
     if (!quorum.suspected) members.insert(quorum.services.begin(), quorum.services.end());
   for (std::size_t task = 0; task < model.services.size(); ++task) {
+    if (model.first_alike[task] != task) model.kinds_of[task] = model.kinds_of[model.first_alike[task]];
     model.members.push_back(members.contains(model.services[task]->declared_name()));
     const auto is_empty = [&](int kind) { return model.question.nodes[at(kind)].count == 0; };
     if (!model.kinds_of[task].empty() && std::ranges::all_of(model.kinds_of[task], is_empty)) model.owed[task] = false;
   }
+}
+
+std::int64_t held_alone(const CapacityModel& model, std::size_t task, int kind, const std::vector<std::int64_t>& left) {
+  if (left[at(kind)] == 0) return 0;
+  const TaskKind& tasks = model.question.tasks[task];
+  const std::int64_t room = model.limited ? room_for(tasks, {model.question.nodes[at(kind)].has, {}}) : tasks.count;
+  return std::min(saturated_product(room, left[at(kind)]), tasks.count);
 }
 
 std::int64_t count_swarm_nodes(const model::Topology& topology) {
@@ -256,29 +273,39 @@ FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_
   return question;
 }
 
+std::vector<int> kinds_for(const CapacityModel& model, const std::vector<int>& tasks) {
+  std::set<std::size_t> different;
+  for (const int task : tasks) different.insert(model.first_alike[at(task)]);
+  std::set<int> kinds;
+  for (const std::size_t task : different) kinds.insert(model.kinds_of[task].begin(), model.kinds_of[task].end());
+  return {kinds.begin(), kinds.end()};
+}
+
+std::optional<std::int64_t> too_little_room(const CapacityModel& model, std::size_t task,
+                                            const std::vector<std::int64_t>& left) {
+  const TaskKind& tasks = model.question.tasks[task];
+  if (tasks.global || tasks.count == 0) return std::nullopt;
+  std::int64_t held = 0;
+  for (const int kind : model.kinds_of[task])
+    if ((held += held_alone(model, task, kind, left)) >= tasks.count) return std::nullopt;
+  const auto usable = [&](int kind) { return left[at(kind)] > 0; };
+  return model.owed[task] || std::ranges::any_of(model.kinds_of[task], usable) ? std::optional(held) : std::nullopt;
+}
+
 Fit judge_left(const CapacityModel& model, const std::vector<std::int64_t>& left, std::int64_t steps,
                bool members_wait) {
   Fit fit{Fits::yes, {}, {}};
   std::vector<std::pair<std::size_t, std::int64_t>> waiting;  // kind of task, and how many of them have room
   for (std::size_t task = 0; task < model.services.size(); ++task) {
-    const TaskKind& tasks = model.question.tasks[task];
-    const auto held_by = [&](int kind) {
-      const std::int64_t room = model.limited ? room_for(tasks, {model.question.nodes[at(kind)].has, {}}) : tasks.count;
-      return std::min(saturated_product(room, left[at(kind)]), tasks.count);
-    };
-    Shortage shortage{Shortage::Kind::alone, 0, {}, tasks.global ? 0 : tasks.count, 0, {}};
-    for (const int kind : model.kinds_of[task])
-      if (shortage.held < shortage.wanted) shortage.held += held_by(kind);
-    const auto usable = [&](int kind) { return left[at(kind)] > 0; };
-    if (shortage.held >= shortage.wanted || (!model.owed[task] && std::ranges::none_of(model.kinds_of[task], usable)))
-      continue;
+    const std::optional<std::int64_t> held = too_little_room(model, task, left);
+    if (!held) continue;
     if (members_wait && model.members[task]) {
-      waiting.emplace_back(task, shortage.held);
+      waiting.emplace_back(task, *held);
       continue;
     }
-    shortage.tasks = {static_cast<int>(task)};
+    Shortage shortage{Shortage::Kind::alone, 0, {static_cast<int>(task)}, model.question.tasks[task].count, *held, {}};
     shortage.held_by.resize(left.size());
-    for (const int kind : model.kinds_of[task]) shortage.held_by[at(kind)] = held_by(kind);
+    for (const int kind : model.kinds_of[task]) shortage.held_by[at(kind)] = held_alone(model, task, kind, left);
     fit.fits = Fits::no;
     fit.shortages.push_back(std::move(shortage));
   }

@@ -13,7 +13,7 @@
 
 namespace planner::capacity {
 
-/// Equivalent nodes of one pool: all of them, or a single one if a constraint names hosts.
+/// Equivalent nodes of one pool: all of them, or those in a row that no constraint tells apart.
 struct NodeRun {
   model::PoolIndex pool{};
   model::NodeIndex first{};  // unused for an autoscaling pool
@@ -37,6 +37,8 @@ struct CapacityModel {
   std::vector<bool> owed;
   std::vector<bool> members;               // by kind of task: of a data quorum, which may work while one of them waits
   std::vector<std::vector<int>> kinds_of;  // by kind of task: the kinds of node that it may use
+  std::vector<std::size_t> first_alike;    // by kind of task: the first one with the same constraints
+  std::vector<std::vector<std::size_t>> runs_of;  // by kind of node
   bool competing = false;                  // on some node, the tasks of one service can leave too little for another's
   std::vector<std::string> resources;  // "cpus", "memory", then generic resources by name
   std::vector<std::string> ports;      // "443/tcp"
@@ -65,6 +67,14 @@ std::vector<std::int64_t> count_left(const model::Topology& topology, const Capa
 
 /// Returns the question for these numbers of remaining nodes.
 FitQuestion with_nodes(const CapacityModel& model, const std::vector<std::int64_t>& left);
+
+/// The kinds of node that any of these kinds of task may use; sorted.
+std::vector<int> kinds_for(const CapacityModel& model, const std::vector<int>& tasks);
+
+/// How many tasks of a replicated service the remaining nodes can hold if they run nothing else. Returns nullopt if
+/// that is enough.
+std::optional<std::int64_t> too_little_room(const CapacityModel& model, std::size_t task,
+                                            const std::vector<std::int64_t>& left);
 
 /// Judges that question, without a witness. With `members_wait`, the members of a data quorum that their nodes cannot
 /// take are left out. If no services compete, it costs one look at the kinds of node of each.

@@ -51,8 +51,9 @@ void Packer::start() {
       smallest[i] = std::min(smallest[i], needs[i]);
   }
   wanted_by.assign(rest.nodes.size(), 0);
+  for (const std::vector<std::int64_t>& room : rest.room)
+    for (std::size_t node = 0; node < room.size(); ++node) wanted_by[node] += room[node] > 0 ? 1 : 0;
   for (std::size_t node = 0; node < rest.nodes.size(); ++node) {
-    for (const std::vector<std::int64_t>& room : rest.room) wanted_by[node] += room[node] > 0 ? 1 : 0;
     const std::int64_t count = rest.question->nodes[node].count;
     if (count > 0) groups.push_back({{static_cast<int>(node), count, {}}, rest.nodes[node]});
   }
@@ -167,9 +168,10 @@ std::vector<Packed> packed_of(const std::vector<Group>& groups) {
 }  // namespace
 
 std::vector<Packed> pack(const Rest& rest, std::int64_t& steps) {
-  for (const std::vector<std::size_t>& first : {by_size(rest), by_difficulty(rest)})
+  for (const auto first_order : {by_size, by_difficulty})
     for (const Manner manner : {Manner{true, true}, Manner{true, false}, Manner{false, true}, Manner{false, false}}) {
-      std::vector<std::size_t> order = first;
+      if (steps <= 0) return {};
+      std::vector<std::size_t> order = first_order(rest);
       for (std::size_t turn = 0; turn <= order.size() && steps > 0; ++turn) {
         Packer packer{rest, manner, steps};
         packer.start();

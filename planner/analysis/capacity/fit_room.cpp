@@ -135,11 +135,10 @@ Rest place_global(const FitQuestion& question, std::vector<Shortage>& shortages)
     rest.nodes.push_back(std::move(room));
   }
   for (const int task : rest.tasks) {
-    std::vector<std::int64_t>& room = rest.room.emplace_back();
+    std::vector<std::int64_t>& room = rest.room.emplace_back(question.nodes.size(), 0);
     for (std::size_t node = 0; node < question.nodes.size(); ++node)
-      room.push_back(question.nodes[node].may[at(task)] && question.nodes[node].count > 0
-                         ? room_for(question.tasks[at(task)], rest.nodes[node])
-                         : 0);
+      if (question.nodes[node].count > 0 && question.nodes[node].may[at(task)])
+        room[node] = room_for(question.tasks[at(task)], rest.nodes[node]);
   }
   return rest;
 }

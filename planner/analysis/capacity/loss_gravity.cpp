@@ -29,13 +29,13 @@ bool only_member_waits(const CapacityModel& model, const Shortage& shortage) {
 }
 
 double crowding(const CapacityModel& model, const Fit& fit, const std::vector<std::int64_t>& left) {
-  std::vector<Shortage> crowded = fit.shortages;
-  std::erase_if(crowded, [&](const Shortage& shortage) {
-    if (only_member_waits(model, shortage)) return true;
+  std::vector<Shortage> crowded;
+  std::ranges::copy_if(fit.shortages, std::back_inserter(crowded), [&](const Shortage& shortage) {
+    if (only_member_waits(model, shortage)) return false;
     for (const int task : shortage.tasks)
       for (const int kind : model.kinds_of[at(task)])
-        if (left[at(kind)] > 0) return false;
-    return true;
+        if (left[at(kind)] > 0) return true;
+    return false;
   });
   return crowded.empty() ? -1 : gravity_of(crowded);
 }

@@ -11,6 +11,7 @@ namespace {
 
 constexpr std::int64_t kStepsOfOne = 20'000;
 constexpr int kStoppedLossesAtMost = 2'000;
+constexpr std::size_t kFewKinds = 8;  // with more, one look at each service costs less than a look for each kind
 
 /// Whether all tasks fit does not depend on which service a task belongs to, unless it limits its tasks on one node.
 /// The result lacks the networks.
@@ -59,6 +60,31 @@ bool RoomLeft::fits(const std::vector<std::int64_t>& left, bool members_wait) {
 
 bool RoomLeft::fits(const Stopped& stopped) {
   return fits(count_left(topology_, model_, stopped.nodes, stopped.pools), true);
+}
+
+void RoomLeft::index_nodes(const Stopped& before) {
+  left_before_ = count_left(topology_, model_, before.nodes, before.pools);
+  for (const NodeRun& run : model_.runs)
+    for (const model::NodeIndex node : IndexRange(run.first, topology_.pools[run.pool].scaling ? 0 : run.count))
+      if (!before.nodes[node]) kind_of_.emplace(node, run.kind);
+  tasks_of_.resize(left_before_.size());
+  for (std::size_t task = 0; task < model_.services.size(); ++task)
+    if (!model_.members[task])
+      for (const int kind : model_.kinds_of[task]) tasks_of_[at(kind)].push_back(task);
+}
+
+bool RoomLeft::fits_also_without(const Stopped& before, std::span<const model::NodeIndex> nodes) {
+  if (left_before_.empty()) index_nodes(before);
+  std::map<int, int> taken;  // by kind
+  for (const model::NodeIndex node : nodes)
+    if (const auto found = kind_of_.find(node); found != kind_of_.end()) ++taken[found->second];
+  std::vector<std::int64_t>& left = left_before_;
+  const auto lacks_room = [&](std::size_t task) { return too_little_room(model_, task, left).has_value(); };
+  const auto is_missed = [&](const auto& kind) { return std::ranges::any_of(tasks_of_[at(kind.first)], lacks_room); };
+  for (const auto& [kind, count] : taken) left[at(kind)] -= count;
+  const bool all_fit = model_.competing || taken.size() > kFewKinds ? fits(left, true) : std::ranges::none_of(taken, is_missed);
+  for (const auto& [kind, count] : taken) left[at(kind)] += count;
+  return all_fit;
 }
 
 /// Rebuilds `rest_` from the nodes that are not stopped.

@@ -43,7 +43,6 @@ RebootBatch manager_batch(const model::Cluster& cluster, model::NodeIndex manage
 }
 
 struct ZoneBatches {
-  const model::Topology& topology;
   ServiceNeeds& needs;
   std::vector<RebootBatch>& batches;
 
@@ -81,15 +80,9 @@ struct ZoneBatches {
       if (count == 0) count = most_together(nodes, first, false);
       batch.services = count > 0;
       for (int i = 0; i < std::max(count, 1); ++i) batch.nodes.push_back(nodes[first++]);
-      if (count == 0) name_what_breaks(batch);
+      if (count == 0) batch.needs = needs.broken_without(batch.nodes.front());
       batches.push_back(std::move(batch));
     }
-  }
-
-  void name_what_breaks(RebootBatch& alone) {
-    Failure failure = nothing_fails(topology);
-    failure.down[alone.nodes.front()] = true;
-    alone.needs = needs.broken(failure);
   }
 };
 
@@ -200,7 +193,7 @@ RebootOrder reboot_order(const model::Cluster& cluster, const stackfile::Stack& 
   for (const model::NodeIndex manager : managers) order.batches.push_back(manager_batch(cluster, manager, needs));
   for (const auto& [zone, nodes] : others_by_zone(topology)) {
     if (needs != nullptr)
-      ZoneBatches{topology, *needs, order.batches}.add(nodes);
+      ZoneBatches{*needs, order.batches}.add(nodes);
     else
       order.batches.push_back({nodes});
   }

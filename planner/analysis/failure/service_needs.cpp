@@ -203,6 +203,7 @@ bool ServiceNeeds::goals_hold(const application::HostLoss& loss, const capacity:
     if (broken == nullptr) return false;
     broken->goals.push_back("capacity." + goal->level);
   }
+  if (cluster_.goals.survive.empty() && cluster_.goals.application.empty()) return true;
   const View& view = views_.front();
   for (const Need& need : view.needs)
     for (const auto& [goal, name] : need.goals) {
@@ -219,11 +220,6 @@ bool ServiceNeeds::parts_hold(const application::HostLoss& loss) const {
   return std::ranges::all_of(views_, [&](const View& view) { return parts_hold(view, loss, nullptr); });
 }
 
-bool ServiceNeeds::room_and_goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped,
-                                       bool goals) {
-  return (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
-}
-
 bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
   if (stopped.nodes == before_.nodes && stopped.pools == before_.pools && stopped.places == before_.places) return true;
   Failure failure = failed_;
@@ -234,7 +230,7 @@ bool ServiceNeeds::met(const capacity::Stopped& stopped, bool goals) {
   failure.places = stopped.places;
   std::ranges::sort(failure.places);
   const application::HostLoss loss = loss_of(cluster_, application(), failure);
-  return parts_hold(loss) && room_and_goals_hold(loss, stopped, goals);
+  return parts_hold(loss) && (!asks_room_ || room_.fits(stopped)) && (!goals || goals_hold(loss, stopped, nullptr));
 }
 
 application::HostLoss ServiceNeeds::loss_with(std::span<const model::NodeIndex> nodes) const {
@@ -247,16 +243,29 @@ application::HostLoss ServiceNeeds::loss_with(std::span<const model::NodeIndex> 
 bool ServiceNeeds::met_without(std::span<const model::NodeIndex> nodes, bool goals) {
   if (std::ranges::all_of(nodes, [&](model::NodeIndex node) { return before_.nodes[node]; })) return true;
   const application::HostLoss loss = loss_with(nodes);
-  if (!parts_hold(loss)) return false;
+  if (!parts_hold(loss) || (asks_room_ && !room_.fits_also_without(before_, nodes))) return false;
   capacity::Stopped stopped = before_;
   for (const model::NodeIndex node : nodes) stopped.nodes[node] = true;
-  return room_and_goals_hold(loss, stopped, goals);
+  return !goals || goals_hold(loss, stopped, nullptr);
 }
 
 NeedsBroken ServiceNeeds::broken(const Failure& failure) {
-  NeedsBroken result;
   const capacity::Stopped stopped = without_tasks(failure);
-  const application::HostLoss loss = loss_of(cluster_, application(), failure);
+  NeedsBroken result = broken_parts_and_goals(loss_of(cluster_, application(), failure), stopped);
+  result.room = asks_room_ && !room_.fits(stopped);
+  return result;
+}
+
+NeedsBroken ServiceNeeds::broken_without(model::NodeIndex node) {
+  capacity::Stopped stopped = before_;
+  stopped.nodes[node] = true;
+  NeedsBroken result = broken_parts_and_goals(loss_with({&node, 1}), stopped);
+  result.room = asks_room_ && !room_.fits_also_without(before_, {&node, 1});
+  return result;
+}
+
+NeedsBroken ServiceNeeds::broken_parts_and_goals(const application::HostLoss& loss, const capacity::Stopped& stopped) {
+  NeedsBroken result;
   for (const View& view : views_) parts_hold(view, loss, &result);
   std::ranges::sort(result.parts, {}, &PartAtRisk::part);
   for (const PartAtRisk& each : result.parts) {
@@ -266,7 +275,6 @@ NeedsBroken ServiceNeeds::broken(const Failure& failure) {
     if (part.kind == Kind::quorum) result.quorums.push_back(part.id);
     if (part.kind == Kind::service && part.members.total > 1) add_once(result.interrupted, part.id);
   }
-  result.room = asks_room_ && !room_.fits(stopped);
   goals_hold(loss, stopped, &result);
   return result;
 }

@@ -67,6 +67,8 @@ class ServiceNeeds {
   bool met_without(std::span<const model::NodeIndex> nodes, bool goals);
   application::HostLoss loss_with(std::span<const model::NodeIndex> nodes) const;
   NeedsBroken broken(const Failure& failure);
+  /// The same for `before` and one node, without a visit to the others.
+  NeedsBroken broken_without(model::NodeIndex node);
 
   const capacity::Stopped& before() const { return before_; }
   const capacity::CapacityModel& model() const { return *model_; }
@@ -96,7 +98,7 @@ class ServiceNeeds {
   void mark(const application::MemberHost& host, int trait);
   bool parts_hold(const View& view, const application::HostLoss& loss, NeedsBroken* broken) const;
   bool parts_hold(const application::HostLoss& loss) const;
-  bool room_and_goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped, bool goals);
+  NeedsBroken broken_parts_and_goals(const application::HostLoss& loss, const capacity::Stopped& stopped);
   bool goals_hold(const application::HostLoss& loss, const capacity::Stopped& stopped, NeedsBroken* broken);
 
   const model::Cluster& cluster_;

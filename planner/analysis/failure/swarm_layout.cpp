@@ -144,13 +144,17 @@ void Builder::add_pool(model::PoolIndex index) {
 
 /// Gives one kind number to nodes of a pool that fail alike and on which the same services may run.
 void Builder::number_kinds() {
-  std::map<std::tuple<model::PoolIndex, bool, bool, std::vector<bool>>, int> kinds;
+  std::map<std::tuple<model::PoolIndex, bool, bool, std::vector<int>>, int> kinds;
+  IndexedVector<placement::NodeIndex, std::vector<int>> views(fates_.size());  // whose constraints the node meets
+  for (int number = 0; const placement::View& view : result_.layout.views) {
+    for (const placement::NodeIndex node : view.candidates())
+      if (view.constraint[node]) views[node].push_back(number);
+    ++number;
+  }
   for (const placement::NodeIndex node : fates_.indices()) {
-    std::vector<bool> fits;
-    for (const placement::View& view : result_.layout.views) fits.push_back(view.constraint[node]);
     const auto& [pool, down, drained] = fates_[node];
     result_.layout.nodes[node].kind =
-        kinds.emplace(std::tuple(pool, down, drained, std::move(fits)), static_cast<int>(kinds.size())).first->second;
+        kinds.emplace(std::tuple(pool, down, drained, views[node]), static_cast<int>(kinds.size())).first->second;
   }
 }
 

@@ -72,7 +72,7 @@ const std::vector<int>& ZoneTally::usable_zones(const placement::State& state, p
   const auto [found, fresh] = known.try_emplace(&view);
   if (!fresh) return found->second;
   std::vector<bool> seen(swarm_.zones.size(), false);
-  for (const placement::NodeIndex node : state.nodes.indices()) {
+  for (const placement::NodeIndex node : view.candidates()) {
     if (!takes_tasks(state, view, node)) continue;
     const int zone = swarm_.layout.nodes[node].zone;
     if (seen[at(zone)]) continue;
@@ -104,7 +104,7 @@ int ZoneTally::skew(const placement::State& state, placement::ServiceIndex servi
   IndexedVector<BranchIndex, bool>& usable = branches[&view];
   if (usable.empty()) {
     usable.assign(view.branches.size(), false);
-    for (const placement::NodeIndex node : state.nodes.indices())
+    for (const placement::NodeIndex node : view.candidates())
       if (takes_tasks(state, view, node)) up_from(view, node, [&](BranchIndex branch) { usable[branch] = true; });
   }
   IndexedVector<BranchIndex, int> tasks(view.branches.size(), 0);

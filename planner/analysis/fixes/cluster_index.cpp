@@ -1,5 +1,6 @@
 #include "planner/analysis/fixes/cluster_index.hpp"
 
+#include "planner/analysis/fixes/nodes_to_label.hpp"
 #include "planner/base/docker/node_match.hpp"
 
 namespace planner::fixes {
@@ -24,6 +25,12 @@ const ClusterIndex::Askers& ClusterIndex::askers() const {
     for (const docker::Constraint& each : docker::read_placement(service.constraints).constraints)
       if (each.key.starts_with(kPrefix)) askers[each.key.substr(kPrefix.size())].push_back(&service);
   return askers;
+}
+
+const std::vector<std::string>& ClusterIndex::nodes_to_label(const std::string& key) const {
+  const auto [found, fresh] = nodes_to_label_.try_emplace(label_keys().contains(key) ? key : "");
+  if (fresh) found->second = fixes::nodes_to_label(judged_.cluster.topology, key);
+  return found->second;
 }
 
 const std::set<std::string>& ClusterIndex::label_keys() const {

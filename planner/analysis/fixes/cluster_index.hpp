@@ -28,6 +28,9 @@ class ClusterIndex {
   /// The keys of the labels that a plan sets, that a node has, or that a service asks for.
   const std::set<std::string>& label_keys() const;
 
+  /// As fixes::nodes_to_label. All new labels share one result.
+  const std::vector<std::string>& nodes_to_label(const std::string& key) const;
+
   /// The services of the stack that have a constraint on the node label.
   std::span<const model::Service* const> askers_for(const std::string& key) const;
 
@@ -47,7 +50,8 @@ class ClusterIndex {
   mutable std::optional<stackfile::DataPlaces> data_places_;
   mutable std::optional<Askers> askers_;
   mutable std::set<std::string> label_keys_;
-  mutable std::optional<std::set<std::string>> written_sources_;  // of the mounts whose data may stay behind
+  mutable std::map<std::string, std::vector<std::string>> nodes_to_label_;  // by the key; "" for a new one
+  mutable std::optional<std::set<std::string>> written_sources_;            // of the mounts whose data may stay behind
   mutable std::map<const stackfile::TestedRecipe*, int> fitting_;
 };
 

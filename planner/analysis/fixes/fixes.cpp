@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <limits>
 #include <memory>
 #include <set>
 #include <span>
@@ -31,6 +32,7 @@ constexpr std::size_t kSizeOfAllTrials = 200'000;  // nodes, and services as kSi
 constexpr std::size_t kSizeOfService = 20;
 constexpr std::size_t kFewestTrials = 2, kMostTrials = 300;
 constexpr std::size_t kMostPartsInTrial = 100;
+constexpr std::size_t kMostPartsTriedAlone = 6;  // with more weak parts, changes of the layout share their trials too
 
 struct Recipe {
   std::vector<Proposal> proposals;  // all must apply
@@ -126,6 +128,14 @@ Edit edit_of(const std::vector<Proposed>& batch) {
   return all;
 }
 
+/// Returns false if another proposal gives nodes one of the same labels.
+bool claim_labels(const Edit& edit, std::set<std::string>& claimed) {
+  const auto is_claimed = [&](const NodeLabel& label) { return claimed.contains(label.key + "=" + label.value); };
+  if (std::ranges::any_of(edit.labels, is_claimed)) return false;
+  for (const NodeLabel& label : edit.labels) claimed.insert(label.key + "=" + label.value);
+  return true;
+}
+
 class FixSearch {
  public:
   FixSearch(const Judged& judged, MakeUpNodes make_up_nodes, Scope scope)
@@ -135,7 +145,8 @@ class FixSearch {
     for (const auto& [id, part] : first_.summary().parts)
       if (!part.own.empty()) fixes_[id] = {};
     if (scope == Scope::all) most_parts_ = first_.summary().parts.size();
-    shares_trials_ = scope == Scope::all && fixes_.size() > trials_;
+    shares_trials_ = fixes_.size() > std::min(trials_, kMostPartsTriedAlone);
+    proposals_ = scope == Scope::all ? std::numeric_limits<std::size_t>::max() : trials_;
   }
 
   Fixes run() {
@@ -228,10 +239,11 @@ class FixSearch {
     const std::size_t kept = kept_;
     for (const Recipe& recipe : recipes()) {
       std::vector<Proposed> batch;
+      std::set<std::string> labels;  // that the proposals of this pass give
       for (const auto& [id, known] : fixes_) {
         if (base().losses_of(id).empty() || (!whole && futile_.contains({&recipe, id}))) continue;
         if (!recipe.for_idle && first_.summary().idle.contains(id)) continue;
-        if (trials_ == 0 || batch.size() == most_parts_) {
+        if (trials_ == 0 || batch.size() == most_parts_ || (recipe.one_at_a_time && proposals_ == 0)) {
           untried_.insert(id);
           continue;
         }
@@ -242,7 +254,11 @@ class FixSearch {
           futile_.emplace(&recipe, id);
           continue;
         }
-        const bool may_share = shares_trials_ && fix.edit.nodes.empty() && fix.edit.links.empty();
+        const bool may_share =
+            shares_trials_ && fix.edit.nodes.empty() && fix.edit.links.empty() && !fix.edit.active_managers;
+        // One change of a label may help all parts that ask for it, so the others wait for the next pass.
+        if (may_share && recipe.one_at_a_time && !claim_labels(fix.edit, labels)) continue;
+        if (recipe.one_at_a_time) --proposals_;
         if (may_share) base().claim_nodes(fix.edit);
         batch.emplace_back(id, std::move(fix));
         if (recipe.one_at_a_time && !may_share) try_batch(recipe, std::exchange(batch, {}), whole);
@@ -325,6 +341,7 @@ class FixSearch {
   std::set<PartId> untried_;
   std::vector<std::pair<std::vector<NewNode>, std::shared_ptr<const VerdictSummary>>> tried_nodes_;
   std::size_t trials_ = 0, kept_ = 0, most_parts_ = kMostPartsInTrial;
+  std::size_t proposals_ = 0;   // that are left for changes of the layout, each of which looks at all nodes
   bool shares_trials_ = false;  // also for changes of the layout, unless they add machines or links
 };
 

@@ -39,7 +39,7 @@ using MakeUpNodes = void (*)(model::Cluster& cluster);
 /// For which weak parts of a large input the search tries changes.
 enum class Scope {
   some,  // a report has no room for more
-  all,   // the changes of many parts share a trial, because each further round of `--fix` costs a whole report
+  all,   // each further round of `--fix` costs a whole report
 };
 
 /// Has each part that a single loss or the loss in a goal stops, unless the managers or a proxy are the cause. If there

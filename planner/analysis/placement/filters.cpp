@@ -58,6 +58,13 @@ bool Filters::pass(NodeIndex node) {
   return failed == passed;
 }
 
+bool Filters::fail_everywhere(NodeIndex pinned_to, int unavailable) {
+  if (first_failed(pinned_to) != ready || reserves(state_.layout->services[service_])) return false;
+  failures_[ready] += unavailable;
+  failures_[constraint] += static_cast<int>(state_.nodes.size()) - unavailable;
+  return true;
+}
+
 std::string Filters::explain() const {
   if (failures_ == decltype(failures_){}) return {};
   std::array<std::size_t, passed> order{};

@@ -16,6 +16,10 @@ class Filters {
 
   bool pass(NodeIndex node);
 
+  /// Counts all nodes as failed, for a pinned service whose node is one of so many that take no new tasks. Returns
+  /// false and counts nothing if the reasons depend on more than that.
+  bool fail_everywhere(NodeIndex pinned_to, int unavailable);
+
   /// "insufficient resources on 2 nodes; 1 node not available for new tasks"; the most frequent first.
   std::string explain() const;
 

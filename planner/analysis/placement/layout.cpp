@@ -68,6 +68,7 @@ class ViewMaker {
     view.constraint.assign(nodes_.size(), false);
     for (const NodeIndex node : candidates(service))
       view.constraint[node] = docker::may_run(nodes_[node].attributes, service.constraints);
+    if (candidates(service).size() == 1) view.pinned_to = candidates(service).front();
     view.platform.assign(nodes_.size(), true);
     if (!service.platforms.empty())
       for (const NodeIndex node : nodes_.indices()) view.platform[node] = runs_on(service, nodes_[node].attributes);

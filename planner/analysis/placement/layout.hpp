@@ -72,6 +72,12 @@ struct View {
   IndexedVector<NodeIndex, bool> constraint, platform;  // whether the node passes
   IndexedVector<NodeIndex, BranchIndex> leaf;           // the node's branch
   IndexedVector<BranchIndex, Branch> branches;          // parents before children
+  std::optional<NodeIndex> pinned_to = {};              // no other node meets the constraints
+
+  /// Has all nodes that meet the constraints.
+  IndexRange<NodeIndex> candidates() const {
+    return pinned_to ? IndexRange<NodeIndex>(*pinned_to, 1) : constraint.indices();
+  }
 };
 
 struct Layout {

@@ -54,6 +54,7 @@ void undo(State& state, const std::vector<TaskIndex>& placed) {
 
 void place_groups(State& state) {
   state.fewest_tasks.clear();
+  state.unavailable.reset();
   std::map<std::pair<ServiceIndex, int>, std::vector<TaskIndex>> groups;
   state.steps += static_cast<std::int64_t>(state.pending.size());
   for (const TaskIndex index : std::exchange(state.pending, {})) {

@@ -86,6 +86,18 @@ class OpenLeaves {
   std::ptrdiff_t open_ = 0;
 };
 
+/// Offers the only task of a pinned service to its node. Returns false if the reason why it waits needs all nodes.
+bool offer_to_own_node(State& state, ServiceIndex service, SpreadTree& tree, Filters& filters) {
+  const View& view = state.layout->view_of(service);
+  const NodeIndex node = *view.pinned_to;
+  if (Filters(state, service).pass(node)) return tree.heaps[view.leaf[node]].offer(state, service, node, 1, filters);
+  const auto is_unavailable = [](const NodeState& each) {
+    return each.status != Status::ready || each.availability != Availability::active;
+  };
+  if (!state.unavailable) state.unavailable = static_cast<int>(std::ranges::count_if(state.nodes, is_unavailable));
+  return filters.fail_everywhere(node, *state.unavailable);
+}
+
 }  // namespace
 
 bool node_less(const State& state, ServiceIndex service, NodeIndex a, NodeIndex b) {
@@ -198,7 +210,18 @@ SpreadTree build_tree(State& state, ServiceIndex service, std::size_t most, Filt
   };
   const std::vector<int>& nodes = state.node_order.keys;
   const auto start = nodes.begin() + start_of_walk(state.node_order, state.random);
-  const bool ended_early = std::any_of(start, nodes.end(), look_at) || std::any_of(nodes.begin(), start, look_at);
+  const auto walk_until = [&](const auto& ends) {
+    return std::any_of(start, nodes.end(), ends) || std::any_of(nodes.begin(), start, ends);
+  };
+  std::ptrdiff_t leaves_to_make = std::ranges::count(view.branches, true, &Branch::leaf);
+  const auto completes_tree = [&](int node) {
+    const BranchIndex leaf = view.leaf[NodeIndex(node)];
+    if (made[leaf]) return false;
+    make_branches(view, leaf, made, tree);
+    return --leaves_to_make == 0;
+  };
+  const bool is_settled = view.pinned_to && most == 1 && offer_to_own_node(state, service, tree, filters);
+  const bool ended_early = is_settled ? walk_until(completes_tree) : walk_until(look_at);
   if (!ended_early && nodes.size() >= kManyNodes)  // worth it from the second group of a view on
     if (const auto [known, first] = state.fewest_tasks.try_emplace(&view); !first)
       known->second = fewest_tasks(state, view);

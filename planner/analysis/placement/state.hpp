@@ -76,6 +76,7 @@ struct State {
   std::int64_t steps = 0;              // nodes and tasks visited
   /// By leaf: no node that may get tasks has fewer. Holds within one run of the scheduler, which only adds tasks.
   std::map<const View*, IndexedVector<BranchIndex, int>> fewest_tasks;
+  std::optional<int> unavailable;  // nodes that take no new tasks, once they are counted in such a run
 };
 
 State start(const Layout& layout, std::uint64_t seed);

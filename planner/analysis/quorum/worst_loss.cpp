@@ -195,14 +195,15 @@ MildestLoss mildest_loss(const LevelDomains& level, int count, int managers, std
   Selection lightest_first{0, {}, with_managers, true};
   for (const Domain& domain : level.domains) lightest_first.domains.push_back(&domain);
   std::ranges::stable_sort(lightest_first.domains, {}, &Domain::weight);
-  const bool all = with_managers >= static_cast<int>(level.domains.size());
-  if (!all && with_managers <= kDeepestSearch) {
+  // Of domains that share no manager, the lightest ones take the fewest.
+  const bool known = level.disjoint || with_managers >= static_cast<int>(level.domains.size());
+  if (!known && with_managers <= kDeepestSearch) {
     grow_mild(search, lightest_first, 0, with_managers);
     return {search.best, search.steps >= 0};
   }
   for (std::size_t i = 0; i < lightest_first.domains.size() && static_cast<int>(i) < with_managers; ++i)
     pick(search, 0, *lightest_first.domains[i]);
-  return {search.lost, all};
+  return {search.lost, known};
 }
 
 }  // namespace planner::quorum

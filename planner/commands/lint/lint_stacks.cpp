@@ -55,21 +55,33 @@ std::vector<rules::Checked> StackJudge::check_each(const std::vector<rules::File
   on_all_cores(files.size(), [&](std::size_t i) {
     rules::FileAndLayout in = files[i];
     if (in.files.data() == all.data()) in.traefiks = &traefiks;
-    std::optional<capacity::StackOnLayout> scheduled;
-    if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
-      in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));
-    const std::optional<rules::Facts> facts = rules::facts_of_file(in, input_.fixes);
-    if (facts) in.facts = &*facts;
-    const auto judge = [&](rules::RuleFilter filter) {
-      return rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = input_.today}, filter), in.stack,
-                                     input_.today, filter);
-    };
-    checked[i] = judge(rules::runs_by_default);
-    if (!input_.practice) return;
-    rules::Checked advice = judge(rules::is_practice);  // it follows the other findings at the same position
-    std::ranges::move(advice.findings, std::back_inserter(checked[i].findings));
-    std::ranges::move(advice.allowed, std::back_inserter(checked[i].allowed));
+    checked[i] = check_one(in);
   });
+  return checked;
+}
+
+rules::Checked StackJudge::check(const stackfile::StackFile& file, std::span<const stackfile::StackFile> deployment,
+                                 const std::vector<const model::Service*>& traefiks) const {
+  rules::FileAndLayout in = on_layout(file, deployment);
+  in.traefiks = &traefiks;
+  return check_one(in);
+}
+
+rules::Checked StackJudge::check_one(rules::FileAndLayout in) const {
+  std::optional<capacity::StackOnLayout> scheduled;
+  if (in.layout.control == model::Control::centralized && !in.layout.topology.nodes.empty())
+    in.judged = &scheduled.emplace(capacity::judge_stack(in.layout, in.stack));
+  const std::optional<rules::Facts> facts = rules::facts_of_file(in, input_.fixes);
+  if (facts) in.facts = &*facts;
+  const auto judge = [&](rules::RuleFilter filter) {
+    return rules::apply_allowances(rules::run_rules({.files = {&in, 1}, .today = input_.today}, filter), in.stack,
+                                   input_.today, filter);
+  };
+  rules::Checked checked = judge(rules::runs_by_default);
+  if (!input_.practice) return checked;
+  rules::Checked advice = judge(rules::is_practice);  // it follows the other findings at the same position
+  std::ranges::move(advice.findings, std::back_inserter(checked.findings));
+  std::ranges::move(advice.allowed, std::back_inserter(checked.allowed));
   return checked;
 }
 

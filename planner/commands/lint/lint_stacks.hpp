@@ -37,12 +37,17 @@ class StackJudge {
   std::vector<rules::Checked> check(std::span<const stackfile::StackFile> some,
                                     std::span<const stackfile::StackFile> deployment) const;
 
+  /// The same for one file, for who has the Traefiks of the others already.
+  rules::Checked check(const stackfile::StackFile& file, std::span<const stackfile::StackFile> deployment,
+                       const std::vector<const model::Service*>& traefiks) const;
+
   /// A line that names those of the stack files that have no layout although there are several specs; else empty.
   std::string without_layout(std::vector<std::string> files) const;
 
  private:
   rules::FileAndLayout on_layout(const stackfile::StackFile& stack,
                                  std::span<const stackfile::StackFile> deployment) const;
+  rules::Checked check_one(rules::FileAndLayout in) const;
   std::vector<rules::Checked> check_each(const std::vector<rules::FileAndLayout>& files) const;
 
   const LintInput& input_;

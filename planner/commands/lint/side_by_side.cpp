@@ -7,6 +7,7 @@
 #include "planner/commands/lint/lint_stacks.hpp"
 #include "planner/commands/pipeline/merge_stacks.hpp"
 #include "planner/input/stackfile/stack.hpp"
+#include "planner/rules/traefik_providers.hpp"
 
 namespace planner::lint {
 namespace {
@@ -37,9 +38,12 @@ std::vector<rules::Checked> check_side_by_side(const StackJudge& judge, std::vec
     if (!stacks.empty()) all[i] = seen_from_outside(unnamed.back(), "", unnamed.back().file);
   }
   std::set<std::tuple<std::string, int, int, std::string>> said;  // one file may be deployed as several stacks
+  const std::vector<const model::Service*> traefiks = rules::traefiks_in(all);
   for (std::size_t i = 0; i < stacks.size(); ++i) {
+    std::vector<const model::Service*> of_others = traefiks;
+    for (const model::Service& own : all[count + i].services) std::erase(of_others, &own);
     std::swap(all[count + i], stacks[i].merged);
-    checked.push_back(std::move(judge.check(std::span(all).subspan(count + i, 1), all).front()));
+    checked.push_back(judge.check(all[count + i], all, of_others));
     std::swap(all[count + i], stacks[i].merged);
     pipeline::name_origins(checked.back().findings, stacks[i].given.files);
     std::erase_if(checked.back().findings, [&](const text::Finding& finding) {

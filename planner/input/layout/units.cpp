@@ -77,7 +77,8 @@ std::string duration_to_write(std::string_view typed) {
   std::erase(plain, ' ');
   // A comma before three digits separates thousands, as in the "100,000 hours" of a data sheet.
   const std::size_t comma = plain.find(',');
-  if (comma != std::string::npos && plain.find_first_not_of("0123456789", comma + 1) == comma + 4) std::erase(plain, ',');
+  if (comma != std::string::npos && plain.find_first_not_of("0123456789", comma + 1) == comma + 4)
+    std::erase(plain, ',');
   std::ranges::replace(plain, ',', '.');
   std::string written;
   for (std::string_view rest = plain; !rest.empty();) {

@@ -71,11 +71,18 @@ EligibleNodes::EligibleNodes(const model::Topology& topology) : topology_(topolo
   }
 }
 
-void EligibleNodes::index_hosts() {
-  ByValue& index = by_host_.emplace();
+/// A small stack names few hosts, and a search for each costs less than an index of all.
+const std::vector<NodeRun>& EligibleNodes::hosts_named(const std::string& name) {
+  constexpr std::size_t kMostSearches = 8;
+  if (has_all_hosts_ || by_host_.contains(name)) return by_host_[name];
+  has_all_hosts_ = by_host_.size() == kMostSearches;
+  ByValue found;
   for (const NodeRun& run : all_)
     for (const model::NodeIndex node : model::nodes_of(topology_.pools[run.pool]))
-      index[text::lower_case(topology_.nodes[node].id)].push_back({run.pool, node, 1});
+      if (const std::string& id = topology_.nodes[node].id; has_all_hosts_ || text::same_word(id, name))
+        found[text::lower_case(id)].push_back({run.pool, node, 1});
+  by_host_.merge(found);
+  return by_host_[name];
 }
 
 void EligibleNodes::index_labels() {
@@ -85,10 +92,7 @@ void EligibleNodes::index_labels() {
 }
 
 const std::vector<NodeRun>& EligibleNodes::candidates(const docker::Constraint& constraint) {
-  if (asks_for_host(constraint)) {
-    if (!by_host_) index_hosts();
-    return (*by_host_)[text::lower_case(constraint.value)];
-  }
+  if (asks_for_host(constraint)) return hosts_named(text::lower_case(constraint.value));
   if (!constraint.equal || !constraint.key.starts_with(kNodeLabelPrefix) || constraint.value.empty()) return all_;
   if (!by_label_) index_labels();
   return (*by_label_)[constraint.key.substr(kNodeLabelPrefix.size())][text::lower_case(constraint.value)];

@@ -57,7 +57,7 @@ class EligibleNodes {
  private:
   using ByValue = std::map<std::string, std::vector<NodeRun>>;  // by a value in lower case
 
-  void index_hosts();
+  const std::vector<NodeRun>& hosts_named(const std::string& name);
   void index_labels();
   const std::vector<NodeRun>& candidates(const docker::Constraint& constraint);
   bool is_undecided(const docker::Constraint& constraint);
@@ -66,7 +66,8 @@ class EligibleNodes {
   const model::Topology& topology_;
   std::vector<NodeRun> all_, autoscaled_;
   IndexedVector<model::PoolIndex, docker::NodeAttributes> attributes_;
-  std::optional<ByValue> by_host_;
+  ByValue by_host_;
+  bool has_all_hosts_ = false;
   std::optional<std::map<std::string, ByValue>> by_label_;  // by its key
   std::map<std::vector<std::string>, Eligible> known_;
 };

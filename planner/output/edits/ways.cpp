@@ -7,7 +7,6 @@
 #include <set>
 
 #include "planner/analysis/application/heartbeat_risk.hpp"
-#include "planner/analysis/fixes/nodes_to_label.hpp"
 #include "planner/base/docker/heartbeat.hpp"
 #include "planner/base/docker/node_match.hpp"
 #include "planner/base/model/service_origin.hpp"
@@ -28,14 +27,16 @@ using application::Part;
 constexpr int kMembersOfRecipe = 3;
 
 /// Returns false if the layout has too few nodes for them.
-bool label_members(const model::Cluster& cluster, const std::string& key, fixes::Edit& edit) {
-  const std::vector<std::string> nodes = cluster.has_layout() ? fixes::nodes_to_label(cluster.topology, key)
-                                                              : std::vector<std::string>(kMembersOfRecipe, "NODE");
+bool label_members(const WrittenInput& input, const std::string& key, fixes::Edit& edit) {
+  const model::Cluster& cluster = input.cluster;
+  const std::vector<std::string> unknown(kMembersOfRecipe, "NODE");
+  const std::vector<std::string>& nodes = cluster.has_layout() ? input.index.nodes_to_label(key) : unknown;
+  const bool is_in_use = cluster.has_layout() && input.index.label_keys().contains(key);
   auto next = nodes.begin();
   for (int member = 1; member <= kMembersOfRecipe; ++member) {
     const std::string value = std::to_string(member);
     const auto has_it = [&](const model::Pool& pool) { return docker::label_of(pool.labels, key) == value; };
-    if (cluster.has_layout() && std::ranges::any_of(cluster.topology.pools, has_it)) continue;
+    if (is_in_use && std::ranges::any_of(cluster.topology.pools, has_it)) continue;
     if (next == nodes.end()) return false;
     edit.labels.push_back({key, value, {*next++}});
   }
@@ -231,7 +232,7 @@ Way recipe_way(const WrittenInput& input, const fixes::Replacement& replacement)
   const std::string label = recipes::member_label(*replacement.recipe, origin.key, cluster.compose_source.tree.root());
   if (label.empty())
     way.change.placement.active_managers = input.has_spec() && has_drained_manager(cluster.topology);
-  else if (!label_members(cluster, label, way.change.placement))
+  else if (!label_members(input, label, way.change.placement))
     way.obstacle = "its three members need three nodes that run tasks";
 
   for (const model::Text& constraint : service.constraints)

@@ -64,6 +64,7 @@ std::vector<std::string> members_that_stay_away(const application::Application& 
     return node && std::ranges::count(batch.nodes, *node) > 0;
   };
   std::vector<std::string> names;
+  if (application::find_part(application, application::Kind::quorum) == nullptr) return names;
   for (const application::Part& part : application.parts)
     if (part.is_member() && part.basis.hazard && part.basis.hazard->harm == model::Harm::comeback &&
         std::ranges::any_of(application::most_on_hosts(application, part), is_in_batch))

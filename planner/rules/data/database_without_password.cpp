@@ -100,9 +100,10 @@ std::optional<Environment> environment_of(const ServiceInFile& in) {
 /// What the service extends, or another file of the deployment, may give the password or another command.
 bool may_be_completed(const ServiceInFile& in) {
   const auto completes = [&](const stackfile::StackFile& file) {
+    if (&file == &in.stack || file.file == in.stack.file) return false;
     const yaml::YamlValue* services = file.root.get("services");
     const yaml::YamlValue* same = services == nullptr ? nullptr : services->get(in.service.name);
-    if (file.file == in.stack.file || same == nullptr) return false;
+    if (same == nullptr) return false;
     return std::ranges::any_of(std::array{"environment", "env_file", "command", "entrypoint"},
                                [&](const char* key) { return same->get(key) != nullptr; });
   };
@@ -115,9 +116,9 @@ Needed needed_by(const model::Service& service) {
 
 std::vector<text::Finding> check(const ServiceInFile& in) {
   const Needed needed = needed_by(in.service);
-  if (needed.empty() || may_be_completed(in)) return {};
+  if (needed.empty()) return {};
   const std::optional<Environment> environment = environment_of(in);
-  if (!environment || may_have_password(*environment, needed)) return {};
+  if (!environment || may_have_password(*environment, needed) || may_be_completed(in)) return {};
   text::Finding finding = finding_for(in.service, "services." + in.service.name, *environment, needed);
   // `docker stack deploy` also fills an empty value from the variable of the same name.
   if (empty_entry(*environment, needed) != nullptr)

@@ -42,7 +42,7 @@ std::vector<text::Finding> check(const Facts& facts) {
   const std::vector<LabelledPool> pools = labelled_pools(cluster.topology);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(cluster.topology);
   for (const model::Service& service : cluster.services) {
-    if (!written(service)) continue;
+    if (!written(service) || service.preferences.empty()) continue;
     std::vector<const LabelledPool*> usable;
     for (const model::PoolIndex pool : stackfile::eligible_pools(cluster.topology, service, nodes))
       usable.push_back(&*std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool));

@@ -2,7 +2,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
+#include <tuple>
 
 #include "planner/analysis/failure/forecast.hpp"
 #include "planner/analysis/failure/simulation.hpp"
@@ -21,23 +23,35 @@ struct Branches {
   std::size_t all = 0, usable = 0;
 };
 
+/// The values of a label on all pools, and on the eligible ones. Both are 0 if those have fewer than two.
+std::pair<std::size_t, std::size_t> count_values(const std::vector<LabelledPool>& pools,
+                                                 const std::vector<model::PoolIndex>& eligible,
+                                                 const std::string& key) {
+  std::set<std::string_view> all, usable;  // case-sensitive, like the spread; "" for nodes without the label
+  for (const model::PoolIndex pool : eligible)
+    usable.insert(docker::label_of(std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool)->labels, key));
+  if (usable.size() < 2) return {};
+  for (const LabelledPool& pool : pools) all.insert(docker::label_of(pool.labels, key));
+  return {all.size(), usable.size()};
+}
+
 /// Services with a branch that takes no task, and two or more that do.
 std::vector<Branches> with_closed_branch(const Facts& facts) {
   const model::Topology& topology = facts.cluster.topology;
   const std::vector<LabelledPool> pools = labelled_pools(topology);
   const stackfile::SwarmNodes nodes = stackfile::swarm_nodes(topology);
+  using Names = std::vector<std::string>;
+  std::map<std::tuple<std::string, Names, std::vector<model::Role>, Names>, std::pair<std::size_t, std::size_t>> known;
   std::vector<Branches> found;
   for (const model::Service& service : facts.stack.services) {
     if (service.is_global() || service.placeholder || service.is_job() || service.preferences.empty()) continue;
     const std::string key(node_label_key(*service.preferences.front()));
     const model::Service& declared = stackfile::declared_service(facts.cluster, service);
-    std::set<std::string_view> all, usable;  // case-sensitive, like the spread; "" for nodes without the label
-    for (const model::PoolIndex pool : stackfile::eligible_pools(topology, declared, nodes))
-      usable.insert(docker::label_of(std::ranges::lower_bound(pools, pool, {}, &LabelledPool::pool)->labels, key));
-    if (usable.size() < 2) continue;
-    for (const LabelledPool& pool : pools) all.insert(docker::label_of(pool.labels, key));
-    if (!key.empty() && usable.size() < all.size())
-      found.push_back({&service, key, all.size(), usable.size()});
+    const auto [counted, fresh] =
+        known.try_emplace({key, model::values_of(declared.constraints), declared.on, declared.arch});
+    if (fresh) counted->second = count_values(pools, stackfile::eligible_pools(topology, declared, nodes), key);
+    if (const auto [all, usable] = counted->second; !key.empty() && usable < all)
+      found.push_back({&service, key, all, usable});
   }
   return found;
 }

@@ -66,7 +66,8 @@ std::vector<text::Finding> check(const stackfile::StackFile& stack) {
     if (!network.external)
       judge(fmt::format("networks.{}.driver", network.key), network.driver, network.where, network_drivers);
   for (const stackfile::StackObject& volume : stack.volumes)
-    if (!volume.external && !is_cluster_volume(stack, volume.key))
+    if (!volume.external && !volume.driver->empty() && volume.driver != "local" &&
+        !is_cluster_volume(stack, volume.key))
       judge(fmt::format("volumes.{}.driver", volume.key), volume.driver, volume.where, volume_drivers);
   return findings;
 }

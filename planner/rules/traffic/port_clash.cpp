@@ -110,6 +110,8 @@ stackfile::StackFile running_ports(const FileAndLayout& in) {
 /// Ports of the running Swarm and of the earlier files.
 std::vector<text::Finding> check_files(const FileAndLayout& in) {
   std::vector<text::Finding> findings;
+  const auto has_ports = [](const model::Service& service) { return !service.ports.empty(); };
+  if (std::ranges::none_of(in.stack.services, has_ports)) return findings;
   if (in.layout.live) findings = ports_taken(in.stack, running_ports(in), is_same);
   for (const stackfile::StackFile& other : in.files) {
     if (&other == &in.stack || in.stack.found) break;
