@@ -1766,6 +1766,7 @@ services:
         max-file: "5"
         max-size: "10m"
   redis-member1:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
     image: redis:7.4.11-alpine
     entrypoint:
       - sh
@@ -1809,6 +1810,7 @@ services:
         max-file: "5"
         max-size: "10m"
   redis-member2:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
     image: redis:7.4.11-alpine
     entrypoint:
       - sh
@@ -1852,6 +1854,7 @@ services:
         max-file: "5"
         max-size: "10m"
   redis-member3:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's README.md
     image: redis:7.4.11-alpine
     entrypoint:
       - sh

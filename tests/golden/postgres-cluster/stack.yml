@@ -101,6 +101,7 @@ services:
         order: stop-first
     stop_signal: SIGUSR1
   db-member1:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: ghcr.io/zalando/spilo-18:4.1-p2
     entrypoint:
       - bash
@@ -154,6 +155,7 @@ services:
       endpoint_mode: dnsrr
     hostname: db-member1
   db-member2:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: ghcr.io/zalando/spilo-18:4.1-p2
     entrypoint:
       - bash
@@ -207,6 +209,7 @@ services:
       endpoint_mode: dnsrr
     hostname: db-member2
   db-member3:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: ghcr.io/zalando/spilo-18:4.1-p2
     entrypoint:
       - bash
@@ -260,6 +263,7 @@ services:
       endpoint_mode: dnsrr
     hostname: db-member3
   db-etcd1:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: gcr.io/etcd-development/etcd:v3.5.33
     environment:
       - "ETCD_NAME=db-etcd1"
@@ -301,6 +305,7 @@ services:
       endpoint_mode: dnsrr
     hostname: db-etcd1
   db-etcd2:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: gcr.io/etcd-development/etcd:v3.5.33
     environment:
       - "ETCD_NAME=db-etcd2"
@@ -342,6 +347,7 @@ services:
       endpoint_mode: dnsrr
     hostname: db-etcd2
   db-etcd3:
+    # swarmplan: allow update-restarts-all-members because you follow "Upgrade one member at a time" in the recipe's OPERATIONS.md
     image: gcr.io/etcd-development/etcd:v3.5.33
     environment:
       - "ETCD_NAME=db-etcd3"
